@@ -138,7 +138,7 @@ class SecretsIT {
 
     private StripeCallback callback(String id, String key) throws Exception {
         return StripeCallback.signed("""
-            {"id":"%s","object":"event","type":"payment_intent.succeeded","created":1764400000,"data":{"object":{"id":"pi_%s",\
+            {"id":"%s","object":"event","type":"payment_intent.succeeded","data":{"object":{"id":"pi_%s",\
             "object":"payment_intent","amount":1099,"amount_received":1099,"currency":"usd","status":"succeeded",\
             "card":{"number":"%s","cvv":"%s"},"note":"card %s","metadata":{"order_id":"order-%s"}}}}\
             """.formatted(id, id, PAN, secret("cvv"), "4111 1111 1111 1111", id), key);

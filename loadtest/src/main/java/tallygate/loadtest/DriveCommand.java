@@ -79,7 +79,8 @@ final class DriveCommand {
                 count,
                 options.real("duplicates", 0),
                 options.real("forged", 0),
-                options.number("body", CallbackPlan.BODY_BYTES));
+                options.number("body", CallbackPlan.BODY_BYTES),
+                options.number("notices", 1));
     }
 
     /** This process as {@code generator}, and each {@code --watch name=pid}. */

@@ -1,13 +1,15 @@
 package tallygate.loadtest.feed;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
 
 /**
- * A seeded stream of Stripe-shaped {@code payment_intent.succeeded} events. Each event has an event id, a payment and an
- * order of its own; ids are spread over their whole range, as real ones are, so that an index on them gets no help from order.
+ * A seeded stream of Stripe-shaped {@code payment_intent.succeeded} events. Each event has an id of its own, each payment an
+ * id and an order; ids are spread over their whole range, as real ones are, so that an index on them gets no help from order.
  */
 public final class CallbackSource implements Iterator<Callback> {
     /** A duplicate repeats one of the last events at most this far back, so that many are still on their way. */
@@ -16,6 +18,7 @@ public final class CallbackSource implements Iterator<Callback> {
     private static final char[] DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz".toCharArray();
 
     private final CallbackPlan plan;
+    private final long created;
     private final SplittableRandom dice;
     /** The ordinals of the latest new events, as a ring. */
     private final long[] latest = new long[DUPLICATE_WINDOW];
@@ -24,7 +27,9 @@ public final class CallbackSource implements Iterator<Callback> {
     private long ordinals;
     private int made;
 
-    public CallbackSource(CallbackPlan plan) {
+    /** @param now the events happened when its day began: a gateway holds back what is older than its dedup memory */
+    public CallbackSource(CallbackPlan plan, Instant now) {
+        this.created = now.truncatedTo(ChronoUnit.DAYS).getEpochSecond();
         this.plan = plan;
         this.dice = new SplittableRandom(plan.seed());
     }
@@ -83,12 +88,14 @@ public final class CallbackSource implements Iterator<Callback> {
     }
 
     private byte[] body(String name, long ordinal) {
-        long amount = 100 + ordinal % 900_000;
-        String head = "{\"id\":\"evt_" + name + "\",\"object\":\"event\",\"created\":1764500000,\"livemode\":true,"
+        long firstNotice = ordinal - ordinal % plan.notices();
+        String payment = name(firstNotice);
+        long amount = 100 + firstNotice % 900_000;
+        String head = "{\"id\":\"evt_" + name + "\",\"object\":\"event\",\"created\":" + created + ",\"livemode\":true,"
                 + "\"pending_webhooks\":1,\"type\":\"payment_intent.succeeded\",\"data\":{\"object\":{\"id\":\"pi_"
-                + name
+                + payment
                 + "\",\"object\":\"payment_intent\",\"amount\":" + amount + ",\"amount_received\":" + amount
-                + ",\"currency\":\"usd\",\"status\":\"succeeded\",\"metadata\":{\"order_id\":\"o" + name
+                + ",\"currency\":\"usd\",\"status\":\"succeeded\",\"metadata\":{\"order_id\":\"o" + payment
                 + "\"},\"description\":\"";
         String tail = "\"}}}";
         int fill = plan.bodyBytes() - head.length() - tail.length();

@@ -40,7 +40,7 @@ public final class SignedFeed {
     public static SignedFeed of(CallbackPlan plan, Endpoint endpoint, InstantSource clock) {
         var feed = new SignedFeed(plan.count());
         var signer = new StripeSigner(endpoint.secret());
-        var source = new CallbackSource(plan);
+        var source = new CallbackSource(plan, clock.instant());
         for (int i = 0; source.hasNext(); i++) {
             Callback callback = source.next();
             String signature = signer.sign(callback.body(), clock.instant().getEpochSecond());

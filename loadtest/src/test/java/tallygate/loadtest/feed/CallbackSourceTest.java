@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -94,9 +95,28 @@ class CallbackSourceTest {
         assertThatThrownBy(() -> new CallbackPlan(1, 0, 0, 0, 1024)).hasMessageContaining("0");
     }
 
+    @Test
+    void eventsHappenedOnTheDayOfTheRun() throws IOException {
+        JsonNode event = new ObjectMapper()
+                .readTree(all(CallbackPlan.fresh(1, 1)).getFirst().body());
+        assertThat(Instant.ofEpochSecond(event.path("created").asLong())).isEqualTo("2031-05-06T00:00:00Z");
+    }
+
+    @Test
+    void theNoticesOfAPaymentAreEventsOfTheirOwn() throws IOException {
+        var events = new HashSet<String>();
+        var payments = new HashSet<JsonNode>();
+        for (Callback callback : all(new CallbackPlan(1, 30, 0, 0, 600, 3))) {
+            events.add(callback.eventId());
+            payments.add(new ObjectMapper().readTree(callback.body()).path("data"));
+        }
+        assertThat(events).hasSize(30);
+        assertThat(payments).hasSize(10);
+    }
+
     private static List<Callback> all(CallbackPlan plan) {
         var callbacks = new ArrayList<Callback>();
-        new CallbackSource(plan).forEachRemaining(callbacks::add);
+        new CallbackSource(plan, Instant.parse("2031-05-06T07:08:09Z")).forEachRemaining(callbacks::add);
         return callbacks;
     }
 

@@ -4,6 +4,9 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,6 +132,11 @@ final class RecipeMaker implements CallbackMaker {
         values.put("epoch", Long.toString(at.getEpochSecond()));
         values.put("epoch-ms", Long.toString(at.toEpochMilli()));
         values.put("iso", at.truncatedTo(ChronoUnit.SECONDS).toString());
+        // When the event happened: the same for all deliveries of a day, and never older than the dedup memory.
+        LocalDate day = LocalDate.ofInstant(at, ZoneOffset.UTC);
+        values.put("day", day.toString());
+        values.put("day-digits", day.format(DateTimeFormatter.BASIC_ISO_DATE));
+        values.put("day-epoch", Long.toString(at.truncatedTo(ChronoUnit.DAYS).getEpochSecond()));
         values.put("ts", mode.time().map(time -> time.unit().write(at)).orElse(Long.toString(at.getEpochSecond())));
         endpoint.words().forEach((name, word) -> values.put("key:" + name, word));
         values.put("key-id", signers.keyId());

@@ -46,7 +46,7 @@ samples:
   - mode: body
     defaults: { type: balancePlatform.transfer.updated, currency: EUR }
     headers: { Content-Type: application/json, Protocol: HmacSHA256, HmacSignature: "${signature}" }
-    body: '{"data":{"balancePlatform":"ShopPlatform","creationDate":"2026-01-01T00:00:00+00:00","id":"${transaction}","accountHolder":{"id":"AH0001"},"amount":{"currency":"${currency}","value":${amount}},"reference":"${order}","referenceForBeneficiary":"${event}","status":"booked"},"environment":"live","timestamp":"${iso}","type":"${type}"}'
+    body: '{"data":{"balancePlatform":"ShopPlatform","creationDate":"${day}T00:00:00+00:00","id":"${transaction}","accountHolder":{"id":"AH0001"},"amount":{"currency":"${currency}","value":${amount}},"reference":"${order}","referenceForBeneficiary":"${event}","status":"booked"},"environment":"live","timestamp":"${iso}","type":"${type}"}'
 
 page:
   key-secrets-zh: "webhook 的 HMAC 密钥，64 位十六进制；新密钥生效期间请保留旧密钥"

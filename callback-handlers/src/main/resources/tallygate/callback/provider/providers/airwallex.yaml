@@ -40,7 +40,7 @@ samples:
   - defaults: { type: payment_intent.succeeded, currency: USD }
     unit: major
     headers: { Content-Type: application/json, x-timestamp: "${ts}", x-signature: "${signature}" }
-    body: '{"id":"${event}","name":"${type}","account_id":"acct_shop","created_at":"2026-01-01T00:00:00+0000","data":{"object":{"id":"${transaction}","merchant_order_id":"${order}","amount":${amount},"currency":"${currency}","status":"SUCCEEDED"}}}'
+    body: '{"id":"${event}","name":"${type}","account_id":"acct_shop","created_at":"${day}T00:00:00+0000","data":{"object":{"id":"${transaction}","merchant_order_id":"${order}","amount":${amount},"currency":"${currency}","status":"SUCCEEDED"}}}'
 
 page:
   key-secrets-zh: "webhook 订阅的密钥，见 Developer › Webhooks"

@@ -35,7 +35,7 @@ samples:
   - defaults: { type: net.authorize.payment.authcapture.created, currency: USD }
     unit: major
     headers: { Content-Type: application/json, X-ANET-Signature: "sha512=${signature}" }
-    body: '{"notificationId":"${event}","eventType":"${type}","eventDate":"2026-01-01T00:00:00.0000000Z","webhookId":"7be120d3-2247-4706-b9b1-98931fdfdcce","payload":{"responseCode":1,"merchantReferenceId":"${order}","authCode":"LZ6I19","avsResponse":"Y","authAmount":${amount},"entityName":"transaction","id":"${transaction}"}}'
+    body: '{"notificationId":"${event}","eventType":"${type}","eventDate":"${day}T00:00:00.0000000Z","webhookId":"7be120d3-2247-4706-b9b1-98931fdfdcce","payload":{"responseCode":1,"merchantReferenceId":"${order}","authCode":"LZ6I19","avsResponse":"Y","authAmount":${amount},"entityName":"transaction","id":"${transaction}"}}'
 
 page:
   key-secrets-zh: "后台显示的签名密钥，128 个字符，按文本使用，不解码"

@@ -43,7 +43,7 @@ samples:
   - defaults: { type: PAYMENT_SUCCESS_WEBHOOK, currency: INR }
     unit: major
     headers: { Content-Type: application/json, x-webhook-version: "2023-08-01", x-webhook-timestamp: "${ts}", x-webhook-signature: "${signature}" }
-    body: '{"data":{"order":{"order_id":"${order}","order_amount":${amount},"order_currency":"${currency}","order_tags":null},"payment":{"cf_payment_id":"${transaction}","payment_status":"SUCCESS","payment_amount":${amount},"payment_currency":"${currency}","payment_message":"${event}","payment_group":"upi"}},"event_time":"2026-01-01T00:00:00+05:30","type":"${type}"}'
+    body: '{"data":{"order":{"order_id":"${order}","order_amount":${amount},"order_currency":"${currency}","order_tags":null},"payment":{"cf_payment_id":"${transaction}","payment_status":"SUCCESS","payment_amount":${amount},"payment_currency":"${currency}","payment_message":"${event}","payment_group":"upi"}},"event_time":"${day}T00:00:00+05:30","type":"${type}"}'
 
 page:
   key-secrets-zh: "发送通知时有效的 API client secret；更换后请保留前一把"

@@ -38,7 +38,7 @@ events:
 samples:
   - defaults: { type: payment_succeeded, currency: USD }
     headers: { Content-Type: application/json, Authorization: "Basic ${signature}" }
-    body: '{"id":"${event}","occurred_at":1767225600,"source":"scheduled_job","object":"event","api_version":"v2","event_type":"${type}","webhook_status":"not_configured","content":{"transaction":{"id":"${transaction}","amount":${amount},"currency_code":"${currency}","status":"success"},"invoice":{"id":"${order}"}}}'
+    body: '{"id":"${event}","occurred_at":${day-epoch},"source":"scheduled_job","object":"event","api_version":"v2","event_type":"${type}","webhook_status":"not_configured","content":{"transaction":{"id":"${transaction}","amount":${amount},"currency_code":"${currency}","status":"success"},"invoice":{"id":"${order}"}}}'
 
 page:
   key-username-zh: "webhook 基本认证的用户名"

@@ -35,7 +35,7 @@ events:
 samples:
   - defaults: { type: payment_captured, currency: USD }
     headers: { Content-Type: application/json, Cko-Signature: "${signature}" }
-    body: '{"id":"${event}","source":"gateway","type":"${type}","version":"1.0.33","created_on":"2026-01-01T00:00:00Z","data":{"id":"${transaction}","action_id":"act_${event}","reference":"${order}","amount":${amount},"currency":"${currency}","response_code":"10000","response_summary":"Approved"}}'
+    body: '{"id":"${event}","source":"gateway","type":"${type}","version":"1.0.33","created_on":"${day}T00:00:00Z","data":{"id":"${transaction}","action_id":"act_${event}","reference":"${order}","amount":${amount},"currency":"${currency}","response_code":"10000","response_summary":"Approved"}}'
 
 page:
   key-secrets-zh: "工作流中 webhook 的签名密钥"

@@ -29,7 +29,7 @@ samples:
   - defaults: { type: "charge:confirmed", currency: USD }
     unit: major
     headers: { Content-Type: application/json, X-CC-Webhook-Signature: "${signature}" }
-    body: '{"id":${delivery},"scheduled_for":"${iso}","attempt_number":${delivery},"event":{"id":"${event}","type":"${type}","api_version":"2018-03-22","created_at":"2026-01-01T00:00:00Z","data":{"code":"${transaction}","metadata":{"order_id":"${order}"},"pricing_type":"fixed_price","pricing":{"local":{"amount":"${amount}","currency":"${currency}"}},"timeline":[{"time":"2026-01-01T00:00:00Z","status":"COMPLETED"}]}}}'
+    body: '{"id":${delivery},"scheduled_for":"${iso}","attempt_number":${delivery},"event":{"id":"${event}","type":"${type}","api_version":"2018-03-22","created_at":"${day}T00:00:00Z","data":{"code":"${transaction}","metadata":{"order_id":"${order}"},"pricing_type":"fixed_price","pricing":{"local":{"amount":"${amount}","currency":"${currency}"}},"timeline":[{"time":"${day}T00:00:00Z","status":"COMPLETED"}]}}}'
 
 page:
   key-secrets-zh: "webhook 共享密钥，见 Settings › Notifications"

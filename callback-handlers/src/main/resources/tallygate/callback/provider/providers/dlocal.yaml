@@ -56,7 +56,7 @@ samples:
       X-Date: "${ts}"
       X-Login: "${key:x-login}"
       Authorization: "V2-HMAC-SHA256, Signature: ${signature}"
-    body: '{"id":"${transaction}","amount":${amount},"status":"${type}","status_detail":"The payment was paid.","status_code":"200","currency":"${currency}","country":"BR","payment_method_id":"PQ","order_id":"${order}","created_date":"2026-01-01T00:00:00.000+0000"}'
+    body: '{"id":"${transaction}","amount":${amount},"status":"${type}","status_detail":"The payment was paid.","status_code":"200","currency":"${currency}","country":"BR","payment_method_id":"PQ","order_id":"${order}","created_date":"${day}T00:00:00.000+0000"}'
 
 page:
   key-x-login-zh: "商户账户的 X-Login（dLocal Go 为 API key）"

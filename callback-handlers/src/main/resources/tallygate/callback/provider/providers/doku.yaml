@@ -44,7 +44,7 @@ samples:
       Request-Id: "${event}"
       Request-Timestamp: "${iso}"
       Signature: "HMACSHA256=${signature}"
-    body: '{"service":{"id":"${type}"},"acquirer":{"id":"BRI"},"channel":{"id":"VIRTUAL_ACCOUNT_BRI"},"transaction":{"status":"SUCCESS","date":"2026-01-01T00:00:00Z","original_request_id":"${transaction}"},"order":{"invoice_number":"${order}","amount":${amount}}}'
+    body: '{"service":{"id":"${type}"},"acquirer":{"id":"BRI"},"channel":{"id":"VIRTUAL_ACCOUNT_BRI"},"transaction":{"status":"SUCCESS","date":"${day}T00:00:00Z","original_request_id":"${transaction}"},"order":{"invoice_number":"${order}","amount":${amount}}}'
 
 page:
   key-client-id-zh: "企业账户的 Client ID"

@@ -26,7 +26,7 @@ events:
 samples:
   - defaults: { type: transfer_completed }
     headers: { Content-Type: application/json, X-Dwolla-Topic: "${type}", X-Request-Signature-SHA-256: "${signature}" }
-    body: '{"id":"${event}","resourceId":"${transaction}","topic":"${type}","timestamp":"2026-01-01T00:00:00.000Z","_links":{}}'
+    body: '{"id":"${event}","resourceId":"${transaction}","topic":"${type}","timestamp":"${day}T00:00:00.000Z","_links":{}}'
 
 page:
   key-secrets-zh: "创建 webhook 订阅时给出的密钥"

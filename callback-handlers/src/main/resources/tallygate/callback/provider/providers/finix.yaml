@@ -34,7 +34,7 @@ events:
 samples:
   - defaults: { type: updated, currency: USD }
     headers: { Content-Type: application/json, Finix-Signature: "timestamp=${ts}, sig=${signature}" }
-    body: '{"id":"${event}","type":"${type}","entity":"transfer","occurred_at":"2026-01-01T00:00:00.000000","webhook_id":"WHshop","_embedded":{"transfers":[{"id":"${transaction}","type":"DEBIT","amount":${amount},"currency":"${currency}","state":"SUCCEEDED","tags":{"order_id":"${order}"}}]}}'
+    body: '{"id":"${event}","type":"${type}","entity":"transfer","occurred_at":"${day}T00:00:00.000000","webhook_id":"WHshop","_embedded":{"transfers":[{"id":"${transaction}","type":"DEBIT","amount":${amount},"currency":"${currency}","state":"SUCCEEDED","tags":{"order_id":"${order}"}}]}}'
 
 page:
   key-secrets-zh: "webhook 的签名密钥"

@@ -53,7 +53,7 @@ samples:
     defaults: { type: "00", currency: MYR }
     unit: major
     headers: { Content-Type: application/x-www-form-urlencoded }
-    body: "tranID=${transaction}&orderid=${order}&status=${type}&domain=shop&amount=${amount}&currency=${currency}&paydate=2026-01-01+08%3A00%3A00&appcode=${event}&channel=credit&error_code=&error_desc=&nbcb=1&skey=${signature}"
+    body: "tranID=${transaction}&orderid=${order}&status=${type}&domain=shop&amount=${amount}&currency=${currency}&paydate=${day}+08%3A00%3A00&appcode=${event}&channel=credit&error_code=&error_desc=&nbcb=1&skey=${signature}"
 
 page:
   key-secrets-zh: "商户资料中的 secret key（不是 verify key）"

@@ -51,7 +51,7 @@ answers:
 samples:
   - defaults: { type: confirmed }
     headers: { Content-Type: application/json, Origin: "https://api.gocardless.com", Webhook-Signature: "${signature}" }
-    body: '{"events":[{"id":"${event}","created_at":"2026-01-01T00:00:00.000Z","resource_type":"payments","action":"${type}","links":{"payment":"${transaction}"},"details":{"origin":"gocardless","cause":"payment_confirmed","description":"${amount}"},"metadata":{},"resource_metadata":{"order_id":"${order}"}}],"meta":{"webhook_id":"WB${nonce}"}}'
+    body: '{"events":[{"id":"${event}","created_at":"${day}T00:00:00.000Z","resource_type":"payments","action":"${type}","links":{"payment":"${transaction}"},"details":{"origin":"gocardless","cause":"payment_confirmed","description":"${amount}"},"metadata":{},"resource_metadata":{"order_id":"${order}"}}],"meta":{"webhook_id":"WB${nonce}"}}'
 
 page:
   key-secrets-zh: "webhook 端点的密钥"

@@ -48,7 +48,7 @@ samples:
   - mode: direct
     defaults: { type: API_AUTH }
     headers: { Content-Type: application/json, X-IYZ-SIGNATURE-V3: "${signature}" }
-    body: '{"paymentConversationId":"${order}","paymentId":${transaction},"status":"SUCCESS","iyziReferenceCode":"${event}","iyziEventType":"${type}","iyziEventTime":1767225600000,"iyziPaymentId":${transaction}}'
+    body: '{"paymentConversationId":"${order}","paymentId":${transaction},"status":"SUCCESS","iyziReferenceCode":"${event}","iyziEventType":"${type}","iyziEventTime":${day-epoch}000,"iyziPaymentId":${transaction}}'
 
 page:
   key-secrets-zh: "商户账户的密钥"

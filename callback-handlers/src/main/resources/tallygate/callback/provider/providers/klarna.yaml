@@ -41,7 +41,7 @@ events:
 samples:
   - defaults: { type: payment.request.state-change.completed, currency: SEK }
     headers: { Content-Type: application/json, Klarna-Signing-Key-Id: "krn:partner:global:notification:signing-key:shop", Klarna-Signature: "${signature}" }
-    body: '{"metadata":{"event_type":"${type}","event_id":"${event}","event_version":"v2","occurred_at":"2026-01-01T00:00:00Z","correlation_id":"${nonce}"},"payload":{"payment_request_id":"${transaction}","payment_request_reference":"${order}","amount":${amount},"currency":"${currency}","state":"COMPLETED"}}'
+    body: '{"metadata":{"event_type":"${type}","event_id":"${event}","event_version":"v2","occurred_at":"${day}T00:00:00Z","correlation_id":"${nonce}"},"payload":{"payment_request_id":"${transaction}","payment_request_reference":"${order}","amount":${amount},"currency":"${currency}","state":"COMPLETED"}}'
 
 page:
   key-secrets-zh: "webhook 的签名密钥，逐一尝试"

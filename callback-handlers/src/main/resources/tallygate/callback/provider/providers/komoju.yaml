@@ -34,7 +34,7 @@ events:
 samples:
   - defaults: { type: payment.captured, currency: JPY }
     headers: { Content-Type: application/json, User-Agent: Komoju-Webhook, X-Komoju-ID: "${nonce}", X-Komoju-Event: "${type}", X-Komoju-Signature: "${signature}" }
-    body: '{"id":"${event}","type":"${type}","resource":"event","data":{"id":"${transaction}","resource":"payment","status":"captured","amount":${amount},"tax":0,"external_order_num":"${order}","total":${amount},"currency":"${currency}"},"created_at":"2026-01-01T00:00:00Z","reason":null}'
+    body: '{"id":"${event}","type":"${type}","resource":"event","data":{"id":"${transaction}","resource":"payment","status":"captured","amount":${amount},"tax":0,"external_order_num":"${order}","total":${amount},"currency":"${currency}"},"created_at":"${day}T00:00:00Z","reason":null}'
 
 page:
   key-secrets-zh: "webhook 的密钥 token"

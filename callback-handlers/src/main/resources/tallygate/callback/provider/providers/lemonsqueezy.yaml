@@ -38,7 +38,7 @@ answers:
 samples:
   - defaults: { type: order_created, currency: USD }
     headers: { Content-Type: application/json, X-Event-Name: "${type}", X-Signature: "${signature}" }
-    body: '{"meta":{"event_name":"${type}","test_mode":false,"custom_data":{"order_id":"${order}"}},"data":{"type":"orders","id":"${transaction}","attributes":{"identifier":"${event}","total":${amount},"currency":"${currency}","status":"paid","updated_at":"2026-01-01T00:00:00.000000Z"}}}'
+    body: '{"meta":{"event_name":"${type}","test_mode":false,"custom_data":{"order_id":"${order}"}},"data":{"type":"orders","id":"${transaction}","attributes":{"identifier":"${event}","total":${amount},"currency":"${currency}","status":"paid","updated_at":"${day}T00:00:00.000000Z"}}}'
 
 page:
   key-secrets-zh: "webhook 的签名密钥"

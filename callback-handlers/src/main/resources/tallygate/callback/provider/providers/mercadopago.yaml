@@ -39,7 +39,7 @@ samples:
   - defaults: { type: payment.updated }
     query: "data.id=${transaction}&type=payment"
     headers: { Content-Type: application/json, x-request-id: "${nonce}", x-signature: "ts=${ts},v1=${signature}" }
-    body: '{"id":"${event}","live_mode":true,"type":"payment","date_created":"2026-01-01T00:00:00.000-03:00","user_id":"${order}","api_version":"v1","action":"${type}","data":{"id":"${transaction}"},"sample_amount":${amount}}'
+    body: '{"id":"${event}","live_mode":true,"type":"payment","date_created":"${day}T00:00:00.000-03:00","user_id":"${order}","api_version":"v1","action":"${type}","data":{"id":"${transaction}"},"sample_amount":${amount}}'
 
 page:
   key-secrets-zh: "应用 webhook 的签名密钥（secret signature）"

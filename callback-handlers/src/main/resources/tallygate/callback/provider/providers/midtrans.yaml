@@ -67,7 +67,7 @@ samples:
     defaults: { type: settlement, currency: IDR }
     unit: major
     headers: { Content-Type: application/json }
-    body: '{"transaction_time":"2026-01-01 08:00:00","transaction_status":"${type}","transaction_id":"${transaction}","status_message":"${event}","status_code":"200","signature_key":"${signature}","payment_type":"bank_transfer","order_id":"${order}","gross_amount":"${amount}","fraud_status":"accept","currency":"${currency}"}'
+    body: '{"transaction_time":"${day} 08:00:00","transaction_status":"${type}","transaction_id":"${transaction}","status_message":"${event}","status_code":"200","signature_key":"${signature}","payment_type":"bank_transfer","order_id":"${order}","gross_amount":"${amount}","fraud_status":"accept","currency":"${currency}"}'
   - mode: snap-bi
     defaults: { type: "00", currency: IDR }
     unit: major

@@ -30,7 +30,7 @@ samples:
   - defaults: { type: payment-link.paid, currency: EUR }
     unit: major
     headers: { Content-Type: application/json, X-Mollie-Signature: "sha256=${signature}" }
-    body: '{"resource":"event","id":"${event}","type":"${type}","entityId":"${transaction}","createdAt":"2026-01-01T00:00:00.0Z","_embedded":{"entity":{"resource":"payment-link","id":"${transaction}","mode":"live","description":"${order}","amount":{"value":"${amount}","currency":"${currency}"}}}}'
+    body: '{"resource":"event","id":"${event}","type":"${type}","entityId":"${transaction}","createdAt":"${day}T00:00:00.0Z","_embedded":{"entity":{"resource":"payment-link","id":"${transaction}","mode":"live","description":"${order}","amount":{"value":"${amount}","currency":"${currency}"}}}}'
 
 page:
   key-secrets-zh: "webhook 订阅的签名密钥"

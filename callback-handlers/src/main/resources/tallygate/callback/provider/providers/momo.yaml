@@ -39,7 +39,7 @@ samples:
   - defaults: { type: "0", currency: VND }
     unit: major
     headers: { Content-Type: application/json }
-    body: '{"partnerCode":"MOMOSHOP","orderId":"${order}","requestId":"${event}","amount":${amount},"orderInfo":"Thanh toán","orderType":"momo_wallet","transId":${transaction},"resultCode":${type},"message":"Thành công.","payType":"qr","responseTime":1767225600123,"extraData":"","signature":"${signature}"}'
+    body: '{"partnerCode":"MOMOSHOP","orderId":"${order}","requestId":"${event}","amount":${amount},"orderInfo":"Thanh toán","orderType":"momo_wallet","transId":${transaction},"resultCode":${type},"message":"Thành công.","payType":"qr","responseTime":${day-epoch}123,"extraData":"","signature":"${signature}"}'
 
 page:
   key-access-key-zh: "access key；参与签名，且不在通知中"

@@ -26,7 +26,7 @@ events:
 samples:
   - defaults: { type: Capture }
     headers: { Content-Type: application/json }
-    body: '{"orderId":${transaction},"orderStatus":"CAPTURED","eventId":"${event}","eventType":"${type}","timeStamp":"2026-01-01T00:00:00.000Z","signature":"${signature}"}'
+    body: '{"orderId":${transaction},"orderStatus":"CAPTURED","eventId":"${event}","eventType":"${type}","timeStamp":"${day}T00:00:00.000Z","signature":"${signature}"}'
 
 page:
   key-secrets-zh: "webhook 签名密钥"

@@ -65,7 +65,7 @@ samples:
     defaults: { type: APPROVED, currency: USD }
     unit: major
     headers: { Content-Type: application/x-www-form-urlencoded }
-    body: "ppp_status=OK&currency=${currency}&PPP_TransactionID=${transaction}&payment_method=cc_card&merchant_unique_id=${order}&responseTimeStamp=2026-01-01.00%3A00%3A00&message=${event}&Status=${type}&advanceResponseChecksum=${signature}&totalAmount=${amount}&TransactionID=${transaction}"
+    body: "ppp_status=OK&currency=${currency}&PPP_TransactionID=${transaction}&payment_method=cc_card&merchant_unique_id=${order}&responseTimeStamp=${day}.00%3A00%3A00&message=${event}&Status=${type}&advanceResponseChecksum=${signature}&totalAmount=${amount}&TransactionID=${transaction}"
 
 page:
   key-secrets-zh: "商户 secret key"

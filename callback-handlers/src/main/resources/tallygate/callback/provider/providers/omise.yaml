@@ -38,7 +38,7 @@ events:
 samples:
   - defaults: { type: charge.complete, currency: THB }
     headers: { Content-Type: application/json, Omise-Signature-Timestamp: "${ts}", Omise-Signature: "${signature}" }
-    body: '{"object":"event","id":"${event}","livemode":true,"key":"${type}","created_at":"2026-01-01T00:00:00Z","data":{"object":"charge","id":"${transaction}","amount":${amount},"currency":"${currency}","status":"successful","paid":true,"metadata":{"order_id":"${order}"}}}'
+    body: '{"object":"event","id":"${event}","livemode":true,"key":"${type}","created_at":"${day}T00:00:00Z","data":{"object":"charge","id":"${transaction}","amount":${amount},"currency":"${currency}","status":"successful","paid":true,"metadata":{"order_id":"${order}"}}}'
 
 page:
   key-secrets-zh: "后台显示的 webhook 密钥（Base64 文本，使用前解码）"

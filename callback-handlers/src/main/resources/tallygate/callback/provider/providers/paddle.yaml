@@ -37,7 +37,7 @@ events:
 samples:
   - defaults: { type: transaction.completed, currency: USD }
     headers: { Content-Type: application/json, Paddle-Signature: "ts=${ts};h1=${signature}" }
-    body: '{"event_id":"${event}","event_type":"${type}","occurred_at":"2026-01-01T00:00:00.000000Z","notification_id":"ntf_${nonce}","data":{"id":"${transaction}","status":"completed","custom_data":{"order_id":"${order}"},"currency_code":"${currency}","details":{"totals":{"total":"${amount}","currency_code":"${currency}"}}}}'
+    body: '{"event_id":"${event}","event_type":"${type}","occurred_at":"${day}T00:00:00.000000Z","notification_id":"ntf_${nonce}","data":{"id":"${transaction}","status":"completed","custom_data":{"order_id":"${order}"},"currency_code":"${currency}","details":{"totals":{"total":"${amount}","currency_code":"${currency}"}}}}'
 
 page:
   key-secrets-zh: "通知目的地的密钥（pdl_ntfset_…，整段文本）"

@@ -34,7 +34,7 @@ events:
 samples:
   - defaults: { type: charge.captured, currency: JPY }
     headers: { Content-Type: application/json, X-Payjp-Webhook-Token: "${signature}" }
-    body: '{"id":"${event}","object":"event","livemode":true,"type":"${type}","created":1767225600,"pending_webhooks":${delivery},"data":{"id":"${transaction}","object":"charge","amount":${amount},"currency":"${currency-lower}","paid":true,"captured":true,"metadata":{"order_id":"${order}"}}}'
+    body: '{"id":"${event}","object":"event","livemode":true,"type":"${type}","created":${day-epoch},"pending_webhooks":${delivery},"data":{"id":"${transaction}","object":"charge","amount":${amount},"currency":"${currency-lower}","paid":true,"captured":true,"metadata":{"order_id":"${order}"}}}'
 
 page:
   key-secrets-zh: "账户的 webhook token；这是唯一的证明，报文体不签名"

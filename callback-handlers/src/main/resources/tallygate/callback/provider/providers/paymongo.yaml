@@ -49,7 +49,7 @@ samples:
   - mode: live
     defaults: { type: payment.paid, currency: PHP }
     headers: { Content-Type: application/json, Paymongo-Signature: "t=${ts},te=,li=${signature}" }
-    body: '{"data":{"id":"${event}","type":"event","attributes":{"type":"${type}","livemode":true,"data":{"id":"${transaction}","type":"payment","attributes":{"amount":${amount},"currency":"${currency}","status":"paid","external_reference_number":"${order}"}},"previous_data":{},"created_at":1767225600,"updated_at":1767225600}}}'
+    body: '{"data":{"id":"${event}","type":"event","attributes":{"type":"${type}","livemode":true,"data":{"id":"${transaction}","type":"payment","attributes":{"amount":${amount},"currency":"${currency}","status":"paid","external_reference_number":"${order}"}},"previous_data":{},"created_at":${day-epoch},"updated_at":${day-epoch}}}}'
 
 page:
   key-secrets-zh: "webhook 的密钥（whsk_…）"

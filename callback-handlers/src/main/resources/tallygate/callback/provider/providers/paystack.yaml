@@ -39,7 +39,7 @@ answers:
 samples:
   - defaults: { type: charge.success, currency: NGN }
     headers: { Content-Type: application/json, x-paystack-signature: "${signature}" }
-    body: '{"event":"${type}","data":{"id":${transaction},"domain":"live","status":"success","reference":"${order}","amount":${amount},"currency":"${currency}","paid_at":"2026-01-01T00:00:00.000Z","metadata":"${event}"}}'
+    body: '{"event":"${type}","data":{"id":${transaction},"domain":"live","status":"success","reference":"${order}","amount":${amount},"currency":"${currency}","paid_at":"${day}T00:00:00.000Z","metadata":"${event}"}}'
 
 page:
   key-secrets-zh: "API 密钥本身（sk_live_…）；没有单独的 webhook 密钥，轮换期间请保留旧密钥"

@@ -41,7 +41,7 @@ answers:
 samples:
   - defaults: { type: COMPLETED, currency: PLN }
     headers: { Content-Type: application/json, OpenPayu-Signature: "sender=checkout;signature=${signature};algorithm=MD5;content=DOCUMENT" }
-    body: '{"order":{"orderId":"${transaction}","extOrderId":"${order}","orderCreateDate":"2026-01-01T00:00:00.000+01:00","merchantPosId":"145000","description":"${event}","currencyCode":"${currency}","totalAmount":"${amount}","status":"${type}"},"localReceiptDateTime":"2026-01-01T00:00:10.000+01:00"}'
+    body: '{"order":{"orderId":"${transaction}","extOrderId":"${order}","orderCreateDate":"${day}T00:00:00.000+01:00","merchantPosId":"145000","description":"${event}","currencyCode":"${currency}","totalAmount":"${amount}","status":"${type}"},"localReceiptDateTime":"${day}T00:00:10.000+01:00"}'
 
 page:
   key-secrets-zh: "销售点的第二密钥（MD5）"

@@ -41,7 +41,7 @@ samples:
   - defaults: { type: success, currency: INR }
     unit: major
     headers: { Content-Type: application/x-www-form-urlencoded }
-    body: "mihpayid=${transaction}&mode=UPI&status=${type}&unmappedstatus=captured&key=${key:merchant-key}&txnid=${order}&amount=${amount}&addedon=2026-01-01+08%3A00%3A00&productinfo=${event}&firstname=Asha&lastname=&email=asha%40example.com&phone=9000000000&udf1=&udf2=&udf3=&udf4=&udf5=&hash=${signature}"
+    body: "mihpayid=${transaction}&mode=UPI&status=${type}&unmappedstatus=captured&key=${key:merchant-key}&txnid=${order}&amount=${amount}&addedon=${day}+08%3A00%3A00&productinfo=${event}&firstname=Asha&lastname=&email=asha%40example.com&phone=9000000000&udf1=&udf2=&udf3=&udf4=&udf5=&hash=${signature}"
 
 page:
   key-merchant-key-zh: "merchant key；参与签名"

@@ -38,7 +38,7 @@ events:
 samples:
   - defaults: { type: Transaction.Paid }
     headers: { Content-Type: application/json, webhook-id: "${event}", webhook-timestamp: "${ts}", webhook-signature: "v1,${signature}" }
-    body: '{"type":"${type}","timestamp":"2026-01-01T00:00:00.000Z","data":{"storeId":"store-0001","paymentId":"${order}","transactionId":"${transaction}"}}'
+    body: '{"type":"${type}","timestamp":"${day}T00:00:00.000Z","data":{"storeId":"store-0001","paymentId":"${order}","transactionId":"${transaction}"}}'
 
 page:
   key-secrets-zh: "webhook 密钥（whsec_ 加 Base64）"

@@ -30,7 +30,7 @@ events:
 samples:
   - defaults: { type: PAYMENT_CHARGE_CAPTURE_SUCCEEDED, currency: EUR }
     headers: { Content-Type: application/json, Webhook-Signature: "${signature}" }
-    body: '{"specversion":"1.0","type":"${type}","source":"https://api.eu.ppro.com","id":"${event}","time":"2026-01-01T00:00:00Z","data":{"paymentChargeId":"${transaction}","merchantPaymentChargeReference":"${order}","amount":{"value":${amount},"currency":"${currency}"},"paymentChargeStatus":"CAPTURED"}}'
+    body: '{"specversion":"1.0","type":"${type}","source":"https://api.eu.ppro.com","id":"${event}","time":"${day}T00:00:00Z","data":{"paymentChargeId":"${transaction}","merchantPaymentChargeReference":"${order}","amount":{"value":${amount},"currency":"${currency}"},"paymentChargeStatus":"CAPTURED"}}'
 
 page:
   key-secrets-zh: "webhook 密钥"

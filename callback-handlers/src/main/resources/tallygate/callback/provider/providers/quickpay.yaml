@@ -35,7 +35,7 @@ events:
 samples:
   - defaults: { type: capture, currency: DKK }
     headers: { Content-Type: application/json, QuickPay-Checksum-Sha256: "${signature}" }
-    body: '{"id":${transaction},"order_id":"${order}","accepted":true,"type":"Payment","variables":{"event":"${event}"},"operations":[{"id":1,"type":"authorize","amount":${amount},"pending":false,"qp_status_code":"20000"},{"id":2,"type":"${type}","amount":${amount},"pending":false,"qp_status_code":"20000","created_at":"2026-01-01T00:00:00+00:00"}],"test_mode":false,"currency":"${currency}","state":"processed","created_at":"2026-01-01T00:00:00Z"}'
+    body: '{"id":${transaction},"order_id":"${order}","accepted":true,"type":"Payment","variables":{"event":"${event}"},"operations":[{"id":1,"type":"authorize","amount":${amount},"pending":false,"qp_status_code":"20000"},{"id":2,"type":"${type}","amount":${amount},"pending":false,"qp_status_code":"20000","created_at":"${day}T00:00:00+00:00"}],"test_mode":false,"currency":"${currency}","state":"processed","created_at":"${day}T00:00:00Z"}'
 
 page:
   key-secrets-zh: "商户的 private key（不是 API key）"

@@ -46,7 +46,7 @@ samples:
   - defaults: { type: PAYMENT_COMPLETED, currency: USD }
     unit: major
     headers: { Content-Type: application/json, salt: "${nonce}", timestamp: "${ts}", signature: "${signature}" }
-    body: '{"id":"${event}","type":"${type}","data":{"id":"${transaction}","amount":${amount},"currency_code":"${currency}","merchant_reference_id":"${order}","status":"CLO"},"trigger_operation_id":"0f9c","status":"NEW","created_at":1767225600}'
+    body: '{"id":"${event}","type":"${type}","data":{"id":"${transaction}","amount":${amount},"currency_code":"${currency}","merchant_reference_id":"${order}","status":"CLO"},"trigger_operation_id":"0f9c","status":"NEW","created_at":${day-epoch}}'
 
 page:
   key-access-key-zh: "access key；参与签名"

@@ -52,7 +52,7 @@ events:
 samples:
   - defaults: { type: payment.captured, currency: INR }
     headers: { Content-Type: application/json, X-Razorpay-Event-Id: "${event}", X-Razorpay-Signature: "${signature}" }
-    body: '{"entity":"event","account_id":"acc_shop0001","event":"${type}","contains":["payment"],"payload":{"payment":{"entity":{"id":"${transaction}","entity":"payment","amount":${amount},"currency":"${currency}","status":"captured","order_id":"${order}","method":"upi","captured":true,"created_at":1767225590}}},"created_at":1767225600}'
+    body: '{"entity":"event","account_id":"acc_shop0001","event":"${type}","contains":["payment"],"payload":{"payment":{"entity":{"id":"${transaction}","entity":"payment","amount":${amount},"currency":"${currency}","status":"captured","order_id":"${order}","method":"upi","captured":true,"created_at":${day-epoch}}}},"created_at":${day-epoch}}'
 
 page:
   key-secrets-zh: "webhook 的密钥（不是 API 密钥）；请保留旧密钥，较早事件的重发仍用旧密钥签名"

@@ -45,7 +45,7 @@ events:
 samples:
   - defaults: { type: payment.updated, currency: USD }
     headers: { Content-Type: application/json, square-retry-number: "${delivery}", x-square-hmacsha256-signature: "${signature}" }
-    body: '{"merchant_id":"MLSHOP00001","type":"${type}","event_id":"${event}","created_at":"2026-01-01T00:00:00.000Z","data":{"type":"payment","id":"${transaction}","object":{"payment":{"id":"${transaction}","amount_money":{"amount":${amount},"currency":"${currency}"},"status":"COMPLETED","order_id":"sq-${order}","reference_id":"${order}"}}}}'
+    body: '{"merchant_id":"MLSHOP00001","type":"${type}","event_id":"${event}","created_at":"${day}T00:00:00.000Z","data":{"type":"payment","id":"${transaction}","object":{"payment":{"id":"${transaction}","amount_money":{"amount":${amount},"currency":"${currency}"},"status":"COMPLETED","order_id":"sq-${order}","reference_id":"${order}"}}}}'
 
 page:
   key-secrets-zh: "webhook 订阅的签名密钥"

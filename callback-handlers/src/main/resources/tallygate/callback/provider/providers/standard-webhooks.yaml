@@ -42,11 +42,11 @@ samples:
   - mode: v1
     defaults: { type: payment.succeeded, currency: EUR }
     headers: { Content-Type: application/json, webhook-id: "${event}", webhook-timestamp: "${ts}", webhook-signature: "v1,${signature}" }
-    body: '{"type":"${type}","timestamp":"2026-01-01T00:00:00.000Z","data":{"id":"${transaction}","order_id":"${order}","amount":${amount},"currency":"${currency}","status":"succeeded"}}'
+    body: '{"type":"${type}","timestamp":"${day}T00:00:00.000Z","data":{"id":"${transaction}","order_id":"${order}","amount":${amount},"currency":"${currency}","status":"succeeded"}}'
   - mode: v1a
     defaults: { type: payment.succeeded, currency: EUR }
     headers: { Content-Type: application/json, webhook-id: "${event}", webhook-timestamp: "${ts}", webhook-signature: "v1a,${signature}" }
-    body: '{"type":"${type}","timestamp":"2026-01-01T00:00:00.000Z","data":{"id":"${transaction}","order_id":"${order}","amount":${amount},"currency":"${currency}","status":"succeeded"}}'
+    body: '{"type":"${type}","timestamp":"${day}T00:00:00.000Z","data":{"id":"${transaction}","order_id":"${order}","amount":${amount},"currency":"${currency}","status":"succeeded"}}'
 
 page:
   key-secrets-zh: "密钥（whsec_ 加 Base64，使用前解码）与公钥（whpk_ 加 Base64）"

@@ -100,7 +100,7 @@ samples:
         "id": "${event}",
         "object": "event",
         "api_version": "2024-06-20",
-        "created": 1767225600,
+        "created": ${day-epoch},
         "data": {
           "object": {
             "id": "${transaction}",

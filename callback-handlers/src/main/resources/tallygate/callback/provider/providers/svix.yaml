@@ -62,7 +62,7 @@ samples:
   - mode: svix v1
     defaults: { type: payment.succeeded, currency: EUR }
     headers: { Content-Type: application/json, svix-id: "${event}", svix-timestamp: "${ts}", svix-signature: "v1,${signature}" }
-    body: '{"type":"${type}","timestamp":"2026-01-01T00:00:00.000Z","data":{"id":"${transaction}","order_id":"${order}","amount":${amount},"currency":"${currency}","status":"succeeded"}}'
+    body: '{"type":"${type}","timestamp":"${day}T00:00:00.000Z","data":{"id":"${transaction}","order_id":"${order}","amount":${amount},"currency":"${currency}","status":"succeeded"}}'
 
 page:
   key-secrets-zh: "端点密钥（whsec_ 加 Base64，使用前解码）与公钥（whpk_ 加 Base64）"

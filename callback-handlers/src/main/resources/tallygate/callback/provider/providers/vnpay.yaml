@@ -40,7 +40,7 @@ samples:
   - defaults: { type: "00", currency: VND }
     unit: hundredths
     method: GET
-    query: "vnp_Amount=${amount}&vnp_BankCode=NCB&vnp_OrderInfo=${event}&vnp_PayDate=20260101080000&vnp_ResponseCode=${type}&vnp_TmnCode=SHOP0001&vnp_TransactionNo=${transaction}&vnp_TransactionStatus=00&vnp_TxnRef=${order}&vnp_SecureHash=${signature}"
+    query: "vnp_Amount=${amount}&vnp_BankCode=NCB&vnp_OrderInfo=${event}&vnp_PayDate=${day-digits}080000&vnp_ResponseCode=${type}&vnp_TmnCode=SHOP0001&vnp_TransactionNo=${transaction}&vnp_TransactionStatus=00&vnp_TxnRef=${order}&vnp_SecureHash=${signature}"
 
 page:
   key-secrets-zh: "VNPAY 提供的 hash secret（vnp_HashSecret）"

@@ -33,7 +33,7 @@ events:
 samples:
   - defaults: { type: "transfers#state-change" }
     headers: { Content-Type: application/json, X-Delivery-Id: "${event}", X-Signature-SHA256: "${signature}" }
-    body: '{"data":{"resource":{"id":${transaction},"profile_id":222,"account_id":333,"type":"transfer"},"current_state":"outgoing_payment_sent","previous_state":"funds_converted","occurred_at":"2026-01-01T00:00:00Z"},"subscription_id":"01234567-0000-0000-0000-000000000001","event_type":"${type}","schema_version":"2.0.0","sent_at":"${iso}"}'
+    body: '{"data":{"resource":{"id":${transaction},"profile_id":222,"account_id":333,"type":"transfer"},"current_state":"outgoing_payment_sent","previous_state":"funds_converted","occurred_at":"${day}T00:00:00Z"},"subscription_id":"01234567-0000-0000-0000-000000000001","event_type":"${type}","schema_version":"2.0.0","sent_at":"${iso}"}'
 
 page:
   key-public-key-zh: "Wise 为该环境公布的公钥（PEM）；可同时填写多把"

@@ -55,7 +55,7 @@ answers:
 samples:
   - defaults: { type: payment.paid, currency: EUR }
     headers: { Content-Type: application/json, X-GCS-KeyId: "${key-id}", X-GCS-Signature: "${signature}" }
-    body: '{"apiVersion":"v1","id":"${event}","created":"2026-01-01T00:00:00.000+0100","merchantId":"20001","type":"${type}","payment":{"id":"${transaction}","paymentOutput":{"amountOfMoney":{"amount":${amount},"currencyCode":"${currency}"},"references":{"merchantReference":"${order}"}},"status":"PAID"}}'
+    body: '{"apiVersion":"v1","id":"${event}","created":"${day}T00:00:00.000+0100","merchantId":"20001","type":"${type}","payment":{"id":"${transaction}","paymentOutput":{"amountOfMoney":{"amount":${amount},"currencyCode":"${currency}"},"references":{"merchantReference":"${order}"}},"status":"PAID"}}'
 
 page:
   key-secrets-by-id-zh: "按 key id 的 webhook 密钥，见 Configuration Center"

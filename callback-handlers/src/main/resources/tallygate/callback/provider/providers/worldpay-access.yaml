@@ -35,7 +35,7 @@ answers:
 samples:
   - defaults: { type: sentForSettlement, currency: GBP }
     headers: { Content-Type: application/json, Event-Signature: "key1/SHA256/${signature}" }
-    body: '{"eventId":"${event}","eventTimestamp":"2026-01-01T00:00:00.000Z","eventDetails":{"classification":"payment","downstreamReference":"${transaction}","transactionReference":"${order}","type":"${type}","amount":{"value":${amount},"currency":"${currency}"},"date":"2026-01-01"}}'
+    body: '{"eventId":"${event}","eventTimestamp":"${day}T00:00:00.000Z","eventDetails":{"classification":"payment","downstreamReference":"${transaction}","transactionReference":"${order}","type":"${type}","amount":{"value":${amount},"currency":"${currency}"},"date":"${day}"}}'
 
 page:
   key-secrets-zh: "事件签名密钥，通常为十六进制"

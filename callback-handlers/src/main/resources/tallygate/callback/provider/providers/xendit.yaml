@@ -35,7 +35,7 @@ samples:
   - defaults: { type: PAID, currency: IDR }
     unit: major
     headers: { Content-Type: application/json, webhook-id: "${event}", x-callback-token: "${signature}" }
-    body: '{"id":"${transaction}","external_id":"${order}","user_id":"u1","payment_method":"BANK_TRANSFER","status":"${type}","merchant_name":"Shop","amount":${amount},"paid_amount":${amount},"paid_at":"2026-01-01T00:00:00.000Z","currency":"${currency}"}'
+    body: '{"id":"${transaction}","external_id":"${order}","user_id":"u1","payment_method":"BANK_TRANSFER","status":"${type}","merchant_name":"Shop","amount":${amount},"paid_amount":${amount},"paid_at":"${day}T00:00:00.000Z","currency":"${currency}"}'
 
 page:
   key-secrets-zh: "账户的 webhook 校验 token；这是唯一的证明，报文体不签名"

@@ -37,7 +37,7 @@ samples:
   - defaults: { type: "1", currency: VND }
     unit: major
     headers: { Content-Type: application/json }
-    body: '{"data":"{\"app_id\":2554,\"app_trans_id\":\"${order}\",\"app_user\":\"${event}\",\"amount\":${amount},\"embed_data\":\"{}\",\"item\":\"[]\",\"zp_trans_id\":${transaction},\"server_time\":1767225600000,\"channel\":38}","mac":"${signature}","type":${type}}'
+    body: '{"data":"{\"app_id\":2554,\"app_trans_id\":\"${order}\",\"app_user\":\"${event}\",\"amount\":${amount},\"embed_data\":\"{}\",\"item\":\"[]\",\"zp_trans_id\":${transaction},\"server_time\":${day-epoch}000,\"channel\":38}","mac":"${signature}","type":${type}}'
 
 page:
   key-secrets-zh: "应用的 key2（key1 用于签名请求）"

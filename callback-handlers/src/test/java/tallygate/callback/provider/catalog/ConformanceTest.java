@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -205,6 +207,19 @@ class ConformanceTest {
         assertSameEvents(
                 made.genuine(made.request()).events(),
                 made.genuine(later, Made.NOW.plusSeconds(60)).events());
+    }
+
+    /** A gateway holds back what is older than its dedup memory, so a sample with a date of its own would end the demo one day. */
+    @ParameterizedTest
+    @MethodSource("signed")
+    void aMadeEventIsNeverOld(SampleEndpoint endpoint) {
+        Made made = Made.of(endpoint);
+        Instant at = Made.NOW.plus(Duration.ofDays(10));
+        for (PaymentEvent event :
+                made.genuine(made.maker().genuine(Made.EVENT, Made.URL, at), at).events()) {
+            assertThat(event.occurredAt().orElse(at))
+                    .isBetween(at.minus(Duration.ofDays(2)), at.plus(Duration.ofDays(1)));
+        }
     }
 
     private static void assertSameEvents(List<PaymentEvent> first, List<PaymentEvent> second) {
