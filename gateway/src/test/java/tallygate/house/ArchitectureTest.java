@@ -149,7 +149,9 @@ class ArchitectureTest {
                     "a temporal setter of PreparedStatement",
                     call -> call.getTargetOwner().isAssignableTo(PreparedStatement.class)
                             && Set.of("setTimestamp", "setDate", "setTime", "setObject")
-                                    .contains(call.getTarget().getName())));
+                                    .contains(call.getTarget().getName())
+                            // Only setObject can say that bytes are a blob; this method is given nothing but bytes.
+                            && !call.getOrigin().getFullName().equals("tallygate.gateway.mysql.Params.add([B, int)")));
 
     @ArchTest
     static final ArchRule clocksAreHandedIn = noClasses()

@@ -6,7 +6,7 @@ final class AdminSql {
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.biz_type, t.biz_id, t.event_id, t.event_type,
                t.provider_txn_id, t.amount_minor, t.currency, t.effect_key, t.effect_of, t.status, t.retry_count,
                t.attempts, t.crashes, t.next_retry_time, t.lease_owner, t.lease_epoch, t.wait_reason, t.last_error,
-               t.last_outcome, t.created_at, t.updated_at, t.overlong, f.effect_key
+               t.last_outcome, t.created_at, t.updated_at, t.overlong, f.effect_key, f.overlong
           FROM async_task t
           LEFT JOIN async_task f ON f.id = t.effect_of
         """;

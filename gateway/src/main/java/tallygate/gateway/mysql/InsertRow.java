@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.task.NewTask;
@@ -119,8 +120,20 @@ record InsertRow(
         }
     }
 
-    /** @param seal what of the payment is stored in clear */
-    void bind(Params to, PayloadSeal seal) throws SQLException {
+    /**
+     * @param rows as many as {@link IntakeSql#INSERT} has a size for
+     * @param seal what of the payment is stored in clear
+     * @return whether all of them were new
+     */
+    static boolean insert(Session session, List<InsertRow> rows, PayloadSeal seal) throws SQLException {
+        Params params = session.prepare(IntakeSql.INSERT.exactly(rows.size()));
+        for (InsertRow row : rows) {
+            row.bind(params, seal);
+        }
+        return params.update() == rows.size();
+    }
+
+    private void bind(Params to, PayloadSeal seal) throws SQLException {
         PaymentEvent event = task.event();
         Overlong overlong = new Overlong();
         to.add(id.value());
@@ -135,7 +148,7 @@ record InsertRow(
                 .filter(at -> at.isAfter(OCCURRED_MIN) && at.isBefore(OCCURRED_MAX))
                 .map(Params::text)
                 .orElse(null));
-        to.add(event.digest());
+        to.addBlob(event.digest());
         bindEffect(to, overlong);
         to.add(status.code())
                 .add(epoch)
@@ -149,7 +162,7 @@ record InsertRow(
             bindSealed(to, seal, overlong);
         } else {
             bindRequest(to);
-            to.addOrNull(isContentTheBody() ? null : event.content());
+            to.addBlob(isContentTheBody() ? null : event.content());
             to.addOrNull(overlong.bytes()).add(0);
         }
     }
@@ -164,7 +177,7 @@ record InsertRow(
     }
 
     private static void key(Params to, Overlong overlong, String column, String text) throws SQLException {
-        to.add(overlong.column(column, text));
+        to.addBlob(overlong.column(column, text));
     }
 
     /** Where it came to: nothing of the payment. */
@@ -192,7 +205,7 @@ record InsertRow(
         to.addOrNull((byte[]) null)
                 .addOrNull((byte[]) null)
                 .addBytes(request.remoteAddress())
-                .add(sealed.bytes())
+                .addBlob(sealed.bytes())
                 .addOrNull((byte[]) null)
                 .addOrNull(overlong.bytes())
                 .add(sealed.key());
@@ -201,8 +214,8 @@ record InsertRow(
     private void bindRequest(Params to) throws SQLException {
         RawRequest request = task.request();
         to.addBytes(request.target())
-                .add(RequestBytes.headers(request.headers()))
+                .addBlob(RequestBytes.headers(request.headers()))
                 .addBytes(request.remoteAddress())
-                .add(request.body());
+                .addBlob(request.body());
     }
 }

@@ -29,11 +29,11 @@ final class IntakeSql {
          WHERE source = ? AND event_id IN ((…))
         """, "?");
 
-    static final String BY_EFFECT = """
-        SELECT id
+    static final Shapes BY_EFFECT = Shapes.of("""
+        SELECT effect_key, id
           FROM async_task
-         WHERE effect_key = ?
-        """;
+         WHERE effect_key IN ((…))
+        """, "?");
 
     /** By primary key, as all changes of leased tasks: see {@link WorkSql}. */
     static final Shapes RELEASE = Shapes.of("""

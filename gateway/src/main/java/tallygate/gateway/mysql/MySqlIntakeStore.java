@@ -56,11 +56,7 @@ final class MySqlIntakeStore implements IntakeStore {
     private List<Insertion> insert(Session session, List<List<InsertRow>> statements, long owner) throws SQLException {
         List<Insertion> answers = new ArrayList<>();
         for (List<InsertRow> rows : statements) {
-            Params params = session.prepare(IntakeSql.INSERT.exactly(rows.size()));
-            for (InsertRow row : rows) {
-                row.bind(params, seal);
-            }
-            if (params.update() == rows.size()) {
+            if (InsertRow.insert(session, rows, seal)) {
                 for (InsertRow row : rows) {
                     answers.add(new Insertion.Fresh(row.id()));
                 }
@@ -119,9 +115,7 @@ final class MySqlIntakeStore implements IntakeStore {
     }
 
     private Insertion quarantine(Session session, InsertRow row, NewTask task, String why) throws SQLException {
-        Params params = session.prepare(IntakeSql.INSERT.exactly(1));
-        row.bind(params, seal);
-        if (params.update() == 1) {
+        if (InsertRow.insert(session, List.of(row), seal)) {
             return new Insertion.Quarantined(row.id(), why);
         }
         Settling settling = new Settling(session, newIds, 0, seal);

@@ -26,12 +26,16 @@ final class Params {
     private static final Object NULL_TEXT = new Object();
     private static final Object NULL_BYTES = new Object();
 
+    /** Of blobs that stay bound after an execution: the insert has 48 sizes, and each would keep its last bodies alive. */
+    private static final int KEPT_BYTES_MAX = 512 << 10;
+
     private final PreparedStatement statement;
     /** What each place holds since the last execution. */
     private @Nullable Object[] bound = new Object[8];
 
     private long[] numbers = new long[8];
     private int last;
+    private long blobBytes;
 
     Params(PreparedStatement statement) {
         this.statement = statement;
@@ -40,6 +44,7 @@ final class Params {
     /** For the next execution: binding begins with the first place again. */
     Params fromFirst() {
         last = 0;
+        blobBytes = 0;
         return this;
     }
 
@@ -79,10 +84,26 @@ final class Params {
 
     /** @param value nobody may write to it any more: it is compared with the next one */
     Params add(byte[] value) throws SQLException {
+        return add(value, Types.VARBINARY);
+    }
+
+    /**
+     * Bytes that are stored and never compared. The driver sends others as text, of which MariaDB decodes every character: a
+     * twelfth of what a row costs it.
+     */
+    Params addBlob(byte @Nullable [] value) throws SQLException {
+        if (value == null) {
+            return addNull(NULL_BYTES, Types.VARBINARY);
+        }
+        blobBytes += value.length;
+        return add(value, Types.LONGVARBINARY);
+    }
+
+    private Params add(byte[] value, int type) throws SQLException {
         int place = next();
         if (!(bound[place] instanceof byte[] before && Arrays.equals(value, before))) {
             bound[place] = null;
-            statement.setBytes(last, value);
+            statement.setObject(last, value, type);
             bound[place] = value;
         }
         return this;
@@ -146,7 +167,12 @@ final class Params {
 
     /** @return affected rows: really changed ones */
     int update() throws SQLException {
-        return statement.executeUpdate();
+        int affected = statement.executeUpdate();
+        if (blobBytes > KEPT_BYTES_MAX) {
+            Arrays.fill(bound, null);
+            statement.clearParameters();
+        }
+        return affected;
     }
 
     /** The number that the last inserted row was given. Of {@link Session#prepareForKey}. */

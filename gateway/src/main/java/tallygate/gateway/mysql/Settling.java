@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql;
 
+import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
@@ -44,6 +46,9 @@ final class Settling {
                 .filter(row -> !isMine(row, byId.get(row.id())))
                 .map(row -> StoredRow.Key.of(row.task()))
                 .toList());
+        Map<DedupKey, Insertion> linked = link(rows.stream()
+                .filter(row -> !byId.containsKey(row.id()) && !byKey.containsKey(StoredRow.Key.of(row.task())))
+                .toList());
         List<Insertion> answers = new ArrayList<>(rows.size());
         for (InsertRow row : rows) {
             StoredRow own = byId.get(row.id());
@@ -52,9 +57,35 @@ final class Settling {
                 continue;
             }
             StoredRow stored = byKey.get(StoredRow.Key.of(row.task()));
-            answers.add(stored != null ? known(row.task(), stored) : insertAlone(row, own != null));
+            Insertion answer = stored != null
+                    ? known(row.task(), stored)
+                    : linked.get(row.task().key());
+            answers.add(answer != null ? answer : insertAlone(row, own != null));
         }
         return answers;
+    }
+
+    /**
+     * Stores together the rows whose effects other tasks have. They are no exception: Stripe tells of one payment in up to three
+     * events. The rows of a statement in which one was overtaken get no answer here, and are asked about one by one.
+     */
+    private Map<DedupKey, Insertion> link(List<InsertRow> absent) throws SQLException {
+        Map<DedupKey, Insertion> answers = new HashMap<>();
+        List<InsertRow> rest = linkedToHolders(absent);
+        while (!rest.isEmpty()) {
+            List<InsertRow> rows = rest.subList(0, IntakeSql.INSERT.fit(rest.size()));
+            if (InsertRow.insert(session, rows, seal)) {
+                rows.forEach(row -> answers.put(row.task().key(), inserted(row)));
+            }
+            rest = rest.subList(rows.size(), rest.size());
+        }
+        return answers;
+    }
+
+    private static Insertion inserted(InsertRow row) {
+        return row.effectOf()
+                .<Insertion>map(first -> new Insertion.EffectTaken(row.id(), first))
+                .orElseGet(() -> new Insertion.Fresh(row.id()));
     }
 
     private static boolean isMine(InsertRow row, @org.jspecify.annotations.Nullable StoredRow stored) {
@@ -91,7 +122,7 @@ final class Settling {
 
     /** The row of a conflict. */
     static byte[] ofConflict(TaskId task, byte[] digest) {
-        byte[] id = java.nio.ByteBuffer.allocate(8).putLong(task.value()).array();
+        byte[] id = ByteBuffer.allocate(8).putLong(task.value()).array();
         return PayloadSeal.bound("callback_conflict", id, digest);
     }
 
@@ -99,13 +130,10 @@ final class Settling {
     private Insertion insertAlone(InsertRow first, boolean isIdTaken) throws SQLException {
         InsertRow row = isIdTaken ? renumbered(first) : first;
         for (int i = 0; i < TRIES_MAX; i++) {
-            Optional<TaskId> holder = effectHolder(row.task());
-            InsertRow attempt = holder.isPresent() ? row.linkedTo(holder.get()) : row;
-            Params params = session.prepare(IntakeSql.INSERT.exactly(1));
-            attempt.bind(params, seal);
-            if (params.update() == 1) {
-                return holder.<Insertion>map(of -> new Insertion.EffectTaken(attempt.id(), of))
-                        .orElseGet(() -> new Insertion.Fresh(attempt.id()));
+            InsertRow attempt =
+                    linkedToHolders(List.of(row)).stream().findFirst().orElse(row);
+            if (InsertRow.insert(session, List.of(attempt), seal)) {
+                return inserted(attempt);
             }
             StoredRow stored = byKey(List.of(StoredRow.Key.of(row.task()))).get(StoredRow.Key.of(row.task()));
             if (stored != null) {
@@ -130,14 +158,31 @@ final class Settling {
         return row.withId(id);
     }
 
-    private Optional<TaskId> effectHolder(NewTask task) throws SQLException {
-        if (task.effectKey().isEmpty()) {
-            return Optional.empty();
+    /** Those of the rows whose effect a stored task has, each linked to it; in their order. */
+    private List<InsertRow> linkedToHolders(List<InsertRow> rows) throws SQLException {
+        List<InsertRow> claiming =
+                rows.stream().filter(row -> !row.task().effectKey().isEmpty()).toList();
+        if (claiming.isEmpty()) {
+            return List.of();
         }
-        Params params = session.prepare(IntakeSql.BY_EFFECT).add(Keys.column(task.effectKey()));
-        try (ResultSet rows = params.query()) {
-            return rows.next() ? Optional.of(new TaskId(rows.getLong(1))) : Optional.empty();
+        Params params = session.prepare(IntakeSql.BY_EFFECT.atLeast(claiming.size()));
+        for (int i = 0; i < Shapes.up(claiming.size()); i++) {
+            params.add(effect(claiming.get(Math.min(i, claiming.size() - 1))));
         }
+        Map<ByteBuffer, TaskId> holders = new HashMap<>();
+        try (ResultSet found = params.query()) {
+            while (found.next()) {
+                holders.put(ByteBuffer.wrap(found.getBytes(1)), new TaskId(found.getLong(2)));
+            }
+        }
+        return claiming.stream()
+                .flatMap(row ->
+                        Optional.ofNullable(holders.get(ByteBuffer.wrap(effect(row)))).map(row::linkedTo).stream())
+                .toList();
+    }
+
+    private static byte[] effect(InsertRow row) {
+        return Keys.column(row.task().effectKey());
     }
 
     Map<TaskId, StoredRow> byId(List<TaskId> ids) throws SQLException {

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ final class TaskRows {
         long effectOf = row.getLong(14);
         String effectKey = effectOf == 0
                 ? LeasedRows.key(row, 13, "effect_key", overlong)
-                : new String(LeasedRows.bytes(row, 28), StandardCharsets.UTF_8);
+                : LeasedRows.key(row, 28, "effect_key", row.getBytes(29));
         String lastError = row.getString(23);
         return new TaskRow(
                 new TaskId(row.getLong(1)),

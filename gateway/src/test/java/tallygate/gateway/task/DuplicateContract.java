@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -156,6 +157,31 @@ interface DuplicateContract extends StoreContract {
         NewTask two = Samples.leased(rig().ids().next(), "b").having("k").task();
         assertThat(rig().intake().insert(List.of(one, two), StoreRig.ME, StoreRig.LEASE))
                 .containsExactly(new Insertion.Fresh(one.id()), new Insertion.EffectTaken(two.id(), one.id()));
+    }
+
+    @Test
+    default void eachOfManySecondNoticesIsLinkedToItsOwnFirst() {
+        List<NewTask> firsts = notices("a");
+        List<NewTask> seconds = notices("b");
+        rig().intake().insert(firsts, StoreRig.ME, StoreRig.LEASE);
+        List<Insertion> linked = IntStream.range(0, firsts.size())
+                .<Insertion>mapToObj(i -> new Insertion.EffectTaken(
+                        seconds.get(i).id(), firsts.get(i).id()))
+                .toList();
+
+        assertThat(rig().intake().insert(seconds, StoreRig.ME, StoreRig.LEASE)).isEqualTo(linked);
+        assertThat(rig().intake().insert(seconds, StoreRig.ME, StoreRig.LEASE))
+                .as("the same again")
+                .isEqualTo(linked);
+    }
+
+    /** Of as many payments as fit no one statement; some effect keys are longer than their column. */
+    private List<NewTask> notices(String prefix) {
+        return IntStream.range(10, 47)
+                .mapToObj(i -> Samples.leased(rig().ids().next(), prefix + i)
+                        .having("付".repeat(2 * i) + i)
+                        .task())
+                .toList();
     }
 
     @Test

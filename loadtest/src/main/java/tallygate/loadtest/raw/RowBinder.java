@@ -3,6 +3,7 @@ package tallygate.loadtest.raw;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.List;
 
 /** Binds rows of a shape; the same number always gives the same row. */
@@ -33,7 +34,7 @@ final class RowBinder {
             case Column.Fill.Spread spread -> {
                 String value = spread.prefix() + spreadDigits(row);
                 switch (spread.kind()) {
-                    case BYTES -> statement.setBytes(place, value.getBytes(StandardCharsets.ISO_8859_1));
+                    case BYTES -> bind(statement, place, spread.kind(), value.getBytes(StandardCharsets.ISO_8859_1));
                     case TEXT, NUMBER -> statement.setString(place, value);
                 }
             }
@@ -47,7 +48,8 @@ final class RowBinder {
         switch (kind) {
             case NUMBER -> statement.setLong(place, (Long) value);
             case TEXT -> statement.setString(place, (String) value);
-            case BYTES -> statement.setBytes(place, (byte[]) value);
+            // As a blob, which the server does not decode: the gateway sends its bytes so.
+            case BYTES -> statement.setObject(place, value, Types.LONGVARBINARY);
         }
     }
 

@@ -1,0 +1,69 @@
+package tallygate.gateway.mysql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.lang.ref.WeakReference;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tallygate.gateway.task.Insertion;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.Samples;
+import tallygate.gateway.task.StoreRig;
+
+/** What a batch costs, in things that can be counted. */
+class InsertCostTest {
+    private final RealRig rig = new RealRig(TestDatabases.embedded());
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @Test
+    void secondNoticesOfPaymentsShareOneCommit() throws SQLException {
+        rig.intake().insert(notices("a"), StoreRig.ME, StoreRig.LEASE);
+        long before = inserts();
+
+        assertThat(rig.intake().insert(notices("b"), StoreRig.ME, StoreRig.LEASE))
+                .hasOnlyElementsOfType(Insertion.EffectTaken.class);
+        assertThat(inserts() - before)
+                .as("the insert that finds the effects taken, and the one that links")
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aLargeBodyIsNotKeptAliveByTheStatementThatStoredIt() {
+        WeakReference<byte[]> body = storeLarge();
+        await().until(() -> {
+            System.gc();
+            return body.refersTo(null);
+        });
+
+        NewTask next = Samples.due(rig.ids().next(), "next").task();
+        assertThat(rig.insert(next)).as("what was the same is bound anew").isEqualTo(new Insertion.Fresh(next.id()));
+    }
+
+    private WeakReference<byte[]> storeLarge() {
+        NewTask task = Samples.due(rig.ids().next(), "large")
+                .saying("x".repeat(1 << 20))
+                .task();
+        rig.insert(task);
+        return new WeakReference<>(task.request().body());
+    }
+
+    private List<NewTask> notices(String prefix) {
+        return IntStream.range(100, 164)
+                .mapToObj(i -> Samples.due(rig.ids().next(), prefix + i)
+                        .having("paid:" + i)
+                        .task())
+                .toList();
+    }
+
+    private long inserts() throws SQLException {
+        return ServerReads.counted(rig.database(), "'COM_INSERT'");
+    }
+}
