@@ -128,6 +128,9 @@ public final class CallbackIntake implements RequestHandler {
             reception.refuseClient();
         } else if (!reception.mayBeJudged()) {
             reception.turnAway();
+        } else if (parts.writers().areOverloaded()) {
+            // Judging what cannot be stored would take the processor from what can.
+            reception.tryAgain(Shed.QUEUE_FULL);
         } else if (endpoint.bound().isSlow()) {
             judgeAside(reception);
         } else {

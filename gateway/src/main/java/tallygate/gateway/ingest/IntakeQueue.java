@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * too.
  */
 final class IntakeQueue {
+    private final int rowsUsual;
     private final long bytesMax;
     /** Set by the writer; what is in the queue stays when it sinks. */
     private volatile int rowsMax;
@@ -21,6 +22,7 @@ final class IntakeQueue {
     private final AtomicLong bytes = new AtomicLong();
 
     IntakeQueue(int rowsMax, long bytesMax) {
+        this.rowsUsual = rowsMax;
         this.rowsMax = rowsMax;
         this.bytesMax = bytesMax;
     }
@@ -50,6 +52,12 @@ final class IntakeQueue {
 
     int bound() {
         return rowsMax;
+    }
+
+    /** Full although it is kept short: more has come than is committed, for longer than a burst lasts. */
+    boolean isOverloaded() {
+        int bound = rowsMax;
+        return bound < rowsUsual && rows.get() >= bound;
     }
 
     /** Moves everything to the end of the deque, oldest first. For the writer only. */

@@ -26,6 +26,16 @@ final class Writers {
         return writers.get(Math.floorMod(hash >>> 16, count)).offer(pending, now);
     }
 
+    /** True while none of them would take a new event, whichever it is. */
+    boolean areOverloaded() {
+        for (Writer writer : writers) {
+            if (!writer.core().queue().isOverloaded()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     List<WriterCore> cores() {
         return writers.stream().map(Writer::core).toList();
     }

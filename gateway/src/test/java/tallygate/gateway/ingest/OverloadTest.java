@@ -64,6 +64,24 @@ class OverloadTest {
     }
 
     @Test
+    void whatCannotBeStoredIsNotJudged() {
+        runFor(Duration.ofSeconds(3));
+        arriveFor(Duration.ofMillis(200));
+        double shed = rig.count("tallygate.callbacks.shed", "cause", "queue-full");
+
+        rig.post("forged");
+        assertThat(rig.count("tallygate.callbacks.shed", "cause", "queue-full")).isEqualTo(shed + 1);
+        assertThat(rig.count("tallygate.callbacks", "endpoint", "shop", "answer", "refused"))
+                .isZero();
+
+        between = Duration.ofMillis(5);
+        runFor(Duration.ofSeconds(1));
+        rig.post("forged");
+        assertThat(rig.count("tallygate.callbacks", "endpoint", "shop", "answer", "refused"))
+                .isOne();
+    }
+
+    @Test
     void aPauseOfTheDatabaseSendsNobodyAway() {
         between = Duration.ofNanos(1_000_000_000 / (CAPACITY_PER_SECOND / 4));
         runFor(Duration.ofSeconds(1));
