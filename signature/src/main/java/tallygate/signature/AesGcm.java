@@ -12,6 +12,8 @@ public final class AesGcm implements AeadCipher {
     private static final int TAG_BYTES = TAG_BITS / 8;
 
     private final SecretKeySpec key;
+    /** Finding a cipher and scheduling its key cost more than opening a callback does. */
+    private final ThreadLocal<Cipher> openers = ThreadLocal.withInitial(AesGcm::cipher);
 
     /** @param key 16, 24 or 32 bytes */
     public AesGcm(byte[] key) {
@@ -27,7 +29,7 @@ public final class AesGcm implements AeadCipher {
             return Optional.empty();
         }
         try {
-            return Optional.of(run(Cipher.DECRYPT_MODE, nonce, associatedData, ciphertext));
+            return Optional.of(run(openers.get(), Cipher.DECRYPT_MODE, nonce, associatedData, ciphertext));
         } catch (GeneralSecurityException e) {
             return Optional.empty();
         }
@@ -36,17 +38,25 @@ public final class AesGcm implements AeadCipher {
     @Override
     public byte[] encrypt(byte[] nonce, byte[] associatedData, byte[] plaintext) {
         try {
-            return run(Cipher.ENCRYPT_MODE, nonce, associatedData, plaintext);
+            return run(cipher(), Cipher.ENCRYPT_MODE, nonce, associatedData, plaintext);
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("AES-GCM cannot encrypt with a nonce of " + nonce.length + " bytes", e);
         }
     }
 
-    private byte[] run(int mode, byte[] nonce, byte[] associatedData, byte[] input) throws GeneralSecurityException {
-        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    private byte[] run(Cipher cipher, int mode, byte[] nonce, byte[] associatedData, byte[] input)
+            throws GeneralSecurityException {
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD(associatedData);
         return cipher.doFinal(input);
+    }
+
+    private static Cipher cipher() {
+        try {
+            return Cipher.getInstance("AES/GCM/NoPadding");
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java has no AES-GCM", e);
+        }
     }
 
     @Override

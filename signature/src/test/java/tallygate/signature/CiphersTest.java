@@ -40,6 +40,9 @@ class CiphersTest {
         assertThat(cipher.decrypt(NONCE, CONTEXT, changed)).isEmpty();
         assertThat(cipher.decrypt(NONCE, utf8("refund"), sealed)).isEmpty();
         assertThat(cipher.decrypt(utf8("4bkDeF9zRq1d"), CONTEXT, sealed)).isEmpty();
+        assertThat(cipher.decrypt(NONCE, CONTEXT, sealed))
+                .as("a forgery leaves nothing behind")
+                .contains(TEXT);
     }
 
     @ParameterizedTest

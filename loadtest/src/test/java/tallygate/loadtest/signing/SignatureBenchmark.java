@@ -9,7 +9,9 @@ import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import javax.crypto.Cipher;
 import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -29,7 +31,7 @@ import tallygate.signature.SignatureVerifier;
 import tallygate.signature.SigningKey;
 import tallygate.signature.VerificationKey;
 
-/** What judging a body of 1 KB costs by scheme, and what the same costs with nothing but the JDK's own call around it. */
+/** What judging a body of 1 KB costs by scheme, and what the same costs with nothing but the call of the JDK or Bouncy Castle. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -40,6 +42,7 @@ import tallygate.signature.VerificationKey;
 public class SignatureBenchmark {
     private final byte[] body = new byte[1024];
     private final byte[] timestamp = "1764500000.".getBytes(StandardCharsets.US_ASCII);
+    private final SecretKeySpec aesKey = new SecretKeySpec(new byte[32], "AES");
     private final byte[] nonce = new byte[12];
     private final byte[] associated = "transaction".getBytes(StandardCharsets.US_ASCII);
 
@@ -55,6 +58,9 @@ public class SignatureBenchmark {
     private byte[] sm2Signature;
     private AesGcm aes;
     private byte[] sealed;
+    private Signature bareEcdsa;
+    private Signature bareSm2;
+    private Cipher bareAes;
 
     @Setup
     public void prepare() throws GeneralSecurityException {
@@ -82,6 +88,9 @@ public class SignatureBenchmark {
 
         aes = new AesGcm(new byte[32]);
         sealed = aes.encrypt(nonce, associated, body);
+        bareEcdsa = bare("SHA256withECDSA", ecPair);
+        bareSm2 = bare("SM3withSM2", sm2Pair);
+        bareAes = Cipher.getInstance("AES/GCM/NoPadding");
     }
 
     @Benchmark
@@ -121,6 +130,31 @@ public class SignatureBenchmark {
     @Benchmark
     public byte[] aes256Gcm() {
         return aes.decrypt(nonce, associated, sealed).orElseThrow();
+    }
+
+    @Benchmark
+    public boolean ecdsaP256Bare() throws GeneralSecurityException {
+        bareEcdsa.update(body);
+        return bareEcdsa.verify(ecdsaSignature);
+    }
+
+    @Benchmark
+    public boolean sm2Sm3Bare() throws GeneralSecurityException {
+        bareSm2.update(body);
+        return bareSm2.verify(sm2Signature);
+    }
+
+    @Benchmark
+    public byte[] aes256GcmBare() throws GeneralSecurityException {
+        bareAes.init(Cipher.DECRYPT_MODE, aesKey, new GCMParameterSpec(128, nonce));
+        bareAes.updateAAD(associated);
+        return bareAes.doFinal(sealed);
+    }
+
+    private static Signature bare(String algorithm, KeyPair pair) throws GeneralSecurityException {
+        Signature bare = Signature.getInstance(algorithm, new BouncyCastleProvider());
+        bare.initVerify(pair.getPublic());
+        return bare;
     }
 
     private static KeyPair curve(KeyPairGenerator keys, String name) throws GeneralSecurityException {

@@ -12,11 +12,12 @@ import java.util.Objects;
  * neighbour.
  */
 public final class BusinessDigest {
-    /** Enough for most events. */
-    private static final int FIRST_BYTES = 2_048;
+    private static final int GATHERED_BYTES = 256;
 
-    /** Gathered and hashed at once: one long update costs far less than hundreds of short ones. */
-    private byte[] parts = new byte[FIRST_BYTES];
+    private final MessageDigest digest = sha256();
+
+    /** Short parts are gathered and hashed at once: one long update costs far less than many short ones. */
+    private final byte[] parts = new byte[GATHERED_BYTES];
 
     private int length;
 
@@ -35,10 +36,13 @@ public final class BusinessDigest {
 
     /** The digest; ends this calculation. */
     public byte[] bytes() {
+        flush();
+        return digest.digest();
+    }
+
+    private static MessageDigest sha256() {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(parts, 0, length);
-            return digest.digest();
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("this Java has no SHA-256", e);
         }
@@ -83,17 +87,27 @@ public final class BusinessDigest {
 
     private void part(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        room(Integer.BYTES + bytes.length);
+        room(Integer.BYTES);
         for (int shift = Integer.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
             parts[length++] = (byte) (bytes.length >>> shift);
         }
-        System.arraycopy(bytes, 0, parts, length, bytes.length);
-        length += bytes.length;
+        if (length + bytes.length > parts.length) {
+            flush();
+            digest.update(bytes);
+        } else {
+            System.arraycopy(bytes, 0, parts, length, bytes.length);
+            length += bytes.length;
+        }
     }
 
     private void room(int more) {
         if (length + more > parts.length) {
-            parts = Arrays.copyOf(parts, Math.max(parts.length * 2, length + more));
+            flush();
         }
+    }
+
+    private void flush() {
+        digest.update(parts, 0, length);
+        length = 0;
     }
 }
