@@ -33,7 +33,7 @@ import tallygate.gateway.task.StoreException;
             "Measure this installation: bare HTTP answers, raw durable inserts, the writer without HTTP, the whole"
                     + " gateway under signed callbacks, and the work.",
             "Starts gateways of its own. Without --config on a private MariaDB server; with it in an own schema on the"
-                    + " configured server, dropped at the end. Takes two to three minutes."
+                    + " configured server, dropped at the end. Takes about four minutes."
         },
         footer = {
             "",

@@ -16,6 +16,11 @@ record BenchDatabase(String url, String user, String password, OptionalLong pid)
         return tools.run(secrets(), List.of("query", "--url", url, "--user", user, "--sql", sql));
     }
 
+    /** Drops the run's tasks. The raw loop begins with an empty table, so what is compared with it does, too. */
+    void empty(BenchTools tools) throws InterruptedException {
+        query(tools, "TRUNCATE TABLE async_task");
+    }
+
     /** What the load tools get by their environment. */
     Map<String, String> secrets() {
         return Map.of("PASSWORD", password);

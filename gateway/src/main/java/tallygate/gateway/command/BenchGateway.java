@@ -19,7 +19,6 @@ final class BenchGateway implements AutoCloseable {
 
     private static final String PASSWORD_VARIABLE = "TALLYGATE_BENCH_DB_PASSWORD";
     private static final Duration READY_MAX = Duration.ofMinutes(3);
-    private static final Duration STOP_MAX = Duration.ofSeconds(40);
 
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
@@ -111,15 +110,12 @@ final class BenchGateway implements AutoCloseable {
         }
     }
 
+    /** Killed: nothing of it is kept, and a drain would wait for deliveries that are never answered. */
     @Override
     public void close() {
-        process.destroy();
         try {
-            if (!process.waitFor(STOP_MAX.toSeconds(), TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
+            process.destroyForcibly().waitFor();
         } catch (InterruptedException e) {
-            process.destroyForcibly();
             Thread.currentThread().interrupt();
         }
         client.close();

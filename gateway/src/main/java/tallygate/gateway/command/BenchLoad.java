@@ -52,7 +52,7 @@ final class BenchLoad {
             throws InterruptedException {
         progress.accept("signed callbacks over " + connections + " connections");
         List<String> arguments = new ArrayList<>(timed(List.of(gateway.url()), connections));
-        long seconds = plan.warmup().plus(plan.window()).toSeconds();
+        long seconds = plan.whole().toSeconds();
         arguments.addAll(List.of("--feed", Long.toString(seconds * FEED_PER_SECOND_MAX)));
         watched.forEach((name, pid) -> arguments.addAll(List.of("--watch", name + "=" + pid)));
         return BenchDrive.of(drive(arguments), "gateway");

@@ -17,6 +17,11 @@ record BenchPlan(Duration warmup, Duration window, int connections, int wide) {
         }
     }
 
+    /** How long a part is under load. */
+    Duration whole() {
+        return warmup.plus(window);
+    }
+
     static BenchPlan of(int seconds) {
         return new BenchPlan(
                 Duration.ofSeconds(Math.min(seconds, WARMUP_SECONDS)), Duration.ofSeconds(seconds), 64, 256);

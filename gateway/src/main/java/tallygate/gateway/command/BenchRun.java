@@ -58,7 +58,8 @@ final class BenchRun {
         BenchResult.Raw single = load.raw(1, 1);
         try (var node = BenchNode.join(place.database())) {
             var cpu = new BenchCpu(place.database().pid());
-            BenchVerify.Result verify = new BenchVerify().measure(Instant.now());
+            BenchVerify.Result verify = new BenchVerify().measure(Instant.now(), plan.whole());
+            place.database().empty(tools);
             BenchWriter.Result writer = node.writer(cpu).measure(plan.warmup(), plan.window());
             BenchResult.Raw raw = load.raw(writer.connections(), BATCH);
             BenchRate work = node.work(cpu).measure(plan.warmup(), plan.window());
@@ -167,12 +168,16 @@ final class BenchRun {
             // The first compiler's code is slower by a factor: what is measured is a gateway that has run for a while.
             load.gateway(first, plan.wide(), watched);
             BenchResult.Through through = through(first, watched);
-            // From here on no delivery is answered, so that nothing but intake is measured.
+            // From here on no delivery is answered, so that nothing but intake is measured; the compiler takes that in
+            // first.
             behave(downstream, "hang");
+            load.gateway(first, plan.connections(), watched);
+            place.database().empty(tools);
             double commits = commits(first);
             double rows = rows(first);
             BenchDrive narrow = load.gateway(first, plan.connections(), watched);
             double narrowBatch = (rows(first) - rows) / Math.max(1, commits(first) - commits);
+            place.database().empty(tools);
             commits = commits(first);
             rows = rows(first);
             BenchDrive wide = load.gateway(first, plan.wide(), watched);
@@ -189,13 +194,11 @@ final class BenchRun {
     private BenchResult.Through through(BenchGateway gateway, SequencedMap<String, Long> watched)
             throws InterruptedException {
         double doneBefore = done(gateway);
-        long start = System.nanoTime();
         BenchDrive drive = load.gateway(gateway, plan.connections(), watched);
-        double seconds = (System.nanoTime() - start) / 1e9;
         judge("callbacks in and deliveries out", drive);
         return new BenchResult.Through(
                 drive.perSecond(),
-                tenth((done(gateway) - doneBefore) / seconds),
+                tenth((done(gateway) - doneBefore) / plan.whole().toSeconds()),
                 drive.micros(),
                 drive.databaseMicros(),
                 drive.connections(),

@@ -2,6 +2,7 @@ package tallygate.gateway.command;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,7 @@ import tallygate.signature.RawRequest;
 /** What proving and reading one callback costs, on one thread. */
 final class BenchVerify {
     private static final int REQUESTS = 512;
-    private static final long WARMUP_NANOS = 1_500_000_000;
-    private static final long WINDOW_NANOS = 1_000_000_000;
+    private static final int WINDOWS = 16;
 
     /** @param micros processor time for one callback of 1 KB: signature, JSON, event, digest */
     record Result(double micros) {}
@@ -32,24 +32,27 @@ final class BenchVerify {
         };
     }
 
-    Result measure(Instant now) {
+    /** The cheapest of several windows in that time: code that is still being compiled would flatter the cost ratio. */
+    Result measure(Instant now, Duration time) {
         BoundProvider provider = provider();
         var feed = new BenchFeed("verify", now.getEpochSecond());
         List<RawRequest> requests =
                 LongStream.range(0, REQUESTS).mapToObj(feed::request).toList();
-        judge(provider, requests, now, WARMUP_NANOS);
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadCpuTime();
-        long judged = judge(provider, requests, now, WINDOW_NANOS);
-        long used = threads.getCurrentThreadCpuTime() - before;
-        return new Result(Math.round(used / 10.0 / judged) / 100.0);
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < WINDOWS; i++) {
+            long before = threads.getCurrentThreadCpuTime();
+            long judged = judge(provider, requests, now, time.toNanos() / WINDOWS);
+            least = Math.min(least, (threads.getCurrentThreadCpuTime() - before) / judged);
+        }
+        return new Result(Math.round(least / 10.0) / 100.0);
     }
 
     private static long judge(BoundProvider provider, List<RawRequest> requests, Instant now, long nanos) {
         Optional<Instant> at = Optional.of(now);
         long until = System.nanoTime() + nanos;
         long judged = 0;
-        while (System.nanoTime() < until) {
+        while (judged == 0 || System.nanoTime() < until) {
             for (RawRequest request : requests) {
                 if (!(provider.judge(request, at) instanceof Judgement.Genuine)) {
                     throw new IllegalStateException("a callback that was signed right was refused");
