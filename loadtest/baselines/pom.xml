@@ -17,8 +17,10 @@
     <baseline.url>jdbc:mysql://127.0.0.1:3306/tallygate</baseline.url>
     <baseline.user>tallygate</baseline.user>
     <baseline.database-pid>0</baseline.database-pid>
+    <baseline.part>intake</baseline.part>
+    <baseline.peers/>
     <baseline.rounds>3</baseline.rounds>
-    <baseline.seconds>10</baseline.seconds>
+    <baseline.seconds>6</baseline.seconds>
   </properties>
 
   <dependencies>
@@ -60,6 +62,8 @@
                     <argument>--url=${baseline.url}</argument>
                     <argument>--user=${baseline.user}</argument>
                     <argument>--database-pid=${baseline.database-pid}</argument>
+                    <argument>--part=${baseline.part}</argument>
+                    <argument>--peers=${baseline.peers}</argument>
                     <argument>--rounds=${baseline.rounds}</argument>
                     <argument>--seconds=${baseline.seconds}</argument>
                     <argument>--home=${project.basedir}/../../gateway/target/tallygate</argument>

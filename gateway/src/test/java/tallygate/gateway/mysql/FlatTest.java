@@ -2,20 +2,18 @@ package tallygate.gateway.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import java.util.SplittableRandom;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Move;
@@ -26,23 +24,14 @@ import tallygate.gateway.task.WorkStore;
 
 /**
  * The same work reads the same number of rows and index entries however many tasks have finished, by the server's own counters: they
- * do not depend on who else uses the machine. {@code -Dflat.small=100000 -Dflat.large=10000000} for ten million; what it prints then
- * is the server's processor time, which does.
+ * do not depend on who else uses the machine. The server's processor time does, so it is only printed, and taken of both tables in
+ * turn. {@code -Dflat.small=100000 -Dflat.large=10000000 -Dflat.rounds=200} for ten million.
  */
 class FlatTest {
-    private static final int BATCH = 200;
-    private static final int ROUNDS = 5;
+    private static final int BATCH = 192;
+    private static final int ROUNDS = Integer.getInteger("flat.rounds", 5);
     private static final Set<String> PAGES =
             Set.of("list by state", "list by arrival", "tasks of an order", "tasks of a transaction", "duplicates");
-
-    private final RealRig rig = new RealRig(TestDatabases.embedded());
-    private final RowFactory factory = new RowFactory(rig);
-    private int next;
-
-    @AfterEach
-    void close() {
-        rig.close();
-    }
 
     private interface Step {
         void run() throws SQLException;
@@ -53,74 +42,105 @@ class FlatTest {
 
     @Test
     void theSameWorkReadsTheSameHoweverManyTasksHaveFinished() throws SQLException {
-        int small = Integer.getInteger("flat.small", 20_000);
-        int large = Integer.getInteger("flat.large", 40_000);
-        int lane = factory.lane("orders");
-        factory.fill(small, 2, lane, Duration.ofDays(1), 0);
-        Map<String, Cost> before = costs();
-        factory.fill(large - small, 2, lane, Duration.ofDays(1), 0);
-        Map<String, Cost> after = costs();
-        before.forEach((what, cost) -> {
-            Cost beside = after.getOrDefault(what, new Cost(Long.MAX_VALUE, 0));
-            System.out.printf( // console
-                    "%s beside %d and %d finished tasks: %d and %d reads, %d and %d us%n",
-                    what, small, large, cost.reads(), beside.reads(), cost.micros(), beside.micros());
-            assertThat(beside.reads())
-                    .as("rows and index entries read for: %s", what)
-                    .isLessThanOrEqualTo(cost.reads() + cost.reads() / 10 + 5);
-        });
+        try (var small = new Table(Integer.getInteger("flat.small", 10_000));
+                var large = new Table(Integer.getInteger("flat.large", 40_000))) {
+            for (int round = 0; round < ROUNDS; round++) {
+                small.round();
+                large.round();
+            }
+            for (String what : small.costs.keySet()) {
+                Cost few = small.median(what);
+                Cost many = large.median(what);
+                System.out.printf( // console
+                        "%s beside %d and %d finished tasks: %d and %d reads, %d and %d us%n",
+                        what, small.finished, large.finished, few.reads(), many.reads(), few.micros(), many.micros());
+                assertThat(many.reads())
+                        .as("rows and index entries read for: %s", what)
+                        .isLessThanOrEqualTo(few.reads() + few.reads() / 10 + 5);
+            }
+        }
     }
 
-    private Map<String, Cost> costs() throws SQLException {
-        Map<String, Cost> costs = new LinkedHashMap<>();
-        // Once for what is prepared and opened at the first time.
-        insert(next);
-        claimed();
-        costs.put("insert", costOf(() -> insert(next)));
-        int last = next - BATCH;
-        costs.put("insert again", costOf(() -> insert(last)));
-        next = last + BATCH;
-        costs.put("claim and complete", costOf(this::claimed));
-        try (Connection connection = rig.database().connect();
-                Session session = new Session(connection)) {
+    /** So many finished tasks in a database of their own, and what work beside them has cost. */
+    private static final class Table implements AutoCloseable {
+        private final RealRig rig = new RealRig(TestDatabases.named().orElseGet(TestDatabases::embedded));
+        private final Map<String, List<Cost>> costs = new LinkedHashMap<>();
+        private final SplittableRandom dice = new SplittableRandom(1);
+        private final int finished;
+        private final Connection connection;
+        private final Session session;
+        private final ServerCpu cpu;
+
+        Table(int finished) throws SQLException {
+            this.finished = finished;
+            var factory = new RowFactory(rig);
+            factory.fill(finished, 2, factory.lane("orders"), Duration.ofDays(1), 0);
+            connection = rig.database().connect();
+            session = new Session(connection);
+            cpu = ServerCpu.of(connection);
+        }
+
+        void round() throws SQLException {
+            // Anywhere among the stored ones, as providers' ids are.
+            List<String> names = Stream.generate(() -> dice.nextInt(finished) + "-" + dice.nextInt())
+                    .limit(BATCH)
+                    .sorted()
+                    .toList();
+            note("insert", () -> insert(names));
+            note("insert again", () -> insert(names));
+            note("claim and complete", this::claimed);
             for (HotQuery page : HotQuery.all()) {
                 if (PAGES.contains(page.name())) {
-                    read(session, page);
-                    costs.put(page.name(), costOf(() -> read(session, page)));
+                    note(page.name(), () -> read(session, page));
                 }
             }
         }
-        return costs;
-    }
 
-    private Cost costOf(Step step) throws SQLException {
-        long micros = cpuMicros();
-        long reads = ServerReads.of(rig.database());
-        for (int round = 0; round < ROUNDS; round++) {
-            step.run();
+        Cost median(String what) {
+            return new Cost(median(what, Cost::reads), median(what, Cost::micros));
         }
-        return new Cost((ServerReads.of(rig.database()) - reads) / ROUNDS, (cpuMicros() - micros) / ROUNDS);
-    }
 
-    private void insert(int from) {
-        List<NewTask> batch = IntStream.range(from, from + BATCH)
-                .mapToObj(i -> Samples.due(rig.ids().next(), "flat_%09d".formatted(i))
-                        .on("orders")
-                        .task())
-                .toList();
-        rig.intake().insert(batch, StoreRig.ME, StoreRig.LEASE);
-        next = from + BATCH;
-    }
+        private long median(String what, ToLongFunction<Cost> figure) {
+            return costs.get(what).stream().mapToLong(figure).sorted().toArray()[ROUNDS / 2];
+        }
 
-    private void claimed() {
-        List<LeasedTask> tasks =
-                rig.work().claim(WorkStore.Scan.DUE, Set.of("orders"), BATCH, StoreRig.ME, StoreRig.LEASE, false);
-        assertThat(tasks).hasSize(BATCH);
-        assertThat(rig.work()
-                        .apply(tasks.stream()
-                                .<Move>map(task -> new Move.Done(task.lease()))
-                                .toList()))
-                .isEmpty();
+        private void note(String what, Step step) throws SQLException {
+            long reads = ServerReads.of(rig.database());
+            long before = cpu.micros();
+            step.run();
+            long micros = cpu.micros() - before;
+            costs.computeIfAbsent(what, _ -> new ArrayList<>())
+                    .add(new Cost(ServerReads.of(rig.database()) - reads, micros));
+        }
+
+        private void insert(List<String> names) {
+            List<NewTask> batch = names.stream()
+                    .map(name -> Samples.due(rig.ids().next(), "made-" + name)
+                            .of("shop")
+                            .about("order-" + name)
+                            .task())
+                    .toList();
+            rig.intake().insert(batch, StoreRig.ME, StoreRig.LEASE);
+        }
+
+        private void claimed() {
+            List<LeasedTask> tasks =
+                    rig.work().claim(WorkStore.Scan.DUE, Set.of("orders"), BATCH, StoreRig.ME, StoreRig.LEASE, false);
+            assertThat(tasks).hasSize(BATCH);
+            assertThat(rig.work()
+                            .apply(tasks.stream()
+                                    .<Move>map(task -> new Move.Done(task.lease()))
+                                    .toList()))
+                    .isEmpty();
+        }
+
+        @Override
+        public void close() throws SQLException {
+            try (rig;
+                    connection) {
+                session.close();
+            }
+        }
     }
 
     private static void read(Session session, HotQuery page) throws SQLException {
@@ -128,21 +148,6 @@ class FlatTest {
             while (rows.next()) {
                 // All of them.
             }
-        }
-    }
-
-    /** Of the server, all its threads; 0 where it cannot be told. */
-    private long cpuMicros() throws SQLException {
-        try (Connection connection = rig.database().connect();
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT @@pid_file, @@datadir")) {
-            row.next();
-            String pid = Files.readString(Path.of(row.getString(2)).resolve(row.getString(1)))
-                    .strip();
-            String[] fields = Files.readString(Path.of("/proc", pid, "stat")).split(" ");
-            return (Long.parseLong(fields[13]) + Long.parseLong(fields[14])) * 10_000;
-        } catch (IOException e) {
-            return 0;
         }
     }
 }

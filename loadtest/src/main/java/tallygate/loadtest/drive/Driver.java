@@ -58,6 +58,9 @@ public final class Driver {
 
     /** @throws InterruptedException when the run was interrupted; all its threads have ended then */
     public DriveResult run(Plan plan, Messages messages) throws IOException, InterruptedException {
+        // What making the messages left behind is collected now: a pause of the sender would be charged to the
+        // receiver.
+        System.gc();
         long start = nanos.getAsLong();
         long windowStart = start + plan.warmup().toNanos();
         boolean whole = plan.window().isZero();

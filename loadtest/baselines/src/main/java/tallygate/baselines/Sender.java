@@ -1,0 +1,141 @@
+package tallygate.baselines;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import tallygate.loadtest.drive.Aim;
+import tallygate.loadtest.drive.DriveResult;
+import tallygate.loadtest.drive.Driver;
+import tallygate.loadtest.feed.CallbackPlan;
+import tallygate.loadtest.feed.SignedFeed;
+import tallygate.loadtest.measure.CpuWatch;
+import tallygate.loadtest.measure.Json;
+import tallygate.loadtest.measure.LatencySummary;
+
+/** Gives receivers their turns, from this process: a sender that is started anew spends its first seconds compiling itself. */
+final class Sender {
+    /**
+     * One receiver under one load.
+     *
+     * @param micros processor time of the receiver for each accepted callback
+     * @param accepted how long acknowledgements took
+     * @param refused how long other answers took
+     */
+    record Turn(
+            String receiver,
+            int connections,
+            double perSecond,
+            double micros,
+            double databaseMicros,
+            double senderMicros,
+            LatencySummary accepted,
+            LatencySummary refused,
+            double othersCores) {}
+
+    /** Longer than a gateway takes a full queue for a burst, and works that queue off. */
+    private static final Duration RUN_UP = Duration.ofSeconds(3);
+
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int FIRST_GUESS_PER_SECOND = 20_000;
+    private static final String SENDER = "sender";
+    private static final String DATABASE = "database";
+
+    private final Schema schema;
+    private final Duration window;
+    private final long database;
+    private final SplittableRandom seeds = new SplittableRandom();
+    private int feedPerSecond = FIRST_GUESS_PER_SECOND;
+
+    Sender(Arguments given, Schema schema) {
+        this.schema = schema;
+        this.window = Duration.ofSeconds(given.number("seconds"));
+        this.database = given.number("database-pid");
+    }
+
+    /** Each connection sends on as soon as it is answered. */
+    Turn closed(Receiver to, int connections) throws IOException, InterruptedException, SQLException {
+        return turn(to, connections, new Driver.Model.Closed());
+    }
+
+    /** Arrivals do not wait for answers, and their times count from when they were due. */
+    Turn open(Receiver to, int connections, double perSecond) throws IOException, InterruptedException, SQLException {
+        return turn(to, connections, new Driver.Model.Open(perSecond, seeds.nextLong()));
+    }
+
+    /** Sends for at least so long. */
+    void warm(Receiver to, int connections, Duration time) throws IOException, InterruptedException, SQLException {
+        for (Duration left = time; left.isPositive(); left = left.minus(RUN_UP).minus(window)) {
+            drive(to, connections, new Driver.Model.Closed());
+        }
+    }
+
+    private Turn turn(Receiver to, int connections, Driver.Model model)
+            throws IOException, InterruptedException, SQLException {
+        DriveResult.Window seen = drive(to, connections, model);
+        Map<String, Double> each = seen.microsPerAccepted();
+        double sender = each.getOrDefault(SENDER, 0.0);
+        double server = each.getOrDefault(DATABASE, 0.0);
+        double receiver =
+                each.values().stream().mapToDouble(Double::doubleValue).sum() - sender - server;
+        var turn = new Turn(
+                to.name(),
+                connections,
+                seen.perSecond(),
+                Math.round(10 * receiver) / 10.0,
+                server,
+                sender,
+                seen.latencyMicros(),
+                seen.refusalLatencyMicros(),
+                seen.cpu().othersCores());
+        System.out.println(Json.line(turn)); // console
+        return turn;
+    }
+
+    private DriveResult.Window drive(Receiver to, int connections, Driver.Model model)
+            throws IOException, InterruptedException, SQLException {
+        schema.empty();
+        int count = feedPerSecond
+                * (to.stores() ? Math.toIntExact(RUN_UP.plus(window).toSeconds()) : 1);
+        SignedFeed feed = SignedFeed.of(
+                CallbackPlan.fresh(seeds.nextLong(), count),
+                new SignedFeed.Endpoint("127.0.0.1:" + to.port(), Receiver.PATH, Receiver.SECRET),
+                InstantSource.system());
+        var aim = new Aim(
+                List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), to.port())), connections, PATIENCE);
+        DriveResult result = new Driver(aim, new CpuWatch(watched(to), System::nanoTime), System::nanoTime)
+                .run(
+                        new Driver.Plan(model, 1, RUN_UP, window),
+                        new Driver.Messages(count, feed::request, !to.stores()));
+        if (result.accepted().isEmpty()) {
+            throw new IOException(to.name() + " accepted nothing; it answered "
+                    + result.whole().statuses() + " (0: not at all)");
+        }
+        if (result.whole().usedUp()) {
+            feedPerSecond *= 2;
+            return drive(to, connections, model);
+        }
+        return result.window();
+    }
+
+    private Map<String, Long> watched(Receiver receiver) {
+        var pids = new HashMap<String, Long>();
+        pids.put(SENDER, ProcessHandle.current().pid());
+        if (database > 0) {
+            pids.put(DATABASE, database);
+        }
+        for (long pid : receiver.pids()) {
+            pids.put(Long.toString(pid), pid);
+            ProcessHandle.of(pid).stream()
+                    .flatMap(ProcessHandle::descendants)
+                    .forEach(child -> pids.put(Long.toString(child.pid()), child.pid()));
+        }
+        return pids;
+    }
+}
