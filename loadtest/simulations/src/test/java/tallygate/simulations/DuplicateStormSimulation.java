@@ -1,6 +1,5 @@
 package tallygate.simulations;
 
-import static io.gatling.javaapi.core.CoreDsl.constantUsersPerSec;
 import static io.gatling.javaapi.core.CoreDsl.global;
 
 /** Each event comes five times within moments: all are acknowledged, and each takes effect once. */
@@ -8,9 +7,7 @@ public final class DuplicateStormSimulation extends CallbackSimulation {
     private static final int COPIES = 5;
 
     {
-        setUp(deliveries(Shop.Provider.STRIPE, load.events(1), COPIES)
-                        .injectOpen(
-                                constantUsersPerSec(load.perSecond() * COPIES).during(load.time())))
+        setUp(deliveries(Shop.Provider.STRIPE, load.events(1), COPIES).injectOpen(load.rampedTo(COPIES)))
                 .protocols(protocol())
                 .assertions(global().failedRequests().count().is(0L));
     }

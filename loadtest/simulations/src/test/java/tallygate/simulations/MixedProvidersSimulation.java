@@ -1,6 +1,5 @@
 package tallygate.simulations;
 
-import static io.gatling.javaapi.core.CoreDsl.constantUsersPerSec;
 import static io.gatling.javaapi.core.CoreDsl.global;
 
 import io.gatling.javaapi.core.PopulationBuilder;
@@ -20,7 +19,6 @@ public final class MixedProvidersSimulation extends CallbackSimulation {
     }
 
     private PopulationBuilder part(Shop.Provider provider, double share) {
-        return events(provider, load.events(share))
-                .injectOpen(constantUsersPerSec(load.perSecond() * share).during(load.time()));
+        return events(provider, load.events(share)).injectOpen(load.rampedTo(share));
     }
 }

@@ -74,6 +74,7 @@ final class Rig implements AutoCloseable {
         var downstream = new Downstream(0, 1, new Behaviour.Applies());
         Path data = Files.createTempDirectory(target, "gateway-");
         int port = freePort();
+        int management = freePort();
         Path configuration = data.resolve("load.yaml");
         Files.writeString(configuration, """
             server:
@@ -87,14 +88,14 @@ final class Rig implements AutoCloseable {
                 handler: { kind: http, url: "http://127.0.0.1:%d/effects", timeout: 5s }
                 retry: { schedule: [1s, 1s, 2s, 2s, 4s, 4s, 8s] }
             """.formatted(
-                        port, freePort(), data.resolve("data"), shop.endpoints(), downstream.port()));
+                        port, management, data.resolve("data"), shop.endpoints(), downstream.port()));
         Process gateway = new ProcessBuilder(
                         home.resolve("bin/tallygate").toString(), "serve", "--config", configuration.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(data.resolve("gateway.log").toFile())
                 .start();
         var rig = new Rig("http://127.0.0.1:" + port, shop, new Own(gateway, downstream, data));
-        rig.awaitReady();
+        rig.awaitReady(management);
         return rig;
     }
 
@@ -201,10 +202,11 @@ final class Rig implements AutoCloseable {
         }
     }
 
-    private void awaitReady() {
+    /** Not told by the callback port, which answers before the database is there. */
+    private void awaitReady(int management) {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            var request =
-                    HttpRequest.newBuilder(URI.create(base + "/callbacks/none")).build();
+            var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + management + "/readyz"))
+                    .build();
             await().atMost(READY_MAX)
                     .pollInterval(POLL)
                     .until(() -> !own.gateway().isAlive() || isAnswered(client, request));
@@ -223,7 +225,7 @@ final class Rig implements AutoCloseable {
 
     private static boolean isAnswered(HttpClient client, HttpRequest request) throws InterruptedException {
         try {
-            return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 404;
+            return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
         } catch (IOException e) {
             return false; // not listening yet
         }
