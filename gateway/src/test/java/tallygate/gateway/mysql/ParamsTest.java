@@ -45,7 +45,7 @@ class ParamsTest {
         params.fromFirst().add(7L).add("eur").add(new byte[] {1, 2}).add(OptionalLong.empty());
         assertThat(calls).isEmpty();
         params.fromFirst().add(8L).add("eur").add(new byte[] {1, 3}).add(OptionalLong.of(0));
-        assertThat(calls).containsExactly("setLong1", "setBytes3", "setLong4");
+        assertThat(calls).containsExactly("setLong1", "setObject3", "setLong4");
     }
 
     @Test
