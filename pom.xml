@@ -35,8 +35,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
     <!-- -Werror stops after the first few warnings; -Dlint.fail=false lists them all. -->
-    <!-- Most code of a test runs a few times: optimising it costs more processor time than it saves. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <lint.fail>true</lint.fail>
     <!-- -Dlint.plugin=-parameters leaves Error Prone out, for a quick look while writing. -->
     <lint.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultCharset:ERROR -Xep:UnusedVariable:ERROR -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:CanonicalDuration:OFF -Xep:OperatorPrecedence:OFF -Xep:LoopOverCharArray:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:EffectivelyPrivate:OFF -Xep:AddNullMarkedToPackageInfo:OFF</lint.plugin>
@@ -413,7 +411,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${test.jvm} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8</argLine>
+          <argLine>@{argLine} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8</argLine>
           <trimStackTrace>true</trimStackTrace>
         </configuration>
       </plugin>

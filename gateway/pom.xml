@@ -127,7 +127,7 @@
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-              <argLine>${test.jvm} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8 -Xmx1g</argLine>
+              <argLine>--enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8 -Xmx1g</argLine>
             </configuration>
           </execution>
         </executions>
@@ -142,7 +142,7 @@
             <io.netty.customResourceLeakDetector>tallygate.gateway.http.RecordedLeaks</io.netty.customResourceLeakDetector>
           </systemPropertyVariables>
           <!-- the exports are for the formatter, which reads sources with javac's own parser -->
-          <argLine>@{argLine} ${test.jvm} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8 -Xmx1500m
+          <argLine>@{argLine} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8 -Xmx1500m
             --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
             --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED
             --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED
