@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.worker.ReceiverGuide;
+import tallygate.house.InstalledPrograms;
 import tallygate.house.TestPorts;
 
 /** Webhooks in the providers' shapes, signed by their documented schemes, through to the PHP receiver of the guide. */
@@ -58,6 +59,7 @@ class PaymentsIT {
 
     @Test
     void stripePayPalAndAlipayPaymentsEndAtTheRightSums() throws Exception {
+        InstalledPrograms.assumePhpWithMySql();
         KeyStore.PrivateKeyEntry key = providerKey();
         int port = TestPorts.next();
         Process php = startReceiver(port);

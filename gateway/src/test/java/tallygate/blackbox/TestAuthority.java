@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import tallygate.deploy.Deployment;
+import tallygate.house.InstalledPrograms;
 
 /** Issues certificates for clients, by openssl. */
 record TestAuthority(Path folder, Path certificate, Path key) {
     private static final String PASSWORD = "changeit";
 
     static TestAuthority make(Path folder, String name) {
+        InstalledPrograms.assumeOpenSsl();
         var authority = new TestAuthority(folder, folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
         authority.certify(
                 "-subj", "/CN=" + name, "-keyout", authority.key.toString(), "-out", authority.certificate.toString());

@@ -6,10 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tallygate.house.InstalledPrograms;
 
 /** A self-signed certificate for 127.0.0.1, as files. */
 public record BalancerTls(Path certificate, Path key, Path together) {
     public static BalancerTls make(Path folder) {
+        InstalledPrograms.assumeOpenSsl();
         var tls = new BalancerTls(
                 folder.resolve("server.crt"), folder.resolve("server.key"), folder.resolve("server.pem"));
         Deployment.Said said = Deployment.run(

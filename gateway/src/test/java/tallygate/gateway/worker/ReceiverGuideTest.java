@@ -25,7 +25,6 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.house.InstalledPrograms;
 import tallygate.house.TestPorts;
 
 /** Runs the manual's receiver samples unchanged, if their runtime is installed. */
@@ -88,12 +88,13 @@ class ReceiverGuideTest {
 
     @Test
     void theNodeReceiverAppliesEachEffectOnce() throws Exception {
-        assumeTrue(isThere("node", "--version"), "node is not on this machine");
+        assumeTrue(InstalledPrograms.succeeds("node", "--version"), "node is not on this machine");
         Path modules = Path.of("target", "receiver-node").toAbsolutePath();
         Files.createDirectories(modules);
         assumeTrue(
                 Files.isDirectory(modules.resolve("node_modules/mysql2"))
-                        || run("npm", "install", "--silent", "--prefix", modules.toString(), "mysql2@3"),
+                        || InstalledPrograms.succeeds(
+                                "npm", "install", "--silent", "--prefix", modules.toString(), "mysql2@3"),
                 "mysql2 could not be installed");
         int port = TestPorts.next();
         Path script = modules.resolve("receiver-" + port + ".js");
@@ -104,8 +105,7 @@ class ReceiverGuideTest {
 
     @Test
     void thePhpReceiverAppliesEachEffectOnce() throws Exception {
-        assumeTrue(
-                isThere("php", "-r", "exit(extension_loaded('pdo_mysql') ? 0 : 1);"), "php with pdo_mysql is not here");
+        InstalledPrograms.assumePhpWithMySql();
         Files.writeString(folder.resolve("receiver.php"), guide.code("php"));
         int port = TestPorts.next();
         start(
@@ -237,22 +237,6 @@ class ReceiverGuideTest {
         } catch (IOException _) {
             return false;
         }
-    }
-
-    private static boolean isThere(String... command) throws InterruptedException {
-        try {
-            return run(command);
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
-    private static boolean run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return process.waitFor(2, TimeUnit.MINUTES) && process.exitValue() == 0;
     }
 
     private String databaseName() {

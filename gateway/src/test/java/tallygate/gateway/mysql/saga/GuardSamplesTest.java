@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.participant.Guard;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.house.InstalledPrograms;
 
 /**
  * Runs the manual's PHP and Node guard samples unchanged. Forward and compensation requests race in both orders on a
@@ -55,8 +56,7 @@ class GuardSamplesTest {
     @Tag("O-132")
     @Tag("O-133")
     void phpSampleLeavesNoEffectInRaces() throws Exception {
-        assumeTrue(
-                exists("php", "-r", "exit(extension_loaded('pdo_mysql') ? 0 : 1);"), "php with pdo_mysql is not here");
+        InstalledPrograms.assumePhpWithMySql();
         Path script = Files.writeString(folder.resolve("race.php"), "<?php\n" + code("en", "function guarded") + """
 
             $db = new PDO(getenv('DB_DSN'), getenv('DB_USER'), getenv('DB_PASSWORD'), [PDO::ATTR_ERRMODE => PDO::ERRMODE_EXCEPTION]);
@@ -90,12 +90,13 @@ class GuardSamplesTest {
     @Tag("O-132")
     @Tag("O-133")
     void nodeSampleLeavesNoEffectInRaces() throws Exception {
-        assumeTrue(exists("node", "--version"), "node is not on this machine");
+        assumeTrue(InstalledPrograms.succeeds("node", "--version"), "node is not on this machine");
         Path modules = Path.of("target", "guard-node").toAbsolutePath();
         Files.createDirectories(modules);
         assumeTrue(
                 Files.isDirectory(modules.resolve("node_modules/mysql2"))
-                        || exists("npm", "install", "--silent", "--prefix", modules.toString(), "mysql2@3"),
+                        || InstalledPrograms.succeeds(
+                                "npm", "install", "--silent", "--prefix", modules.toString(), "mysql2@3"),
                 "mysql2 could not be installed");
         Path script = modules.resolve("guard-race-" + database.port() + ".js");
         Files.writeString(script, code("en", "async function guarded") + """
@@ -205,18 +206,6 @@ class GuardSamplesTest {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
-        }
-    }
-
-    private static boolean exists(String... command) throws InterruptedException {
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.waitFor(2, TimeUnit.MINUTES) && process.exitValue() == 0;
-        } catch (IOException _) {
-            return false;
         }
     }
 
