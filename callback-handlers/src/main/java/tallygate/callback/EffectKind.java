@@ -1,7 +1,9 @@
 package tallygate.callback;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** How an event changes what the merchant has collected. The codes are part of effect keys and never change. */
 public enum EffectKind {
@@ -16,6 +18,9 @@ public enum EffectKind {
     CHARGED_BACK("charged-back", -1),
     /** The merchant won the dispute, or it was withdrawn. */
     CHARGEBACK_REVERSED("chargeback-reversed", 1);
+
+    private static final Map<String, EffectKind> BY_CODE =
+            Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(EffectKind::code, kind -> kind));
 
     private final String code;
     private final int sign;
@@ -40,6 +45,6 @@ public enum EffectKind {
 
     /** Empty for a kind that an operator's own definition made up. */
     public static Optional<EffectKind> of(String code) {
-        return Arrays.stream(values()).filter(kind -> kind.code.equals(code)).findFirst();
+        return Optional.ofNullable(BY_CODE.get(code));
     }
 }

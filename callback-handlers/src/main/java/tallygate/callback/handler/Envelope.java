@@ -8,7 +8,9 @@ import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import tallygate.callback.Delivery;
 import tallygate.callback.LedgerEffect;
 
@@ -20,6 +22,9 @@ final class Envelope {
             .recyclerPool(JsonRecyclerPools.newConcurrentDequePool())
             .build();
 
+    /** Enough for the fields before the payload, unless ids are unusually long. */
+    private static final int HEAD_BYTES = 768;
+
     private Envelope() {}
 
     static byte[] of(Delivery delivery) {
@@ -28,8 +33,9 @@ final class Envelope {
 
     /** @param token comes back with the result; empty where no result is awaited */
     static byte[] of(Delivery delivery, String token) {
-        var bytes = new ByteArrayOutputStream(delivery.content().length + 1024);
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
+        Optional<byte[]> payload = asJson(delivery.content());
+        var head = new ByteArrayOutputStream(HEAD_BYTES);
+        try (JsonGenerator json = JSON.createGenerator(head)) {
             json.writeStartObject();
             // A string: 64-bit numbers lose their last digits in JavaScript.
             json.writeStringField("taskId", Long.toString(delivery.taskId()));
@@ -56,12 +62,18 @@ final class Envelope {
             json.writeBooleanField("test", delivery.isTest());
             writeEffect(json, delivery);
             json.writeFieldName("payload");
-            writePayload(json, bytes, delivery.content());
+            if (payload.isPresent()) {
+                // Appended below, digit for digit; the generator would encode it again, character by character.
+                json.writeRawValue("");
+            } else {
+                json.writeString(new String(delivery.content(), StandardCharsets.UTF_8));
+            }
             json.writeEndObject();
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory failed", e);
         }
-        return bytes.toByteArray();
+        return payload.map(bytes -> insertBeforeClosingBrace(head.toByteArray(), bytes))
+                .orElseGet(head::toByteArray);
     }
 
     private static void writeEffect(JsonGenerator json, Delivery delivery) throws IOException {
@@ -79,19 +91,21 @@ final class Envelope {
         }
     }
 
-    /** JSON content goes in as it is, digit for digit; anything else (forms, XML) as a string. */
-    private static void writePayload(JsonGenerator json, ByteArrayOutputStream out, byte[] content) throws IOException {
+    private static byte[] insertBeforeClosingBrace(byte[] object, byte[] value) {
+        return ByteBuffer.allocate(object.length + value.length)
+                .put(object, 0, object.length - 1)
+                .put(value)
+                .put((byte) '}')
+                .array();
+    }
+
+    /** The content as well-formed UTF-8 without a byte order mark or surrounding blanks; empty for forms and XML. */
+    private static Optional<byte[]> asJson(byte[] content) {
         String text = new String(content, StandardCharsets.UTF_8);
-        byte[] bare =
-                (text.startsWith("\uFEFF") ? text.substring(1) : text).strip().getBytes(StandardCharsets.UTF_8);
-        if (isJson(bare)) {
-            // The generator would encode the text again, character by character.
-            json.writeRawValue("");
-            json.flush();
-            out.writeBytes(bare);
-        } else {
-            json.writeString(text);
-        }
+        String stripped = (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
+        boolean isUnchanged = stripped.length() == text.length() && text.indexOf('\uFFFD') < 0;
+        byte[] bare = isUnchanged ? content : stripped.getBytes(StandardCharsets.UTF_8);
+        return isJson(bare) ? Optional.of(bare) : Optional.empty();
     }
 
     private static boolean isJson(byte[] text) {

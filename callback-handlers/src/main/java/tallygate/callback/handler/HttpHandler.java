@@ -6,6 +6,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +24,7 @@ import tallygate.callback.outbound.HttpTarget;
 import tallygate.signature.Header;
 
 /** Posts each task to the merchant's service and maps the response to an outcome. */
-final class HttpHandler implements Handler {
+final class HttpHandler implements NonBlockingHandler {
     private static final Logger log = LoggerFactory.getLogger(HttpHandler.class);
     private static final int ANSWER_BYTES_MAX = 64 * 1024;
     private static final Pattern CHARSET = Pattern.compile("(?i)charset=\"?([\\w-]+)");
@@ -62,6 +65,20 @@ final class HttpHandler implements Handler {
         };
     }
 
+    @Override
+    public CompletionStage<Optional<Outcome>> tryHandle(
+            Delivery delivery, CompletionStage<?> cancelled, Consumer<FailedCall> onFailedCall) {
+        if (!(config.format() instanceof HttpConfig.Format.Envelope(HttpConfig.SuccessWhen success))
+                || !delivery.statusUrl().isEmpty()
+                || !tools.tokens().isKeyLoaded()) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        long started = tools.nanos().getAsLong();
+        return calls.tryCall(() -> post(delivery), cancelled)
+                .thenApply(called -> called.map(result -> outcome(
+                        result, answer -> read(delivery, answer, false, success), target, started, onFailedCall)));
+    }
+
     private Outcome original(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
         HttpCall call;
         try {
@@ -81,15 +98,23 @@ final class HttpHandler implements Handler {
 
     private Outcome send(HttpCall call, Function<Called.Answered, Outcome> classifier) throws InterruptedException {
         long started = tools.nanos().getAsLong();
-        Called result = calls.call(call);
+        return outcome(calls.call(call), classifier, call.target(), started, FailedCall.LISTENER.orElse(_ -> {}));
+    }
+
+    private Outcome outcome(
+            Called result,
+            Function<Called.Answered, Outcome> classifier,
+            HttpTarget called,
+            long started,
+            Consumer<FailedCall> onFailedCall) {
         Outcome outcome = switch (result) {
             case Called.Answered answer -> classifier.apply(answer);
             case Called.NotSent notSent -> refused(notSent);
             case Called.NoAnswer(String why) -> new Outcome.Unknown(why);
         };
-        if (!(outcome instanceof Outcome.Done) && FailedCall.LISTENER.isBound()) {
+        if (!(outcome instanceof Outcome.Done)) {
             long millis = (tools.nanos().getAsLong() - started) / 1_000_000;
-            FailedCall.LISTENER.get().accept(describe(call.target().shown(), result, millis));
+            onFailedCall.accept(describe(called.shown(), result, millis));
         }
         return outcome;
     }

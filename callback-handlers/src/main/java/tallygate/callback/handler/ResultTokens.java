@@ -84,6 +84,11 @@ public final class ResultTokens {
         return handOut + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(mac(subject, handOut));
     }
 
+    /** Until the key is loaded, making a token may block. */
+    boolean isKeyLoaded() {
+        return key != null;
+    }
+
     /** Empty while the key is unavailable, for deliveries that can proceed without a token. */
     Optional<String> offered(String subject, int handOut) {
         try {

@@ -10,14 +10,17 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import tallygate.callback.outbound.HttpExchange.Deadline;
 import tallygate.signature.Header;
 
 /**
- * A blocking HTTP/1.1 client for one server, on Netty, with pooled connections. It follows no redirects and writes each
+ * An HTTP/1.1 client for one server, on Netty, with pooled connections. It follows no redirects and writes each
  * request at most once: any failure after the write is {@link Called.NoAnswer}, because the server may have acted on
  * the request (RFC 9112 section 9.3.1). The caller limits concurrency.
  */
@@ -73,16 +76,51 @@ public final class HttpCalls implements Closeable {
             } catch (IOException e) {
                 return notSent(e);
             }
-            Called result = connection.send(new HttpExchange(request, limits, deadline, download));
+            Called result = connection.send(request, new HttpExchange(request.method(), limits, deadline, download));
             release(connection);
-            if (proxy.isPresent() && result instanceof Called.Answered response && response.status() == 407) {
-                return new Called.NotSent("the proxy rejected our credentials (HTTP 407)", true);
-            }
             // Only a pooled connection that was found closed before the write is replaced.
             if (pooled == null || !(result instanceof Called.NotSent)) {
-                return result;
+                return checkProxyResponse(result, proxy);
             }
         }
+    }
+
+    /**
+     * Makes the call on an idle connection, without blocking.
+     *
+     * @param call runs on the connection's event loop
+     * @param cancelled completing it aborts the call
+     * @return completes empty if no open connection was idle, so that nothing was sent
+     */
+    public CompletionStage<Optional<Called>> tryCall(Supplier<HttpCall> call, CompletionStage<?> cancelled) {
+        HttpConnection connection = idle.pollFirst();
+        if (connection == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        // Two tasks, so that a burst of calls is built first and then written back to back, with fewer wake-ups.
+        return CompletableFuture.supplyAsync(call, connection.eventLoop())
+                .thenComposeAsync(built -> start(connection, built, cancelled), connection.eventLoop())
+                .whenComplete((_, _) -> release(connection));
+    }
+
+    private CompletionStage<Optional<Called>> start(
+            HttpConnection connection, HttpCall call, CompletionStage<?> cancelled) {
+        Optional<ServerAddress> proxy = connector.forwardProxy(call.target());
+        FullHttpRequest request = call.toRequest(headers, proxy);
+        var deadline = new Deadline(nanos, nanos.getAsLong(), limits.total());
+        var exchange = new HttpExchange(request.method(), limits, deadline, Optional.empty());
+        connection.write(request, exchange);
+        cancelled.thenRun(() -> connection.cancel(exchange));
+        return exchange.result()
+                .thenApply(result -> result instanceof Called.NotSent
+                        ? Optional.empty()
+                        : Optional.of(checkProxyResponse(result, proxy)));
+    }
+
+    private static Called checkProxyResponse(Called result, Optional<ServerAddress> proxy) {
+        return proxy.isPresent() && result instanceof Called.Answered response && response.status() == 407
+                ? new Called.NotSent("the proxy rejected our credentials (HTTP 407)", true)
+                : result;
     }
 
     private HttpConnection open(HttpTarget target, Deadline deadline, boolean isDownload)

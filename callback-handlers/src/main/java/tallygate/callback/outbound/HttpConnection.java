@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContentDecompressor;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMessage;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +54,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** Blocks until the exchange ends. The result is NotSent only if the connection was closed before the write. */
-    Called send(HttpExchange exchange) throws InterruptedException {
-        channel.eventLoop().execute(() -> write(exchange));
+    Called send(FullHttpRequest request, HttpExchange exchange) throws InterruptedException {
+        channel.eventLoop().execute(() -> write(request, exchange));
         try {
             return exchange.await();
         } catch (InterruptedException e) {
@@ -62,14 +64,28 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private void write(HttpExchange exchange) {
+    Executor eventLoop() {
+        return channel.eventLoop();
+    }
+
+    /** Starts the exchange. Call on the event loop only. */
+    void write(FullHttpRequest request, HttpExchange exchange) {
         if (!isOpen()) {
             exchange.complete(new Called.NotSent("the server closed the connection before the request", false));
             return;
         }
         current = exchange;
         awaitResponse(exchange);
-        channel.writeAndFlush(exchange.request(), channel.voidPromise());
+        channel.writeAndFlush(request, channel.voidPromise());
+    }
+
+    /** Aborts the exchange unless it has ended. May be called from any thread. */
+    void cancel(HttpExchange exchange) {
+        channel.eventLoop().execute(() -> {
+            if (exchange.equals(current)) {
+                abort("the call was cancelled");
+            }
+        });
     }
 
     private void awaitResponse(HttpExchange exchange) {

@@ -187,7 +187,8 @@ final class HttpConnector {
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.CONNECT, authority, Unpooled.EMPTY_BUFFER);
         request.headers().set("Host", authority);
         proxy.basicCredentials().ifPresent(value -> request.headers().set("Proxy-Authorization", value));
-        Called result = connection.send(new HttpExchange(request, limits, deadline, Optional.empty()));
+        Called result =
+                connection.send(request, new HttpExchange(request.method(), limits, deadline, Optional.empty()));
         if (!(result instanceof Called.Answered response)) {
             throw new IOException("the proxy did not respond to CONNECT");
         }

@@ -1,6 +1,5 @@
 package tallygate.callback.outbound;
 
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
@@ -22,7 +21,7 @@ import tallygate.signature.Header;
 final class HttpExchange {
     private static final int MAX_INTERIM_RESPONSES = 16;
 
-    private final FullHttpRequest request;
+    private final HttpMethod method;
     private final HttpCalls.Limits limits;
     private final Deadline deadline;
     private final Optional<BodySink> download;
@@ -43,16 +42,12 @@ final class HttpExchange {
     }
 
     /** @param download takes the body of a 2xx response instead of memory */
-    HttpExchange(FullHttpRequest request, HttpCalls.Limits limits, Deadline deadline, Optional<BodySink> download) {
-        this.request = request;
+    HttpExchange(HttpMethod method, HttpCalls.Limits limits, Deadline deadline, Optional<BodySink> download) {
+        this.method = method;
         this.limits = limits;
         this.deadline = deadline;
         this.download = download;
         this.body = new BodySink(buffered, limits.bodyBytesMax());
-    }
-
-    FullHttpRequest request() {
-        return request;
     }
 
     void accept(HttpObject part) throws IOException {
@@ -88,11 +83,11 @@ final class HttpExchange {
     }
 
     boolean opensTunnel() {
-        return request.method().equals(HttpMethod.CONNECT);
+        return method.equals(HttpMethod.CONNECT);
     }
 
     boolean expectsNoBody() {
-        return opensTunnel() || request.method().equals(HttpMethod.HEAD);
+        return opensTunnel() || method.equals(HttpMethod.HEAD);
     }
 
     /** True once the response is complete or its body has passed the limit. */
@@ -118,6 +113,10 @@ final class HttpExchange {
 
     void complete(Called outcome) {
         result.complete(outcome);
+    }
+
+    CompletableFuture<Called> result() {
+        return result;
     }
 
     Called await() throws InterruptedException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -160,6 +161,16 @@ class HttpHandlerTest {
         assertThat(envelope.get("taskId").asText()).isEqualTo("4611686018427387905");
         assertThat(envelope.get("amountMinor").asLong()).isEqualTo(1099);
         assertThat(envelope.get("receivedAt").asText()).isEqualTo("2026-11-30T10:00:00.123Z");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            ignoreLeadingAndTrailingWhitespace = false,
+            value = {"\uFEFF{\"a\":1}|{\"a\":1}", " [1] |[1]", "{\"a\":\"中文\"}|{\"a\":\"中文\"}"})
+    void embedsJsonWithoutByteOrderMarkOrSurroundingBlanks(String content, String payload) {
+        assertThat(new String(Envelope.of(Deliveries.json(content)), StandardCharsets.UTF_8))
+                .endsWith("\"payload\":" + payload + "}");
     }
 
     @Test

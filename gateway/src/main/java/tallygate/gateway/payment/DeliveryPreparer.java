@@ -51,11 +51,24 @@ public final class DeliveryPreparer {
         this.alerts = alerts;
     }
 
-    /**
-     * A payment that names its own order and amount is returned as it is, without a statement.
-     *
-     * @param orderWait how long an effect without an order waits for one
-     */
+    /** Whether {@link #prepare} would return the task as it is, like a payment that names its own order and amount. */
+    public static boolean isComplete(LeasedTask task, boolean originalFormat) {
+        return !lacksRequest(task)
+                && (originalFormat ? task.payment().batchId().isEmpty() : !needsOrder(task) && !needsAmount(task));
+    }
+
+    private static boolean needsOrder(LeasedTask task) {
+        return task.bizId().isEmpty()
+                && !(task.payment().ids().isEmpty() && task.effectKey().isEmpty());
+    }
+
+    private static boolean needsAmount(LeasedTask task) {
+        return !task.payment().isBooked(task.amountMinor())
+                && !task.payment().has(Flag.SIBLING)
+                && EffectKeys.kind(task.effectKey()).isPresent();
+    }
+
+    /** @param orderWait how long an effect without an order waits for one */
     public Prepared prepare(LeasedTask task, Duration orderWait, boolean originalFormat) throws InterruptedException {
         try {
             Prepared prepared = originalFormat ? oncePerRequest(task) : resolve(task, orderWait);
@@ -69,12 +82,8 @@ public final class DeliveryPreparer {
 
     private Prepared resolve(LeasedTask task, Duration orderWait) throws InterruptedException {
         PaymentInfo info = task.payment();
-        boolean needsOrder = task.bizId().isEmpty()
-                && !(info.ids().isEmpty() && task.effectKey().isEmpty());
-        boolean needsAmount = !info.isBooked(task.amountMinor())
-                && !info.has(Flag.SIBLING)
-                && EffectKeys.kind(task.effectKey()).isPresent();
-        if ((!needsOrder && !needsAmount) || (needsAmount && amounts.areLeftToReceiver(task.endpoint()))) {
+        boolean needsAmount = needsAmount(task);
+        if ((!needsOrder(task) && !needsAmount) || (needsAmount && amounts.areLeftToReceiver(task.endpoint()))) {
             return new Prepared.Ready(task);
         }
         TaskId id = task.lease().id();

@@ -23,6 +23,11 @@ public final class PreparingHandler implements LeasedHandler {
         this.originalFormat = originalFormat;
     }
 
+    /** The route's own handler if the task needs no preparation; otherwise this one. */
+    Handler handlerFor(LeasedTask task) {
+        return DeliveryPreparer.isComplete(task, originalFormat) ? delegate : this;
+    }
+
     @Override
     public Outcome handle(LeasedTask task) throws InterruptedException {
         return switch (preparer.prepare(task, orderWait, originalFormat)) {

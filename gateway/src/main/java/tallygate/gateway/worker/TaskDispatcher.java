@@ -12,7 +12,7 @@ import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.worker.limit.ReceiverSignal;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** Starts queued tasks and processes their outcomes. The launcher runs them, on virtual threads or in a simulation. */
+/** Starts queued tasks and processes their outcomes. The launcher runs them, or a simulation does. */
 final class TaskDispatcher {
     private static final Logger log = LoggerFactory.getLogger(TaskDispatcher.class);
 
@@ -65,12 +65,16 @@ final class TaskDispatcher {
         try {
             launcher.launch(inFlight, this);
         } catch (RuntimeException | Error e) {
-            log.error(
-                    "task={} could not be started; releasing its lease",
-                    inFlight.lease().id(),
-                    e);
-            releaseUnstarted(inFlight);
+            launchFailed(inFlight, e);
         }
+    }
+
+    void launchFailed(InFlightTask inFlight, Throwable failure) {
+        log.error(
+                "task={} could not be started; releasing its lease",
+                inFlight.lease().id(),
+                failure);
+        releaseUnstarted(inFlight);
     }
 
     /** @return false when the handler must not be called, because the lease may have ended while the task waited */

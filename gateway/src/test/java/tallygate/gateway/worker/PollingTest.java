@@ -33,7 +33,7 @@ class PollingTest {
             recordingStore(),
             Optional.empty(),
             new WorkConfig(1, Duration.ofSeconds(30), QUICK, List.of(WorkerRig.route("a", StubHandler.done()))),
-            new VirtualThreadLauncher(runtime),
+            new HandlerLauncher(runtime),
             new WakeUps(() -> {}, () -> {}, () -> {}),
             runtime,
             WorkerMetrics.in(runtime.meters()));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import tallygate.callback.handler.Handler;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.alert.Alerts;
@@ -52,12 +53,12 @@ final class WorkerRig {
         runtime = new RuntimeContext(Clock.systemUTC(), System::nanoTime, new Random(1), meters, alerts);
     }
 
-    static WorkRoute route(String name, StubHandler handler, WorkRoute.Limits limits) {
+    static WorkRoute route(String name, Handler handler, WorkRoute.Limits limits) {
         var quick = RetryPolicy.of(new Backoff.Fixed(Duration.ofMillis(20), 7), new Jitter.Share(20));
         return new WorkRoute(name, handler, quick, limits, WITHOUT_BREAKER);
     }
 
-    static WorkRoute route(String name, StubHandler handler) {
+    static WorkRoute route(String name, Handler handler) {
         return route(name, handler, new WorkRoute.Limits(8, 16, Duration.ofMinutes(1)));
     }
 

@@ -1,0 +1,102 @@
+package tallygate.gateway.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import tallygate.callback.Delivery;
+import tallygate.callback.FailedCall;
+import tallygate.callback.Outcome;
+import tallygate.callback.handler.NonBlockingHandler;
+import tallygate.gateway.task.TaskStatus;
+
+/** A worker whose route has a {@link NonBlockingHandler}. */
+class HandlerLauncherTest {
+    private static final Outcome DONE = new Outcome.Done("ok");
+
+    private final WorkerRig rig = new WorkerRig();
+    private final AtomicInteger nonBlockingCalls = new AtomicInteger();
+    private final AtomicInteger blockingCalls = new AtomicInteger();
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        rig.close();
+    }
+
+    /** @param attempt takes the cancellation signal */
+    private Worker start(Function<CompletionStage<?>, CompletionStage<Optional<Outcome>>> attempt) {
+        return rig.start(WorkerRig.route("orders", new NonBlockingHandler() {
+            @Override
+            public CompletionStage<Optional<Outcome>> tryHandle(
+                    Delivery delivery, CompletionStage<?> cancelled, Consumer<FailedCall> onFailedCall) {
+                nonBlockingCalls.incrementAndGet();
+                return attempt.apply(cancelled);
+            }
+
+            @Override
+            public Outcome handle(Delivery delivery) {
+                blockingCalls.incrementAndGet();
+                return DONE;
+            }
+        }));
+    }
+
+    @Test
+    void completesEachTaskWithOneNonBlockingAttempt() {
+        rig.insertDue("orders", 1, 100);
+        start(_ -> CompletableFuture.supplyAsync(() -> Optional.of(DONE)));
+
+        rig.awaitRows(TaskStatus.SUCCESS, 100);
+        assertThat(nonBlockingCalls).hasValue(100);
+        assertThat(blockingCalls).hasValue(0);
+    }
+
+    @Test
+    void continuesTheSameAttemptOnAThreadIfNothingWasSent() {
+        rig.insertDue("orders", 1, 100);
+        start(_ -> CompletableFuture.supplyAsync(Optional::empty));
+
+        rig.awaitRows(TaskStatus.SUCCESS, 100);
+        assertThat(blockingCalls).hasValue(100);
+        assertThat(rig.store.rows()).allMatch(row -> row.attempts() == 1);
+    }
+
+    @Test
+    void recordsAnExceptionAsAFailedAttemptWithoutItsMessage() {
+        rig.insertDue("orders", 1, 1);
+        start(_ -> {
+            throw new IllegalStateException("a secret");
+        });
+
+        rig.awaitRows(TaskStatus.FAILED, 1);
+        assertThat(rig.row(1).lastError())
+                .contains("handler threw java.lang.IllegalStateException")
+                .doesNotContain("a secret");
+        assertThat(blockingCalls).hasValue(0);
+    }
+
+    @Test
+    void drainCancelsAnAttemptThatOutlastsIt() throws InterruptedException {
+        var wasCancelled = new CompletableFuture<Boolean>();
+        rig.insertDue("orders", 1, 1);
+        Worker worker = start(cancelled -> {
+            cancelled.thenRun(() -> wasCancelled.complete(true));
+            return new CompletableFuture<>();
+        });
+        await().atMost(WorkerRig.SOON).until(() -> nonBlockingCalls.get() == 1);
+
+        assertThat(worker.drain(Duration.ofMillis(10))).isZero();
+
+        await().atMost(WorkerRig.SOON).until(wasCancelled::isDone);
+        assertThat(rig.row(1).status()).isEqualTo(TaskStatus.PENDING);
+        assertThat(rig.row(1).lastError()).isEqualTo("the node stopped during the call");
+    }
+}
