@@ -17,7 +17,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 final class KafkaBroker implements AutoCloseable {
     private static final String CLUSTER = "MkU3OEVBNTcwNTJENDM2Qk";
 
-    private final int port = freePort();
+    private final int port = freePort(0);
     private final Path folder;
     private final Process process;
 
@@ -38,7 +38,7 @@ final class KafkaBroker implements AutoCloseable {
             transaction.state.log.replication.factor=1
             transaction.state.log.min.isr=1
             group.initial.rebalance.delay.ms=0
-            """.formatted(port, freePort(), folder.resolve("log")));
+            """.formatted(port, freePort(port), folder.resolve("log")));
         run("kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c", settings.toString());
         this.process = java("kafka.Kafka", settings.toString()).start();
     }
@@ -80,9 +80,9 @@ final class KafkaBroker implements AutoCloseable {
         }
     }
 
-    private static int freePort() {
+    private static int freePort(int taken) {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+            return socket.getLocalPort() == taken ? freePort(taken) : socket.getLocalPort();
         } catch (IOException e) {
             throw new IllegalStateException("no free port", e);
         }

@@ -1,8 +1,6 @@
 package tallygate.gateway.embedded;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +59,7 @@ public final class EmbeddedDatabase implements AutoCloseable {
         Orphans.stopAll(settings);
         ServerInstall.into(settings, program, progress);
         progress.at(Progress.Step.START, 0);
-        ServerAddress address = new ServerAddress(freePort(), DATABASE, "tallygate", password(random));
+        ServerAddress address = new ServerAddress(FreePorts.next(), DATABASE, "tallygate", password(random));
         writeSecrets(settings, address);
         ServerLog.begin(settings.home().resolve("server.log"));
         ServerProcess server = run(settings, program, address);
@@ -163,14 +161,6 @@ public final class EmbeddedDatabase implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
-        }
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new EmbeddedException("No free port on the loopback address for the embedded database: " + e, e);
         }
     }
 

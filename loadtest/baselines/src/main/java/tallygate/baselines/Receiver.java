@@ -1,13 +1,12 @@
 package tallygate.baselines;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import tallygate.loadtest.Main;
+import tallygate.loadtest.http.FreePorts;
 
 /**
  * A local service that accepts Stripe webhooks at {@link #PATH}, signed with {@link #SECRET}.
@@ -38,7 +37,7 @@ record Receiver(String name, int port, List<Long> pids, boolean stores) {
                 "--url=" + schema.url(),
                 "--user=" + user,
                 "--secret=" + SECRET,
-                "--port=" + freePort());
+                "--port=" + FreePorts.next());
         return new Receiver("spring", children.printed(spring).path("port").asInt(), List.of(spring.pid()), true);
     }
 
@@ -47,8 +46,8 @@ record Receiver(String name, int port, List<Long> pids, boolean stores) {
         int downstream = children.printed(children.java(Main.class, "downstream", "--answer", "hang"))
                 .path("port")
                 .asInt();
-        int port = freePort();
-        int management = freePort();
+        int port = FreePorts.next();
+        int management = FreePorts.next();
         String settings = """
             server:
               callbacks: { bind: "127.0.0.1:%d" }
@@ -89,12 +88,6 @@ record Receiver(String name, int port, List<Long> pids, boolean stores) {
             return true;
         } catch (IOException e) {
             return false;
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -4,8 +4,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,6 +21,7 @@ import org.awaitility.core.ConditionTimeoutException;
 import tallygate.loadtest.downstream.Behaviour;
 import tallygate.loadtest.downstream.Downstream;
 import tallygate.loadtest.downstream.EffectBook;
+import tallygate.loadtest.http.FreePorts;
 
 /**
  * The system under test: a local distribution with its own database and receiver, or the gateway at {@code
@@ -73,8 +72,8 @@ final class Rig implements AutoCloseable {
         }
         var downstream = new Downstream(0, 1, new Behaviour.Applies());
         Path data = Files.createTempDirectory(target, "gateway-");
-        int port = freePort();
-        int management = freePort();
+        int port = FreePorts.next();
+        int management = FreePorts.next();
         Path configuration = data.resolve("load.yaml");
         Files.writeString(configuration, """
             server:
@@ -229,12 +228,6 @@ final class Rig implements AutoCloseable {
             return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
         } catch (IOException e) {
             return false; // not listening yet
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

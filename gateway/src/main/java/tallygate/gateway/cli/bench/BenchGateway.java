@@ -1,8 +1,6 @@
 package tallygate.gateway.cli.bench;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -11,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import tallygate.gateway.embedded.FreePorts;
 
 /** A gateway of this distribution as a child process: one Stripe endpoint, one HTTP route, a database that is given. */
 final class BenchGateway implements AutoCloseable {
@@ -42,8 +41,8 @@ final class BenchGateway implements AutoCloseable {
      */
     static BenchGateway start(Path home, Path directory, BenchDatabase database, int downstreamPort)
             throws InterruptedException {
-        int callbacks = freePort();
-        int management = freePort();
+        int callbacks = FreePorts.next();
+        int management = FreePorts.next();
         Path log = directory.resolve("gateway.log");
         try {
             Files.createDirectories(directory);
@@ -148,13 +147,5 @@ final class BenchGateway implements AutoCloseable {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + management + path))
                 .timeout(Duration.ofSeconds(5))
                 .build();
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new BenchException("no free port on the loopback address: " + e, e);
-        }
     }
 }

@@ -1,8 +1,6 @@
 package tallygate.gateway.cli.drill;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -135,11 +133,5 @@ public final class DrillProcess implements AutoCloseable {
     public void close() {
         process.destroyForcibly();
         client.close();
-    }
-
-    public static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import tallygate.callback.participant.sample.Mode;
 import tallygate.callback.participant.sample.SampleDatabase;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
+import tallygate.gateway.embedded.FreePorts;
 
 /** The system under test: a gateway, four participant processes, a receiver and their database. */
 final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
@@ -30,8 +31,8 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
     private final Map<String, Integer> ports = new LinkedHashMap<>();
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
-    private final DrillReceiver receiver = new DrillReceiver(DrillProcess.freePort());
-    private final int callbacks = DrillProcess.freePort();
+    private final DrillReceiver receiver = new DrillReceiver(FreePorts.next());
+    private final int callbacks = FreePorts.next();
     private final DrillProcess gateway;
 
     /** @param isGuarded false only to show that violations are detected */
@@ -41,7 +42,7 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
         var secret = Map.of(
                 DrillServiceCommand.PASSWORD_VARIABLE, database.settings().password());
         for (String step : STEPS) {
-            int port = DrillProcess.freePort();
+            int port = FreePorts.next();
             ports.put(step, port);
             SampleDatabase schema = schema(step);
             List<String> arguments = new ArrayList<>(List.of(
@@ -59,7 +60,7 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
                     step,
                     new DrillProcess(folder.resolve(step + ".log"), sign, secret, arguments.toArray(String[]::new)));
         }
-        int management = DrillProcess.freePort();
+        int management = FreePorts.next();
         Path file = Files.writeString(folder.resolve("drill.yaml"), yaml(management));
         this.gateway = new DrillProcess(
                 folder.resolve("gateway.log"),

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import tallygate.gateway.cli.drill.DrillProcess;
 import tallygate.gateway.cli.drill.StripeEvent;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.embedded.FreePorts;
 import tallygate.gateway.embedded.Trees;
 
 /** The training run for the JVM's AOT cache, which the launcher writes to {@code lib/tallygate.aot} and uses for later starts. */
@@ -48,8 +48,8 @@ public final class RecordStartCommand implements Callable<Integer> {
     }
 
     private int record(Path folder, int downstreamPort) throws IOException, InterruptedException {
-        int callbacks = DrillProcess.freePort();
-        int management = DrillProcess.freePort();
+        int callbacks = FreePorts.next();
+        int management = FreePorts.next();
         Path file = folder.resolve("tallygate.yaml");
         Files.writeString(file, """
             server:
