@@ -66,7 +66,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 3
             failureThreshold: 3
-          # Fails until the database is first reached, and while the pod drains.
+          # Fails until the database is first reached and the warm-up has ended, and while the pod drains.
           readinessProbe:
             {{ include "tallygate.probe" (dict "path" "/readyz" "management" $server.management) }}
             periodSeconds: 2

@@ -2,6 +2,7 @@ package tallygate.config;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,6 +101,11 @@ public record GatewayConfig(
         return new ConfigLoader(environment).parse(yaml, folder);
     }
 
+    /** The time limit of the warm-up; zero for none. */
+    public Duration warmUp() {
+        return server.warmUp().orElse(mode == Mode.PRODUCTION ? Duration.ofSeconds(5) : Duration.ZERO);
+    }
+
     /** Returns the endpoint's main route. */
     public RouteConfig routeOf(EndpointConfig endpoint) {
         return Optional.ofNullable(routes.get(endpoint.route()))
@@ -116,7 +122,7 @@ public record GatewayConfig(
                 then.trustedProxies(),
                 then.limits().withAnswerDeadlineOf(server.callbacks().limits()));
         return new GatewayConfig(
-                new ServerConfig(callbacks, server.management(), next.server.drain()),
+                new ServerConfig(callbacks, server.management(), next.server.drain(), server.warmUp()),
                 database,
                 dataDir,
                 mode,

@@ -1,12 +1,28 @@
 package tallygate.config;
 
+import java.time.Duration;
+import java.util.Optional;
 import tallygate.config.key.Group;
+import tallygate.config.key.Key;
+import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
 import tallygate.config.key.Words;
 
-/** Listeners and shutdown. */
-public record ServerConfig(CallbacksConfig callbacks, ManagementConfig management, DrainConfig drain) {
-    static final Group GROUP = Group.of("server", Words.of("server.section"))
+/**
+ * Listeners, start-up and shutdown.
+ *
+ * @param warmUp empty for the default of the mode: see {@link GatewayConfig#warmUp()}
+ */
+public record ServerConfig(
+        CallbacksConfig callbacks, ManagementConfig management, DrainConfig drain, Optional<Duration> warmUp) {
+    private static final Key<Duration> WARM_UP = Key.of(
+                    "warm-up", Kinds.duration("0s", "1m"), Words.of("server.warm-up"))
+            .orAbsent(Words.of("server.warm-up.default"))
+            .since("0.2.0")
+            .atRestart()
+            .ofNode();
+
+    static final Group GROUP = Group.of("server", Words.of("server.section"), WARM_UP)
             .with(
                     Group.Branch.one("callbacks", CallbacksConfig.GROUP),
                     Group.Branch.one("management", ManagementConfig.GROUP),
@@ -21,7 +37,8 @@ public record ServerConfig(CallbacksConfig callbacks, ManagementConfig managemen
         var server = new ServerConfig(
                 section.one("callbacks", CallbacksConfig::from),
                 section.one("management", ManagementConfig::from),
-                section.one("drain", DrainConfig::from));
+                section.one("drain", DrainConfig::from),
+                section.optional(WARM_UP));
         boolean isSamePort =
                 server.callbacks().bind().port() == server.management().bind().port();
         if (isSamePort && server.callbacks().bind().port() != 0) {

@@ -111,6 +111,7 @@ public final class RunningGateway implements AutoCloseable {
               callbacks: { bind: "127.0.0.1:%d" }
               management: { bind: "127.0.0.1:%d" }
               drain: { delay: 100ms }
+              warm-up: 0s
             data-dir: %s
             """.formatted(callbacks, management, folder.resolve("data"));
         Files.writeString(config(), server + rest);

@@ -184,6 +184,9 @@ class ArchitectureTest {
             // An operator's own handlers and participants: their URLs are configuration.
             .resideOutsideOfPackages(
                     "tallygate.callback.outbound..", "tallygate.callback.handler..", "tallygate.callback.saga..")
+            // Calls only the loopback port that the warm-up has just opened.
+            .and()
+            .doNotHaveFullyQualifiedName("tallygate.gateway.cli.warmup.WarmUpSender")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("tallygate.callback.outbound.HttpCalls");

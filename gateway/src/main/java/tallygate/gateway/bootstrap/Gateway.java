@@ -81,6 +81,7 @@ public final class Gateway {
     private volatile @Nullable HttpListener listener;
     private volatile @Nullable Worker worker;
     private volatile @Nullable MaintenanceJobs maintenance;
+    private volatile boolean isWarmingUp;
     private volatile boolean isDraining;
 
     private Gateway(Loading.Loaded loaded, EndpointBindings bindings, MySqlStores stores, RuntimeContext base) {
@@ -211,6 +212,11 @@ public final class Gateway {
         }
     }
 
+    /** While it warms up, the gateway reports that it is not ready, but works as usual. */
+    public void setWarmingUp(boolean warmingUp) {
+        isWarmingUp = warmingUp;
+    }
+
     public Health health() {
         Map<String, String> parts = new TreeMap<>();
         Worker current = worker;
@@ -225,7 +231,8 @@ public final class Gateway {
         parts.put("database", alerts.database().state());
         parts.put("clock", clock.state());
         parts.put("drain", isDraining ? "draining" : "no");
-        boolean ready = !isDraining && current != null && listens;
+        parts.put("warm-up", isWarmingUp ? "not finished" : "finished");
+        boolean ready = !isWarmingUp && !isDraining && current != null && listens;
         return new Health(listens && loopsRun, ready, parts);
     }
 
@@ -353,7 +360,7 @@ public final class Gateway {
         TimeLeft workerBudget = new TimeLeft(runtime.nanos(), wait);
         Worker current = worker;
         if (current != null) {
-            current.drain(workerBudget.remaining());
+            log.info("leases={} left after the drain; they will expire", current.drain(workerBudget.remaining()));
         }
         sagas.drain(workerBudget.remaining());
         node.close();

@@ -178,6 +178,10 @@ public final class CallbackIntake implements RequestHandler {
         }
     }
 
+    public boolean hasAcknowledgedAny() {
+        return metrics.acknowledgeTime().count() > 0;
+    }
+
     public EndpointTable table() {
         return table;
     }

@@ -5,8 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
@@ -21,9 +19,8 @@ import tallygate.gateway.task.WorkStore;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** Leases tasks, runs their handlers on virtual threads and commits the outcomes. */
+/** Leases tasks, runs their handlers and commits the outcomes. */
 public final class Worker {
-    private static final Logger log = LoggerFactory.getLogger(Worker.class);
     private static final Duration FINAL_WRITE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration JOIN_GRACE = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofMillis(500);
@@ -46,8 +43,8 @@ public final class Worker {
     private Worker(
             WorkStore store, Optional<WorkerEngine.ClusterStores> cluster, WorkConfig config, RuntimeContext runtime) {
         var metrics = WorkerMetrics.in(runtime.meters());
-        this.engine = WorkerEngine.of(
-                store, cluster, config, new VirtualThreadLauncher(runtime), wakeUps(), runtime, metrics);
+        this.engine =
+                WorkerEngine.of(store, cluster, config, new HandlerLauncher(runtime), wakeUps(), runtime, metrics);
         this.runtime = runtime;
 
         this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
@@ -148,7 +145,6 @@ public final class Worker {
         leaseRenewer.join(last.remaining().plus(JOIN_GRACE));
         outcomeJob.join(last.remaining().plus(JOIN_GRACE));
         engine.handlers().closeAll();
-        log.info("leases={} left after the drain; they will expire", left);
         return left;
     }
 

@@ -81,6 +81,7 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
             server:
               callbacks: { bind: "127.0.0.1:%d" }
               management: { bind: "127.0.0.1:%d" }
+              warm-up: 0s
             database: { url: "%s", username: "%s", password: "${env:%s}" }
             data-dir: "%s"
             mode: development

@@ -56,6 +56,7 @@ public final class RecordStartCommand implements Callable<Integer> {
               callbacks: { bind: "127.0.0.1:%d" }
               management: { bind: "127.0.0.1:%d" }
               drain: { delay: 0s }
+              warm-up: 5s
             data-dir: "%s"
             endpoints:
               - { name: shop, provider: stripe, secrets: ["%s"], route: orders }

@@ -47,6 +47,7 @@ import tallygate.gateway.bootstrap.factory.RoutingWarnings;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.ManagementToken;
 import tallygate.gateway.cli.support.StartProgress;
+import tallygate.gateway.cli.warmup.WarmUp;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.mysql.MySqlStores;
@@ -183,6 +184,7 @@ final class ServerRunner {
                 MySqlStores.open(database.settings(), PrivacyFactory.keys(loaded.config()), System::nanoTime);
         TracingFactory traces = TracingFactory.of(loaded.config(), runtime);
         Gateway gateway = Gateway.listen(loaded, bindings, stores, runtime.tracing(traces.spans()));
+        gateway.setWarmingUp(loaded.config().warmUp().isPositive());
         ManagementListener listener =
                 ManagementListener.of(loaded.config().server().management());
         Supplier<Management.Reload> reload = () -> reload(gateway, listener, origin.file());
@@ -198,7 +200,16 @@ final class ServerRunner {
             });
             DatabaseStartup opening = new DatabaseStartup(gateway, stores, loaded.config(), runtime.clock(), isPaused);
             int exit = opening.awaitOpen(stopRequested, err);
+            if (exit == Exit.OK) {
+                // Real webhooks warm the JVM up as well, and must not compete with generated ones.
+                new WarmUp(runtime)
+                        .run(
+                                loaded.config().warmUp(),
+                                () -> stopRequested.getCount() == 0
+                                        || gateway.intake().hasAcknowledgedAny());
+            }
             if (exit == Exit.OK && stopRequested.getCount() > 0) {
+                gateway.setWarmingUp(false);
                 Banner banner = new Banner(out, loaded.config(), gateway.callbackPort(), management.port());
                 banner.printAddresses();
                 printFirstPassword(admin, banner, origin.file(), stopRequested);

@@ -1,0 +1,107 @@
+package tallygate.gateway.cli.warmup;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.task.Insertion;
+import tallygate.gateway.task.IntakeStore;
+import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.Ordering;
+import tallygate.gateway.task.RejectedRequest;
+import tallygate.gateway.task.RejectedStore;
+import tallygate.gateway.task.Rejection;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.WorkStore;
+
+/** Reports every write as successful and keeps nothing. Only generated webhooks may ever reach it. */
+final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore {
+    @Override
+    public List<Insertion> insert(List<NewTask> batch, long owner, Duration lease) {
+        return batch.stream()
+                .<Insertion>map(task -> new Insertion.Fresh(task.id()))
+                .toList();
+    }
+
+    @Override
+    public Insertion quarantine(NewTask task, String why) {
+        return new Insertion.Quarantined(task.id(), why);
+    }
+
+    @Override
+    public List<Insertion> release(List<TaskId> ids, long owner) {
+        return List.of();
+    }
+
+    @Override
+    public List<Insertion> find(List<TaskId> ids) {
+        return List.of();
+    }
+
+    @Override
+    public List<LeasedTask> claim(
+            Scan scan, Set<String> routes, int limit, long owner, Duration lease, boolean fullScan) {
+        return List.of();
+    }
+
+    @Override
+    public List<LeasedTask> claimInOrder(
+            String route, Ordering ordering, int limit, long owner, Duration lease, boolean fullScan) {
+        return List.of();
+    }
+
+    @Override
+    public void wakeNext(String route, String bizId) {}
+
+    @Override
+    public Set<Lease> apply(List<TaskTransition> transitions) {
+        return Set.of();
+    }
+
+    @Override
+    public Set<Lease> renew(List<Lease> leases, Duration lease) {
+        return Set.of();
+    }
+
+    @Override
+    public TakeOverResult takeOver(
+            TaskId id, Set<String> routes, Optional<DeliveryRef> answered, long owner, Duration lease) {
+        return new TakeOverResult.Ended();
+    }
+
+    @Override
+    public List<StoreResult> record(List<Rejection> batch, Quotas caps) {
+        return Collections.nCopies(batch.size(), new StoreResult.Capped());
+    }
+
+    @Override
+    public Optional<RejectedRequest> find(long id) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<RejectedRequest> list(String endpoint, long before, int limit) {
+        return List.of();
+    }
+
+    @Override
+    public boolean markVerifiedAgain(long id, String result, Actor actor) {
+        return false;
+    }
+
+    @Override
+    public List<Tally> tallies(LocalDate day) {
+        return List.of();
+    }
+
+    @Override
+    public int purge(int limit) {
+        return 0;
+    }
+}
