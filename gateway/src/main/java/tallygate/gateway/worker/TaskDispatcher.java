@@ -15,6 +15,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
 /** Starts queued tasks and processes their outcomes. The launcher runs them, or a simulation does. */
 final class TaskDispatcher {
     private static final Logger log = LoggerFactory.getLogger(TaskDispatcher.class);
+    private static final ScopedValue<Boolean> DISPATCHING = ScopedValue.newInstance();
 
     private final InFlightTasks inFlightTasks;
     private final OutcomeWriter outcomeWriter;
@@ -53,6 +54,13 @@ final class TaskDispatcher {
 
     /** Starts whatever may start. Any thread may call it. */
     void dispatch() {
+        // An attempt that ends on the launching thread calls this again. The outer loop goes on instead of the stack.
+        if (!DISPATCHING.isBound()) {
+            ScopedValue.where(DISPATCHING, true).run(this::launchAll);
+        }
+    }
+
+    private void launchAll() {
         for (InFlightTask blocked : inFlightTasks.takeBlocked()) {
             outcomeWriter.add(blocked, skipTransition(blocked));
         }

@@ -17,6 +17,7 @@ import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.NonBlockingHandler;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.worker.policy.WorkRoute;
 
 /** A worker whose route has a {@link NonBlockingHandler}. */
 class HandlerLauncherTest {
@@ -33,7 +34,7 @@ class HandlerLauncherTest {
 
     /** @param attempt takes the cancellation signal */
     private Worker start(Function<CompletionStage<?>, CompletionStage<Optional<Outcome>>> attempt) {
-        return rig.start(WorkerRig.route("orders", new NonBlockingHandler() {
+        var handler = new NonBlockingHandler() {
             @Override
             public CompletionStage<Optional<Outcome>> tryHandle(
                     Delivery delivery, CompletionStage<?> cancelled, Consumer<FailedCall> onFailedCall) {
@@ -46,7 +47,8 @@ class HandlerLauncherTest {
                 blockingCalls.incrementAndGet();
                 return DONE;
             }
-        }));
+        };
+        return rig.start(WorkerRig.route("orders", handler, new WorkRoute.Limits(1, 10_000, Duration.ofMinutes(1))));
     }
 
     @Test
@@ -57,6 +59,19 @@ class HandlerLauncherTest {
         rig.awaitRows(TaskStatus.SUCCESS, 100);
         assertThat(nonBlockingCalls).hasValue(100);
         assertThat(blockingCalls).hasValue(0);
+    }
+
+    @Test
+    void drainsALongQueueOfAttemptsThatEndOnTheLaunchingThread() {
+        var outcome = new CompletableFuture<Optional<Outcome>>();
+        rig.insertDue("orders", 1, 4_000);
+        start(_ -> outcome);
+        rig.awaitRows(TaskStatus.PROCESSING, 4_000);
+
+        outcome.complete(Optional.of(DONE));
+
+        rig.awaitRows(TaskStatus.SUCCESS, 4_000);
+        assertThat(nonBlockingCalls).hasValue(4_000);
     }
 
     @Test
