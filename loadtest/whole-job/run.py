@@ -51,7 +51,10 @@ def measure(servers: Servers, service: Service, label: str, incomplete: int) -> 
 
 def slow_receiver(servers: Servers, home: Path) -> None:
     """Offers 1,000 events per second to a gateway sized for 512 MB, while the receiver takes no time or two seconds in turn."""
-    tools, port = [os.environ['JAVA_HOME'] + '/bin/java', '-cp', f'{home}/lib/loadtest/*', 'tallygate.loadtest.Main'], unused_port()
+    # The options keep the tools' own compilers and collectors from adding to the latency.
+    tools = [os.environ['JAVA_HOME'] + '/bin/java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmn400m',
+             '-cp', f'{home}/lib/loadtest/*', 'tallygate.loadtest.Main']
+    port = unused_port()
     servers.receiver = servers.start('downstream', port, [*tools, 'downstream', '--port', port])
     os.environ['TALLYGATE_JAVA_OPTS'] = '-XX:MaxRAM=512m -XX:MaxRAMPercentage=60'
     gateway = servers.gateway(home, webhooks.STRIPE_ENDPOINT, concurrency=2000)
