@@ -2,6 +2,7 @@ package tallygate.gateway.cli.warmup;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -46,11 +47,6 @@ public final class WarmUp {
     private static final int DELIVERIES_MAX = 100_000;
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
-    private static final String CONFIG = """
-        endpoints: [{ name: warm-up, provider: stripe, secrets: ["%1$s"], route: warm-up }]
-        routes: { warm-up: { handler: { kind: http, url: "http://127.0.0.1:%2$d/", secret: "%1$s" } } }
-        dedup: { cache-bytes: 1MiB }
-        """;
 
     private final RuntimeContext runtime;
     private final AtomicInteger deliveries = new AtomicInteger();
@@ -104,7 +100,12 @@ public final class WarmUp {
     }
 
     private static GatewayConfig config(String secret, int receiverPort) {
-        return switch (GatewayConfig.parse(CONFIG.formatted(secret, receiverPort), Path.of("."), Map.of())) {
+        String yaml = """
+            endpoints: [{ name: warm-up, provider: stripe, secrets: ["%1$s"], route: warm-up }]
+            routes: { warm-up: { handler: { kind: http, url: "http://127.0.0.1:%2$d/", secret: "%1$s" } } }
+            dedup: { cache-bytes: 1MiB }
+            """.formatted(secret, receiverPort);
+        return switch (GatewayConfig.parse(yaml, Path.of("."), Map.of())) {
             case Loading.Loaded loaded -> loaded.config();
             case Loading.Broken broken ->
                 throw new IllegalStateException("invalid warm-up configuration: " + broken.problems());
@@ -135,7 +136,8 @@ public final class WarmUp {
     }
 
     private HttpListener listen(String name, RequestHandler handler) {
-        ListenerConfig config = ListenerConfig.plain(name, new InetSocketAddress("127.0.0.1", 0), 1);
+        ListenerConfig config =
+                ListenerConfig.plain(name, new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 1);
         return HttpListener.start(config, handler, runtime.meters(), runtime.clock(), runtime.nanos());
     }
 }
