@@ -28,7 +28,7 @@ final class OutcomeWriter {
     private static final Duration IDLE = Duration.ofSeconds(1);
 
     /** Under load, a pause yields fewer and larger commits, which leaves the disk to the inserts that ACKs wait for. */
-    private static final Duration LINGER = Duration.ofMillis(8);
+    private static final Duration LINGER = Duration.ofMillis(16);
 
     /** Smaller batches indicate light load, where outcomes are written at once. */
     private static final int LINGER_BATCH_MIN = 16;
@@ -87,7 +87,7 @@ final class OutcomeWriter {
             metrics.completionTime().record(Duration.ofNanos(runtime.nanos().getAsLong() - sent));
             metrics.completionBatch().record(batch.size());
             failureBackoff.reset();
-            boolean shouldLinger = batch.size() >= LINGER_BATCH_MIN && batch.size() < BATCH_MAX / 2;
+            boolean shouldLinger = batch.size() >= LINGER_BATCH_MIN && batch.size() < BATCH_MAX * 3 / 4;
             finishBatch(lost);
             return shouldLinger ? NextRun.notBefore(LINGER) : NextRun.NOW;
         } catch (StoreException e) {
