@@ -37,7 +37,7 @@
 
   <build>
     <plugins>
-      <!-- Benchmarks are run by hand: mvn -pl callback-handlers -am test-compile exec:exec -Djmh=JudgeBenchmark -->
+      <!-- Benchmarks are run by hand: mvn -pl callback-handlers -am test-compile exec:exec@jmh -Djmh=JudgeBenchmark -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -55,17 +55,23 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <configuration>
-          <skip>false</skip>
-          <executable>java</executable>
-          <classpathScope>test</classpathScope>
-          <arguments>
-            <argument>-classpath</argument>
-            <classpath/>
-            <argument>org.openjdk.jmh.Main</argument>
-            <argument>${jmh}</argument>
-          </arguments>
-        </configuration>
+        <executions>
+          <!-- Named, so that the gateway's plain exec:exec skips this module. -->
+          <execution>
+            <id>jmh</id>
+            <configuration>
+              <skip>false</skip>
+              <executable>java</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>org.openjdk.jmh.Main</argument>
+                <argument>${jmh}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -31,7 +31,7 @@
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
       </plugin>
-      <!-- Benchmarks are run by hand: mvn -pl loadtest -am test-compile exec:exec -Djmh=SignatureBenchmark -->
+      <!-- Benchmarks are run by hand: mvn -pl loadtest -am test-compile exec:exec@jmh -Djmh=SignatureBenchmark -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -49,17 +49,23 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <configuration>
-          <skip>false</skip>
-          <executable>java</executable>
-          <classpathScope>test</classpathScope>
-          <arguments>
-            <argument>-classpath</argument>
-            <classpath/>
-            <argument>org.openjdk.jmh.Main</argument>
-            <argument>${jmh}</argument>
-          </arguments>
-        </configuration>
+        <executions>
+          <!-- Named, so that the gateway's plain exec:exec skips this module. -->
+          <execution>
+            <id>jmh</id>
+            <configuration>
+              <skip>false</skip>
+              <executable>java</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>org.openjdk.jmh.Main</argument>
+                <argument>${jmh}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- target/lib is what lib/loadtest of the distribution holds: this module's jar, and what it needs to run. -->
       <plugin>
