@@ -20,6 +20,9 @@ import java.util.List;
  * @param formerEventId the id under which earlier versions stored this event, if it differs. Former ids were ambiguous, so
  *     the event is a duplicate only if the stored digest is equal too
  * @param formerEffectKey the key, without the account, under which earlier versions stored this effect, if it differs
+ * @param orderRank where the event's {@code bizId} came from: 0 for the endpoint's {@code order-field}, otherwise the
+ *     field's position, from 1, among the provider's order references. A payment's order is the one of lowest rank
+ * @param unbooked true if the event may have moved money but has no effect, so that an operator must look at it
  */
 public record PaymentFacts(
         String paymentId,
@@ -30,13 +33,76 @@ public record PaymentFacts(
         long uncapturedMinor,
         Mode mode,
         String formerEventId,
-        String formerEffectKey) {
+        String formerEffectKey,
+        int orderRank,
+        boolean unbooked) {
+
+    /** The rank of an order read from the endpoint's {@code order-field}. */
+    public static final int ORDER_FIELD_RANK = 0;
+
+    /** The rank of the provider's first order reference. */
+    public static final int FIRST_RANK = 1;
 
     public static final PaymentFacts NONE =
             new PaymentFacts("", List.of(), false, Basis.INCREMENT, "", 0, Mode.UNKNOWN, "", "");
 
     public PaymentFacts {
         references = List.copyOf(references);
+    }
+
+    /** Facts of an event whose order has the first rank and that leaves no movement unbooked. */
+    public PaymentFacts(
+            String paymentId,
+            List<String> references,
+            boolean inheritsOrder,
+            Basis basis,
+            String reverses,
+            long uncapturedMinor,
+            Mode mode,
+            String formerEventId,
+            String formerEffectKey) {
+        this(
+                paymentId,
+                references,
+                inheritsOrder,
+                basis,
+                reverses,
+                uncapturedMinor,
+                mode,
+                formerEventId,
+                formerEffectKey,
+                FIRST_RANK,
+                false);
+    }
+
+    public PaymentFacts withOrderRank(int rank) {
+        return new PaymentFacts(
+                paymentId,
+                references,
+                inheritsOrder,
+                basis,
+                reverses,
+                uncapturedMinor,
+                mode,
+                formerEventId,
+                formerEffectKey,
+                rank,
+                unbooked);
+    }
+
+    public PaymentFacts withUnbooked(boolean isUnbooked) {
+        return new PaymentFacts(
+                paymentId,
+                references,
+                inheritsOrder,
+                basis,
+                reverses,
+                uncapturedMinor,
+                mode,
+                formerEventId,
+                formerEffectKey,
+                orderRank,
+                isUnbooked);
     }
 
     /** How an amount is counted. */

@@ -74,6 +74,6 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
                 event.digest(),
                 event.content(),
                 isHeldTest ? "test" : event.hold(),
-                event.facts());
+                orderFields.isEmpty() ? event.facts() : event.facts().withOrderRank(PaymentFacts.ORDER_FIELD_RANK));
     }
 }

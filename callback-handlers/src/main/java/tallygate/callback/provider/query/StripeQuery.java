@@ -152,13 +152,13 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
     }
 
     private static EventDraft draft(JsonValue object, String eventId) {
-        String order = object.scalarAt("/metadata/order_id");
         EventDraft draft = new EventDraft(eventId);
         if (object.members().containsKey("livemode")) {
             draft.test(object.scalarAt("/livemode").equals("false"));
         }
         return draft.payment(JsonFields.first(object, "/payment_intent", "/charge", "/id"))
-                .order(order.isEmpty() ? object.scalarAt("/metadata/orderId") : order)
+                // The second reference, client_reference_id, exists only on Checkout sessions.
+                .firstOrder(object.scalarAt("/metadata/order_id"), "", object.scalarAt("/metadata/orderId"))
                 .transaction(object.scalarAt("/id"))
                 .status(object.scalarAt("/status"))
                 .occurredAt(seconds(object.scalarAt("/created")));

@@ -18,6 +18,7 @@ public final class EventDraft {
     private String type = "";
     private String bizType = "payment";
     private String order = "";
+    private int orderRank = PaymentFacts.FIRST_RANK;
     private String transaction = "";
     private String amount = "";
     private OptionalLong amountMinor = OptionalLong.empty();
@@ -53,8 +54,24 @@ public final class EventDraft {
     }
 
     public EventDraft order(String id) {
+        return order(id, PaymentFacts.FIRST_RANK);
+    }
+
+    /** @param rank the field's position, from 1, among the provider's order references */
+    public EventDraft order(String id, int rank) {
         order = clean(id);
+        orderRank = rank;
         return this;
+    }
+
+    /** Takes the first of the provider's order references that is not empty, and ranks it by its position. */
+    public EventDraft firstOrder(String... references) {
+        for (int i = 0; i < references.length; i++) {
+            if (!references[i].isEmpty()) {
+                return order(references[i], PaymentFacts.FIRST_RANK + i);
+            }
+        }
+        return order("");
     }
 
     public EventDraft transaction(String id) {
@@ -242,7 +259,9 @@ public final class EventDraft {
                 uncapturedMinor,
                 mode,
                 formerEventId,
-                formerEffectKey);
+                formerEffectKey,
+                orderRank,
+                false);
     }
 
     /** Replaces NUL and lone surrogates. The database rejects them, so a valid event would fail on every retry. */

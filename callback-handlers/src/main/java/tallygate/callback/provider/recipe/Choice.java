@@ -15,16 +15,24 @@ record Choice(List<Alternative> alternatives) {
 
     record Alternative(Condition when, Template value) {}
 
+    /** @param position of the alternative that gave the text, from 1 */
+    record Match(String text, int position) {}
+
     String text(Scope scope) throws UnreadableException {
-        for (Alternative alternative : alternatives) {
+        return match(scope).map(Match::text).orElse("");
+    }
+
+    Optional<Match> match(Scope scope) throws UnreadableException {
+        for (int i = 0; i < alternatives.size(); i++) {
+            Alternative alternative = alternatives.get(i);
             if (alternative.when().matches(scope)) {
                 Optional<String> text = alternative.value().renderIfComplete(scope);
                 if (text.isPresent()) {
-                    return text.get();
+                    return Optional.of(new Match(text.get(), i + 1));
                 }
             }
         }
-        return "";
+        return Optional.empty();
     }
 
     /** The values of all alternatives that apply. */

@@ -86,7 +86,8 @@ final class EventReader {
         EventRule.Fields fields = rule.fields();
         String type = readField(scope, "type", fields.type());
         String status = readField(scope, "status", fields.status());
-        String order = readField(scope, "order", fields.order());
+        Choice.Match order = fields.order().match(scope).orElse(new Choice.Match("", PaymentFacts.FIRST_RANK));
+        scope.event("order", order.text());
         String transaction = readField(scope, "transaction", fields.transaction());
         String id = readField(scope, "id", fields.id());
         if (id.isEmpty() && !isBodySigned) {
@@ -96,14 +97,14 @@ final class EventReader {
         EventDraft draft = new EventDraft(id.isEmpty() ? idOf(scope, content) : id)
                 .type(type)
                 .status(status)
-                .order(order)
+                .order(order.text(), order.position())
                 .transaction(transaction);
         String bizType = fields.bizType().text(scope);
         draft.bizType(bizType.isEmpty() ? "payment" : bizType);
         Optional<Amounts> unit = amount(scope, draft);
         time(scope, draft);
         digest(scope, draft);
-        override(scope, draft.fixDigest());
+        override(scope, draft.fixDigest(), order);
         draft.payment(readField(scope, "payment", rule.links().payment()))
                 .inheritsOrder(anyMatches(rule.links().inheritsOrder(), scope));
         rule.links().references().all(scope).forEach(draft::reference);
@@ -117,10 +118,10 @@ final class EventReader {
         return draft.build(content);
     }
 
-    private void override(Scope scope, EventDraft draft) throws UnreadableException {
+    private void override(Scope scope, EventDraft draft, Choice.Match order) throws UnreadableException {
         EventRule.Overrides overrides = rule.overrides();
         overridden(scope, "status", overrides.status()).ifPresent(draft::status);
-        overridden(scope, "order", overrides.order()).ifPresent(draft::order);
+        overrideOrder(scope, draft, order);
         overridden(scope, "transaction", overrides.transaction()).ifPresent(draft::transaction);
         overridden(scope, "id", overrides.id()).ifPresent(draft::replaceId);
         for (EventRule.AmountChoice choice : overrides.amounts()) {
@@ -132,6 +133,21 @@ final class EventReader {
                         choice.currency().text(scope));
                 return;
             }
+        }
+    }
+
+    /** An override that replaces the order ranks by its own position; one that fills a gap ranks after {@code order:}. */
+    private void overrideOrder(Scope scope, EventDraft draft, Choice.Match order) throws UnreadableException {
+        Optional<Choice.Match> override = rule.overrides()
+                .order()
+                .match(scope)
+                .filter(match -> !match.text().isEmpty() && !match.text().equals(order.text()));
+        if (override.isPresent()) {
+            int preceding = order.text().isEmpty()
+                    ? rule.fields().order().alternatives().size()
+                    : 0;
+            draft.order(override.get().text(), preceding + override.get().position());
+            scope.event("order", override.get().text());
         }
     }
 
