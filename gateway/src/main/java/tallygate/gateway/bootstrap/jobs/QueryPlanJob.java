@@ -14,8 +14,8 @@ import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.mysql.schema.Finding;
 
 /**
- * Checks the plans of hot queries daily, because tables grow and statistics age. An unsafe plan prevents a production
- * start, but on a running node only raises an alert: a stopped gateway loses more than a slow one.
+ * Checks the plans of hot queries daily, because tables grow and statistics age. A bad plan only raises an alert:
+ * a stopped gateway loses more than a slow one.
  */
 final class QueryPlanJob {
     private static final Logger log = LoggerFactory.getLogger(QueryPlanJob.class);
@@ -55,7 +55,7 @@ final class QueryPlanJob {
             alerts.raise(new Alert(
                     KIND,
                     plan.what(),
-                    plan.level() == Finding.Level.UNSAFE ? Alert.Severity.CRITICAL : Alert.Severity.NOTICE,
+                    plan.level() == Finding.Level.DEGRADED ? Alert.Severity.CRITICAL : Alert.Severity.NOTICE,
                     "A hot query does not use its index (" + plan.what() + ": " + plan.value() + "). " + plan.advice(),
                     Map.of()));
         }

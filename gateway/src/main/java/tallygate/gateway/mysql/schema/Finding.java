@@ -19,6 +19,8 @@ public record Finding(Level level, String what, String value, String advice, boo
         OK,
         /** Works, with a risk that the advice names. */
         WARNING,
+        /** Work may stall, but nothing is lost: the gateway starts and raises a critical alert. */
+        DEGRADED,
         /** An acknowledged callback could be lost or done twice: production refuses to start. */
         UNSAFE
     }
@@ -41,6 +43,10 @@ public record Finding(Level level, String what, String value, String advice, boo
 
     static Finding warning(String what, String value, String advice) {
         return new Finding(Level.WARNING, what, value, advice);
+    }
+
+    static Finding degraded(String what, String value, String advice) {
+        return new Finding(Level.DEGRADED, what, value, advice);
     }
 
     static Finding unsafe(String what, String value, String advice) {

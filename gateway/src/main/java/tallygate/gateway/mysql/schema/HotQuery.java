@@ -56,7 +56,7 @@ public record HotQuery(String name, String table, String index, String sql, List
                 task("deleting rows", "PRIMARY", RetentionSql.DELETE, 1, 2, 1_000_000),
                 task("depth of a lane", "k_due", AdminSql.BEYOND, 0, 1, 1_000),
                 task("list by state", "k_due", byStatus(), 3, 1, FAR, FAR, LAST_ID, LONG_AGO, 51),
-                task("list by state and time", "k_due", inSpan(), 3, 1, FAR, FAR, LAST_ID, LONG_AGO, 1, 9, 51),
+                task("list by state and time", "k_due", inSpan(), 3, 1, FAR, FAR, LAST_ID, LONG_AGO, 1, LAST_ID, 51),
                 task("list by arrival", "PRIMARY", AdminSql.tasks(OperationsSql.BY_ARRIVAL.formatted("")), 9, 1, 51),
                 task("tasks of an order", "k_biz", AdminSql.tasks(OperationsSql.BY_BIZ), KEY),
                 task("tasks of a transaction", "k_txn", AdminSql.tasks(OperationsSql.BY_TXN), KEY),

@@ -7,18 +7,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 
 /**
- * Checks indexes and the plans of hot queries. A missing index, a full scan of a large table or a sort is unsafe: it
- * passes tests but stalls under load, and a claim that sorts locks every candidate.
+ * Checks indexes and the plans of hot queries. Only a missing unique index can double a payment and so prevent a start.
+ * Another missing index stalls work. A scan or a sort is the optimizer's choice, which changes as tables grow.
  */
 public final class PlanChecks {
     /** A plan says little about a table smaller than this. */
     private static final long ROWS_MIN = 10_000;
+
+    /** An optimizer rightly takes another index if that leads to fewer rows than this. */
+    private static final long FEW_ROWS = 1_000;
 
     private static final String ENGINES = """
         SELECT table_name, engine
@@ -36,8 +40,7 @@ public final class PlanChecks {
     private static final Map<String, String> REQUIRED_INDEXES = Map.of(
             "PRIMARY", "unique id",
             "uk_event", "unique source,event_id",
-            "uk_effect", "unique effect_key",
-            "k_due", "status,lane,next_retry_time");
+            "uk_effect", "unique effect_key");
 
     /** MySQL caches table sizes for a day by default. MariaDB ignores the versioned comment. */
     private static final String FRESH_SIZES =
@@ -101,7 +104,9 @@ public final class PlanChecks {
         try (ResultSet rows = session.prepare(INDEXES).query()) {
             while (rows.next()) {
                 String first = rows.getInt(2) == 0 ? "unique " : "";
-                String column = rows.getString(3).toLowerCase(Locale.ROOT);
+                // A functional index, which a DBA may add on MySQL, has no column name.
+                String column = Objects.requireNonNullElse(rows.getString(3), "(expression)")
+                        .toLowerCase(Locale.ROOT);
                 found.merge(rows.getString(1), first + column, (before, _) -> before + "," + column);
             }
         }
@@ -134,6 +139,7 @@ public final class PlanChecks {
         private boolean uses;
         private boolean isFullScan;
         private boolean sorts;
+        private long rowsExamined;
 
         Plan(HotQuery query) {
             this.query = query;
@@ -154,6 +160,7 @@ public final class PlanChecks {
                             .contains(query.index());
             uses |= isFoundAlready || List.of(key.split("[,|]")).contains(query.index());
             isFullScan |= type.equalsIgnoreCase("ALL") || type.equals("index");
+            rowsExamined = Math.max(rowsExamined, row.getLong("rows"));
             sorts |= extra.contains("filesort");
         }
     }
@@ -173,17 +180,17 @@ public final class PlanChecks {
         String value = String.join("; ", plan.steps);
         String index = query.index() + " of " + query.table();
         if (!plan.canUse && !plan.uses) {
-            return Finding.unsafe(
+            return Finding.degraded(
                     what, value, "Index " + index + " is missing or changed: restore it as in db/migration.");
         }
         if (rowsInTable >= ROWS_MIN && (plan.isFullScan || plan.sorts)) {
-            return Finding.unsafe(
+            return Finding.warning(
                     what,
                     value,
                     "The query does not use " + index + ": run ANALYZE TABLE " + query.table()
                             + " and check again; if it persists, report it.");
         }
-        return rowsInTable >= ROWS_MIN && !plan.uses
+        return rowsInTable >= ROWS_MIN && !plan.uses && plan.rowsExamined >= FEW_ROWS
                 ? Finding.warning(
                         what,
                         value,

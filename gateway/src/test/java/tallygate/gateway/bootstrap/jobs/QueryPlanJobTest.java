@@ -14,7 +14,7 @@ import tallygate.gateway.mysql.schema.Finding;
 class QueryPlanJobTest {
     private static final Finding GOOD = new Finding(Finding.Level.OK, "plan of claim", "range key=k_due", "");
     private static final Finding BAD =
-            new Finding(Finding.Level.UNSAFE, "plan of claim", "ALL key=null", "Index k_due is missing.");
+            new Finding(Finding.Level.DEGRADED, "plan of claim", "ALL key=null", "Index k_due is missing.");
 
     private final AtomicLong nanos = new AtomicLong(5);
     private final List<String> alerts = new ArrayList<>();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.config.text.Language;
 import tallygate.gateway.mysql.Numbers;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.RowFactory;
@@ -49,6 +51,31 @@ class PlanChecksTest {
         assertThat(rig.stores().plans())
                 .allSatisfy(finding ->
                         assertThat(finding.level()).as(finding.toString()).isEqualTo(Level.OK));
+    }
+
+    @Test
+    void acceptsATableOfDeliveredTasksWithTimeOrderedIds() {
+        int lane = new RowFactory(rig).lane("orders");
+        rig.execute("INSERT INTO async_task (id, event_id, route, lane, status) SELECT (1 << 58) + (seq << 22), seq,"
+                + " 'orders', "
+                + lane + ", 2 FROM " + Numbers.of(1, 15_000) + " s");
+        rig.execute("ANALYZE TABLE async_task");
+        assertThat(rig.stores().plans())
+                .filteredOn(finding -> finding.level() != Level.OK)
+                .isEmpty();
+    }
+
+    @Test
+    void noPlanPreventsAProductionStart() {
+        var rows = new RowFactory(rig);
+        rows.fill(12_000, 0, rows.lane("orders"), Duration.ofMinutes(20), 1_000);
+        rig.execute("ALTER TABLE async_task DROP KEY k_txn, DROP KEY k_due, ADD KEY k_due (status, lane)");
+        rig.execute("ANALYZE TABLE async_task");
+        assertThat(rig.stores().check(Clock.systemUTC(), Language.ENGLISH))
+                .filteredOn(finding -> finding.what().matches("(plan|indexes) of .*"))
+                .extracting(Finding::level)
+                .contains(Level.WARNING, Level.DEGRADED)
+                .doesNotContain(Level.UNSAFE);
     }
 
     /** Where few tasks are under way, an optimizer prefers to find them by their state, and locks those of other nodes on the way. */
@@ -101,19 +128,19 @@ class PlanChecksTest {
         for (Map.Entry<String, String> drop : drops.entrySet()) {
             String[] names = drop.getKey().split("\\.");
             rig.execute("ALTER TABLE " + names[0] + " DROP KEY " + names[1]);
-            assertThat(plans(Level.UNSAFE).stream().map(Finding::what).collect(Collectors.toSet()))
+            assertThat(plans(Level.DEGRADED).stream().map(Finding::what).collect(Collectors.toSet()))
                     .as("without %s", drop.getKey())
                     .contains(drop.getValue());
         }
     }
 
     @Test
-    void aClaimThatWouldSortALargeTableIsUnsafe() {
+    void warnsOfAClaimThatWouldSortALargeTable() {
         var rows = new RowFactory(rig);
         rows.fill(12_000, 0, rows.lane("orders"), Duration.ofMinutes(20), 1_000);
         rig.execute("ALTER TABLE async_task DROP KEY k_due, ADD KEY k_due (status, lane)");
         rig.execute("ANALYZE TABLE async_task");
-        assertThat(plans(Level.UNSAFE))
+        assertThat(plans(Level.WARNING))
                 .filteredOn(finding -> finding.what().equals("plan of claim"))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.value()).contains("filesort"));
@@ -122,13 +149,13 @@ class PlanChecksTest {
     /** MySQL caches table sizes for a day. */
     @Test
     void usesCurrentTableSize() {
-        assertThat(plans(Level.UNSAFE)).isEmpty();
+        assertThat(plans(Level.WARNING)).isEmpty();
         rig.execute("ALTER TABLE async_task DROP KEY k_due, ADD KEY k_due (status, lane)");
         rig.execute("INSERT INTO async_task (id, event_id, lane) SELECT seq, CONCAT('e', seq), 1 FROM "
                 + Numbers.of(1, 30_000) + " s");
         await().atMost(Duration.ofSeconds(40))
                 .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() -> assertThat(plans(Level.UNSAFE))
+                .untilAsserted(() -> assertThat(plans(Level.WARNING))
                         .extracting(Finding::what)
                         .contains("plan of claim"));
     }
