@@ -107,8 +107,9 @@ public final class GuardedOutbound implements Outbound {
             return switch (calls.call(call, limits.total(), into)) {
                 case Called.Answered answer
                 when answer.isCut() ->
-                    new OutboundAnswer.Unknown(host + " returned HTTP " + answer.status() + " with more than "
-                            + into.map(BodySink::bytesMax).orElse((long) limits.bodyBytesMax()) + " bytes");
+                    new OutboundAnswer.Unknown(
+                            host + " returned HTTP " + answer.status() + OutboundAnswer.Unknown.TOO_LARGE
+                                    + into.map(BodySink::bytesMax).orElse((long) limits.bodyBytesMax()) + " bytes");
                 case Called.Answered answer ->
                     new OutboundAnswer.Answered(answer.status(), answer.headers(), answer.body());
                 case Called.NotSent(String why, boolean _) -> new OutboundAnswer.NotSent(host + ": " + why, false);

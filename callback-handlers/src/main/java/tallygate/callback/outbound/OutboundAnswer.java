@@ -48,5 +48,12 @@ public sealed interface OutboundAnswer {
     record NotSent(String why, boolean isForbidden) implements OutboundAnswer {}
 
     /** Bytes were sent but no valid response arrived, so the server may have acted. */
-    record Unknown(String why) implements OutboundAnswer {}
+    record Unknown(String why) implements OutboundAnswer {
+        static final String TOO_LARGE = " with more than ";
+
+        /** Whether the response exceeded the request's size limit. */
+        public boolean isTooLarge() {
+            return why.contains(TOO_LARGE);
+        }
+    }
 }

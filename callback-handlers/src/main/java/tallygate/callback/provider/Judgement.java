@@ -45,7 +45,11 @@ public sealed interface Judgement {
      */
     record Refused(Reason reason, String detail, Answer answer) implements Judgement {}
 
-    /** An unsigned or incomplete notification. The provider must be queried before anything is delivered. */
+    /**
+     * An unsigned or incomplete notification. The provider must be queried before anything is delivered.
+     *
+     * @param hintId notifications with the same id share one inquiry, so it must cover everything that the query uses
+     */
     record NeedsConfirmation(String hintId, List<PaymentEvent> claimed, Answer answer) implements Judgement {
         public NeedsConfirmation {
             claimed = List.copyOf(claimed);

@@ -93,6 +93,11 @@ public interface StateQuery {
             public static Failed later(String why) {
                 return new Failed(why, false, Optional.empty());
             }
+
+            /** A failure that lasts until an operator corrects the credentials or the address. */
+            public static Failed misconfigured(String why) {
+                return new Failed(why, true, Optional.empty());
+            }
         }
     }
 

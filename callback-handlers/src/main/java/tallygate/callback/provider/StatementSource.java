@@ -26,6 +26,11 @@ public interface StatementSource {
         return true;
     }
 
+    /** Whether the event with this id announces a batch report of this account, and not of another on the same endpoint. */
+    default boolean isOwnReport(String eventId) {
+        return true;
+    }
+
     /**
      * Makes one attempt. An incomplete result carries the state for resuming, such as a report id or page position.
      *

@@ -48,6 +48,7 @@ public interface InquiryStore {
             TaskId id,
             String source,
             String endpoint,
+            String eventId,
             String eventType,
             String bizType,
             String bizId,

@@ -223,8 +223,10 @@ class ConfirmationHandlerTest {
 
     @Test
     void queriesUnknownIdTwice() throws InterruptedException {
-        answers.add(status(404));
-        answers.add(status(404));
+        byte[] error =
+                "{\"status\":404,\"detail\":\"No payment exists with token tr_1.\"}".getBytes(StandardCharsets.UTF_8);
+        answers.add(new Answered(404, List.of(), error));
+        answers.add(new Answered(404, List.of(), error));
         assertThat(handle(1))
                 .isInstanceOfSatisfying(
                         Outcome.Park.class,
@@ -235,7 +237,7 @@ class ConfirmationHandlerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"500, Retry", "429, Retry", "401, Misconfigured", "403, Misconfigured"})
+    @CsvSource({"500, Retry", "429, Retry", "401, Misconfigured", "403, Misconfigured", "404, Misconfigured"})
     void retriesFailedInquiryWithoutStoring(int status, String outcome) throws InterruptedException {
         answers.add(status(status));
         assertThat(handle(1).getClass().getSimpleName()).isEqualTo(outcome);

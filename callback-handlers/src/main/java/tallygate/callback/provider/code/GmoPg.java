@@ -55,6 +55,6 @@ final class GmoPg implements Scheme {
                 .counting("ErrCode", fields.text("ErrCode"))
                 .occurredAt(Times.local(fields.text("TranDate"), Times.DENSE, Times.KOREA))
                 .build(request.body());
-        return new Judgement.NeedsConfirmation(access, List.of(claimed), ANSWERS.success());
+        return new Judgement.NeedsConfirmation(access + ":" + claimed.bizId(), List.of(claimed), ANSWERS.success());
     }
 }

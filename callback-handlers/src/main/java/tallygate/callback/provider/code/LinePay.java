@@ -36,6 +36,7 @@ final class LinePay implements Scheme {
                 .order(fields.text("orderId"))
                 .transaction(transaction)
                 .build(request.query().getBytes(StandardCharsets.UTF_8));
-        return new Judgement.NeedsConfirmation(transaction, List.of(claimed), ANSWERS.success());
+        return new Judgement.NeedsConfirmation(
+                transaction + ":" + claimed.bizId(), List.of(claimed), ANSWERS.success());
     }
 }

@@ -18,6 +18,7 @@ import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 
 /** PayPal IPN is unsigned and is validated by posting the body back unchanged. The response is an empty 200. */
@@ -47,7 +48,8 @@ final class PayPalIpn implements Scheme {
         byte[] content = TestRequests.formText(TestRequests.ordered(fields), StandardCharsets.UTF_8)
                 .getBytes(StandardCharsets.UTF_8);
         PaymentEvent claimed = claim(fields, content);
-        String hint = claimed.providerTxnId().isEmpty() ? claimed.eventId() : claimed.providerTxnId();
+        // PayPal validates one body, not a transaction, so only identical notifications can share an inquiry.
+        String hint = claimed.providerTxnId() + ":" + HashAlgorithm.SHA256.hex(request.body());
         return new Judgement.NeedsConfirmation(hint, List.of(claimed), ANSWERS.success());
     }
 

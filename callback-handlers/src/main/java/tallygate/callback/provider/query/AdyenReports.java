@@ -15,7 +15,8 @@ import tallygate.callback.provider.StatementSource;
  * else.
  */
 record AdyenReports(Api api, String account, String apiKey) implements StatementSource {
-    private static final Pattern SETTLEMENT = Pattern.compile("settlement_detail_report_batch_[0-9]{1,9}\\.csv");
+    /** Names can include a date or an identifier. A format that the importer cannot read raises an alert there. */
+    private static final Pattern SETTLEMENT = Pattern.compile("(?i)[\\w .-]*settlement_details?_report[\\w .-]*");
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "adyen",
@@ -39,6 +40,12 @@ record AdyenReports(Api api, String account, String apiKey) implements Statement
     @Override
     public boolean isByDay() {
         return false;
+    }
+
+    /** Batch numbers repeat across merchant accounts. The notification's event id ends with its account. */
+    @Override
+    public boolean isOwnReport(String eventId) {
+        return eventId.endsWith(":REPORT_AVAILABLE:true") || eventId.endsWith(":REPORT_AVAILABLE:true:" + account);
     }
 
     @Override

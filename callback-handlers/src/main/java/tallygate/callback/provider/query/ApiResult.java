@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundAnswer.Answered;
+import tallygate.callback.outbound.OutboundLimits;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
@@ -16,6 +17,9 @@ import tallygate.signature.Header;
 
 /** The result of an API call, before its body is parsed. */
 sealed interface ApiResult {
+    /** A page of 100 events with large objects takes several megabytes. */
+    OutboundLimits PAGE_LIMITS = new OutboundLimits(Duration.ofSeconds(3), Duration.ofSeconds(60), 8 * 1024 * 1024);
+
     /** A 2xx response, or a 4xx that concerns the requested resource. */
     record Response(int status, List<Header> headers, byte[] body) implements ApiResult {
         public Response {
@@ -33,6 +37,11 @@ sealed interface ApiResult {
 
         boolean isFound() {
             return status >= 200 && status < 300;
+        }
+
+        /** Whether the status is 404 or 410. Only the body tells whether that concerns the object or the address. */
+        boolean isMissing() {
+            return status == 404 || status == 410;
         }
 
         /** @throws UnreadableException if the body is not JSON, such as a proxy's error page */
@@ -67,18 +76,25 @@ sealed interface ApiResult {
         return switch (send(request, tools)) {
             case Failure nothing -> nothing.found();
             case Response response -> {
-                try {
-                    yield reader.read(response);
-                } catch (UnreadableException e) {
-                    yield Found.Failed.later(unreadable(response));
-                }
+                Found found = read(response, reader);
+                yield response.isMissing() && found instanceof Found.Failed failed && !failed.isOurs()
+                        ? Found.Failed.misconfigured(failed.why() + "; check api-url, the proxy and the API key")
+                        : found;
             }
         };
     }
 
+    private static Found read(Response response, Reader reader) {
+        try {
+            return reader.read(response);
+        } catch (UnreadableException e) {
+            return Found.Failed.later(unreadable(response));
+        }
+    }
+
     static EventList.Listed page(OutboundRequest request, QueryTools tools, PageReader reader)
             throws InterruptedException {
-        return switch (send(request, tools)) {
+        return switch (send(request.within(PAGE_LIMITS), tools)) {
             case Failure nothing -> nothing.listed();
             case Response response
             when !response.isFound() ->
@@ -87,7 +103,7 @@ sealed interface ApiResult {
                 try {
                     yield reader.read(response);
                 } catch (UnreadableException e) {
-                    yield new EventList.Failed(unreadable(response), false, Optional.empty());
+                    yield new EventList.Failed(unreadable(response), true, Optional.empty());
                 }
             }
         };
@@ -97,7 +113,8 @@ sealed interface ApiResult {
         return switch (tools.outbound().send(request)) {
             case OutboundAnswer.NotSent(String why, boolean isForbidden) ->
                 new Failure(why, isForbidden, Optional.empty());
-            case OutboundAnswer.Unknown(String why) -> new Failure(why, false, Optional.empty());
+            // A response over the size limit will be just as large next time, so an operator must know.
+            case OutboundAnswer.Unknown unknown -> new Failure(unknown.why(), unknown.isTooLarge(), Optional.empty());
             case Answered answer -> of(answer);
         };
     }
@@ -106,7 +123,10 @@ sealed interface ApiResult {
         int status = answer.status();
         String said = "the provider returned HTTP " + status;
         if (status == 401 || status == 403) {
-            return new Failure(said + ": it rejects these credentials or this IP address", true, Optional.empty());
+            return new Failure(
+                    said + ": it rejects these credentials, their permissions or this IP address",
+                    true,
+                    Optional.empty());
         }
         if (status == 429 || status == 408 || status == 425 || status >= 500) {
             return new Failure(said, false, retryAfter(answer));

@@ -69,8 +69,13 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
                 .with("GoCardless-Version", VERSION);
     }
 
+    private static boolean isUnknownId(ApiResult.Response response) throws UnreadableException {
+        return response.isMissing()
+                && response.json().scalarAt("/error/errors/0/reason").equals("resource_not_found");
+    }
+
     private static Found payment(ApiResult.Response response) throws UnreadableException {
-        if (response.status() == 404) {
+        if (isUnknownId(response)) {
             return new Found.NoSuch("GoCardless has no such payment");
         }
         JsonValue payment = response.json().members().get("payments");
@@ -81,7 +86,8 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
         String status = payment.scalarAt("/status");
         EventDraft draft = new EventDraft(id + ":" + status)
                 .type("payments." + status)
-                .order(JsonFields.first(payment, "/metadata/order_id", "/reference"))
+                // Events have a second reference, in their own metadata.
+                .firstOrder(payment.scalarAt("/metadata/order_id"), "", payment.scalarAt("/reference"))
                 .transaction(id)
                 .payment(id)
                 .status(status)
@@ -95,7 +101,7 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
     }
 
     private static Found refund(ApiResult.Response response) throws UnreadableException {
-        if (response.status() == 404) {
+        if (isUnknownId(response)) {
             return new Found.NoSuch("GoCardless has no such refund");
         }
         JsonValue refund = response.json().members().get("refunds");

@@ -2,7 +2,9 @@ package tallygate.callback.provider.query;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.outbound.OutboundRequest;
@@ -22,6 +24,10 @@ import tallygate.callback.provider.read.UnreadableException;
 record MollieQuery(Api api, String apiKey) implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> ENDED = Set.of("canceled", "expired", "failed");
+    /** The rank of {@code orderId}, after {@code metadata.order_id} and an order's {@code orderNumber}. */
+    private static final int MOLLIE_ORDER_RANK = 3;
+
+    private static final Pattern NO_SUCH_ID = Pattern.compile("^No \\w+ exists with |^The resource does not exist");
 
     static final QueryDefinition DEFINITION = definition("mollie-legacy");
     static final QueryDefinition DEFINITION_SIGNED = definition("mollie");
@@ -51,14 +57,27 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         if (!id.matches("tr_[A-Za-z0-9]{1,60}")) {
             return new Found.NotAskable("Mollie is queried for payments (tr_) and orders (ord_) only");
         }
-        return queryPayment(id, "", tools);
+        Found found = queryPayment(id, Optional.empty(), tools);
+        if (found instanceof Found.Known known
+                && known.events().getFirst().facts().orderRank() == MOLLIE_ORDER_RANK) {
+            // A payment of the Orders API names only Mollie's order. The shop's number is in that order.
+            String orderId = known.events().getFirst().bizId();
+            Found order = ApiResult.state(
+                    get("/v2/orders/" + Api.encoded(orderId)), tools, response -> order(response, orderId));
+            return switch (order) {
+                case Found.Known(var _, var events) -> queryPayment(id, Optional.of(events.getFirst()), tools);
+                case Found.Failed _ -> order;
+                case Found.NoSuch _, Found.NotAskable _ -> found;
+            };
+        }
+        return found;
     }
 
     private OutboundRequest get(String resource) {
         return OutboundRequest.get(api.at(resource)).with("Authorization", "Bearer " + apiKey);
     }
 
-    private Found queryPayment(String id, String order, QueryTools tools) throws InterruptedException {
+    private Found queryPayment(String id, Optional<PaymentEvent> order, QueryTools tools) throws InterruptedException {
         return ApiResult.state(
                 get("/v2/payments/" + Api.encoded(id) + "?embed=refunds,chargebacks"),
                 tools,
@@ -75,7 +94,7 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         PaymentEvent order = known.events().getFirst();
         List<PaymentEvent> events = new ArrayList<>(known.events());
         for (String paymentId : order.facts().references()) {
-            Found payment = queryPayment(paymentId, order.bizId(), tools);
+            Found payment = queryPayment(paymentId, Optional.of(order), tools);
             if (!(payment instanceof Found.Known paid)) {
                 return payment instanceof Found.Failed
                         ? payment
@@ -87,8 +106,8 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
     }
 
     private Found order(ApiResult.Response response, String id) throws UnreadableException {
-        if (response.status() == 404 || response.status() == 410) {
-            return new Found.NoSuch("Mollie has no order with this id");
+        if (response.isMissing()) {
+            return missing(response, "order");
         }
         JsonValue order = response.json();
         if (!response.isFound() || !order.scalarAt("/id").equals(id)) {
@@ -96,7 +115,7 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         }
         String status = order.scalarAt("/status");
         EventDraft draft = draft(order, id + ":" + status, "order." + status)
-                .order(JsonFields.first(order, "/metadata/order_id", "/orderNumber"))
+                .firstOrder(order.scalarAt("/metadata/order_id"), order.scalarAt("/orderNumber"))
                 .transaction(id)
                 .status(status);
         amount(draft, order, "/amount");
@@ -106,9 +125,10 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         return new Found.Known(standing(order), List.of(draft.build(response.body())));
     }
 
-    private Found read(ApiResult.Response response, String id, String order) throws UnreadableException {
-        if (response.status() == 404 || response.status() == 410) {
-            return new Found.NoSuch("Mollie has no payment of this id (HTTP " + response.status() + ")");
+    private Found read(ApiResult.Response response, String id, Optional<PaymentEvent> order)
+            throws UnreadableException {
+        if (response.isMissing()) {
+            return missing(response, "payment");
         }
         JsonValue payment = response.json();
         if (!response.isFound() || !payment.scalarAt("/id").equals(id)) {
@@ -121,12 +141,24 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         for (JsonValue chargeback : embedded(payment, "chargebacks")) {
             drafts.add(chargeback(payment, chargeback));
         }
-        if (!order.isEmpty()) {
-            drafts.forEach(draft -> draft.fixDigest().order(order));
-        }
+        order.filter(event -> !event.bizId().isEmpty())
+                .ifPresent(event -> drafts.forEach(draft ->
+                        draft.fixDigest().order(event.bizId(), event.facts().orderRank())));
         return new Found.Known(
                 standing(payment),
                 drafts.stream().map(draft -> draft.build(response.body())).toList());
+    }
+
+    /** Mollie also returns 404 for an object of the other mode, and only the error's text tells the two apart. */
+    private static Found missing(ApiResult.Response response, String object) throws UnreadableException {
+        String detail = response.json().scalarAt("/detail");
+        if (detail.contains("wrong mode")) {
+            return Found.Failed.misconfigured(
+                    "the " + object + " exists, but api-key is for the other mode (live or test)");
+        }
+        return NO_SUCH_ID.matcher(detail).find()
+                ? new Found.NoSuch("Mollie has no " + object + " with this id")
+                : Found.Failed.later("Mollie returned HTTP " + response.status() + " without the " + object);
     }
 
     private static Standing standing(JsonValue payment) {
@@ -196,10 +228,9 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
 
     private EventDraft draft(JsonValue payment, String eventId, String type) {
 
-        String order = payment.scalarAt("/metadata/order_id");
         return new EventDraft(eventId)
                 .type(type)
-                .order(order.isEmpty() ? payment.scalarAt("/orderId") : order)
+                .firstOrder(payment.scalarAt("/metadata/order_id"), "", payment.scalarAt("/orderId"))
                 .payment(payment.scalarAt("/id"))
                 .test(payment.scalarAt("/mode").equals("test"));
     }

@@ -34,6 +34,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> PAID = Set.of("COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED");
     private static final Set<String> ENDED = Set.of("DECLINED", "FAILED");
+    private static final Set<String> NO_SUCH_ID = Set.of("RESOURCE_NOT_FOUND", "INVALID_RESOURCE_ID");
     private static final int PAGE = 100;
     private static final Pattern NEXT_PAGE = Pattern.compile(
             "^https?://[^/]+(/v1/notifications/webhooks-events/?\\?(?:[\\w=&:.+-]|%\\p{XDigit}{2})*+)$");
@@ -119,8 +120,12 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         return OutboundRequest.get(api.at(resource)).with("Authorization", "Bearer " + token.text());
     }
 
+    private static boolean isUnknownId(ApiResult.Response response) throws UnreadableException {
+        return response.isMissing() && NO_SUCH_ID.contains(response.json().scalarAt("/name"));
+    }
+
     private static Found capture(ApiResult.Response response) throws UnreadableException {
-        if (response.status() == 404) {
+        if (isUnknownId(response)) {
             return new Found.NoSuch("PayPal has no such capture or refund");
         }
         JsonValue capture = response.json();
@@ -141,7 +146,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
     }
 
     private static Found refund(ApiResult.Response response) throws UnreadableException {
-        if (response.status() == 404) {
+        if (isUnknownId(response)) {
             return new Found.NoSuch("PayPal has no such capture or refund");
         }
         JsonValue refund = response.json();
@@ -162,8 +167,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
     private static EventDraft draft(JsonValue thing, String eventId) {
         EventDraft draft = new EventDraft(eventId);
         PayPalLinks.isSandbox(thing).ifPresent(draft::test);
-        return draft.order(JsonFields.first(
-                        thing, "/custom_id", "/invoice_id", "/supplementary_data/related_ids/order_id"))
+        return draft.firstOrder(PayPalLinks.orderReferences(thing))
                 .transaction(thing.scalarAt("/id"))
                 .status(thing.scalarAt("/status"))
                 .amount(thing.scalarAt("/amount/value"), AMOUNTS, thing.scalarAt("/amount/currency_code"))

@@ -5,10 +5,10 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -19,7 +19,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.callback.outbound.OutboundLimits;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
@@ -30,17 +29,17 @@ import tallygate.callback.provider.read.UnreadableException;
 /**
  * Pages through PayPal's transaction search (developer.paypal.com, reporting v1) and writes it as a settlement report,
  * with amounts in hundredths and CR or DR. The search lags by hours, so a day is fetched only once {@code
- * last_refreshed_datetime} is past its end. A retry resumes after the last page written.
+ * last_refreshed_datetime} is past its end. A search returns at most 10,000 transactions, so a
+ * larger day is read in shorter windows. A retry resumes after the last page written.
  */
 record PayPalTransactions(Api api, AccessTokenCache tokens) implements StatementSource {
     /** Pending and denied transactions have moved no money. */
     private static final Set<String> UNSETTLED = Set.of("P", "D");
 
     private static final int PAGE = 500;
-    private static final OutboundLimits LIMITS =
-            new OutboundLimits(Duration.ofSeconds(5), Duration.ofSeconds(60), 8 * 1024 * 1024);
     private static final Duration REFRESH = Duration.ofMinutes(30);
-    private static final Pattern PLACE = Pattern.compile("page=([0-9]{1,5}) rows=([0-9]{1,8}) bytes=([0-9]{1,12})");
+    private static final Pattern POSITION = Pattern.compile(
+            "page=([0-9]{1,5}) rows=([0-9]{1,8}) bytes=([0-9]{1,12})(?: window=([0-9]{1,6})\\+([0-9]{1,6}))?");
     private static final Pattern MOMENT = Pattern.compile(
             "([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}:[0-9]{2}:[0-9]{2})(?:\\.[0-9]+)?(Z|[+-][0-9]{2}:?[0-9]{2})");
     private static final DateTimeFormatter QUERY = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxx", Locale.ROOT);
@@ -60,23 +59,54 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
             "Fee Currency",
             "Custom Field");
 
-    /** The resume position. */
-    private record Place(int page, long rows, long bytes) {
-        static Place of(String going, Path file) throws IOException {
-            Matcher place = PLACE.matcher(going);
-            if (place.matches() && java.nio.file.Files.exists(file)) {
-                Place found = new Place(
-                        Integer.parseInt(place.group(1)),
-                        Long.parseLong(place.group(2)),
-                        Long.parseLong(place.group(3)));
-                // The file belongs to another node or day, so start over.
-                return java.nio.file.Files.size(file) >= found.bytes ? found : new Place(1, 0, 0);
+    /**
+     * The resume position.
+     *
+     * @param start of the search window, in seconds from the start of the day
+     * @param length of the window in seconds; it ends with the day at the latest
+     */
+    private record Position(int page, long rows, long bytes, long start, long length) implements Step {
+        static final Position FIRST =
+                new Position(1, 0, 0, 0, Duration.ofDays(2).toSeconds());
+
+        static Position of(String token, Path file) throws IOException {
+            Matcher parts = POSITION.matcher(token);
+            if (!parts.matches() || !Files.exists(file)) {
+                return FIRST;
             }
-            return new Place(1, 0, 0);
+            boolean hasWindow = parts.group(4) != null;
+            var found = new Position(
+                    Integer.parseInt(parts.group(1)),
+                    Long.parseLong(parts.group(2)),
+                    Long.parseLong(parts.group(3)),
+                    hasWindow ? Long.parseLong(parts.group(4)) : FIRST.start,
+                    hasWindow ? Long.parseLong(parts.group(5)) : FIRST.length);
+            // A shorter file belongs to another node or day, so start over.
+            return Files.size(file) >= found.bytes ? found : FIRST;
         }
 
-        String text() {
-            return "page=" + page + " rows=" + rows + " bytes=" + bytes;
+        String token() {
+            return "page=" + page + " rows=" + rows + " bytes=" + bytes + " window=" + start + "+" + length;
+        }
+    }
+
+    /** The result of reading one page: the next position, or the end of this attempt. */
+    private sealed interface Step {}
+
+    private record End(Fetched result) implements Step {}
+
+    /** One search. Both ends are inclusive. */
+    private record Window(ZonedDateTime first, ZonedDateTime last, ZonedDateTime lastOfDay) {
+        static Window of(Wanted wanted, Position position) {
+            ZonedDateTime first = wanted.day().atStartOfDay(wanted.zone()).plusSeconds(position.start());
+            ZonedDateTime last = first.plusSeconds(position.length() - 1);
+            ZonedDateTime lastOfDay =
+                    wanted.day().plusDays(1).atStartOfDay(wanted.zone()).minusSeconds(1);
+            return new Window(first, last.isBefore(lastOfDay) ? last : lastOfDay, lastOfDay);
+        }
+
+        long seconds() {
+            return Duration.between(first, last).toSeconds() + 1;
         }
     }
 
@@ -87,93 +117,91 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
 
     @Override
     public Fetched fetch(Wanted wanted, Path into, QueryTools tools) throws IOException, InterruptedException {
-        Place place = Place.of(wanted.going(), into);
-        return switch (tokens.current(tools)) {
-            case AccessTokenCache.Grant.None none -> Downloads.failed(none.why());
-            case AccessTokenCache.Grant.Token token -> {
-                Optional<Fetched> end = Optional.empty();
-                while (end.isEmpty()) {
-                    String[] next = {place.text()};
-                    end = page(wanted, place, into, tools, token, next);
-                    place = Place.of(next[0], into);
-                }
-                yield end.get();
-            }
-        };
+        Step step = Position.of(wanted.going(), into);
+        while (step instanceof Position position) {
+            step = switch (tokens.current(tools)) {
+                case AccessTokenCache.Grant.None none -> new End(Downloads.failed(none.why()));
+                case AccessTokenCache.Grant.Token token ->
+                    page(Window.of(wanted, position), position, into, tools, token);
+            };
+        }
+        return ((End) step).result();
     }
 
-    /** @param next receives the position after the page is written */
-    private Optional<Fetched> page(
-            Wanted wanted, Place place, Path into, QueryTools tools, AccessTokenCache.Grant.Token token, String[] next)
+    private Step page(Window window, Position position, Path into, QueryTools tools, AccessTokenCache.Grant.Token token)
             throws IOException, InterruptedException {
-        ZonedDateTime from = wanted.day().atStartOfDay(wanted.zone());
-        ZonedDateTime last =
-                wanted.day().plusDays(1).atStartOfDay(wanted.zone()).minusSeconds(1);
-        String resource = "/v1/reporting/transactions?start_date=" + Api.encoded(QUERY.format(from)) + "&end_date="
-                + Api.encoded(QUERY.format(last)) + "&fields=transaction_info&page_size=" + PAGE + "&page="
-                + place.page();
+        String resource = "/v1/reporting/transactions?start_date=" + Api.encoded(QUERY.format(window.first()))
+                + "&end_date="
+                + Api.encoded(QUERY.format(window.last())) + "&fields=transaction_info&page_size=" + PAGE + "&page="
+                + position.page();
         OutboundRequest request = OutboundRequest.get(api.at(resource))
                 .with("Authorization", "Bearer " + token.text())
-                .within(LIMITS);
+                .within(ApiResult.PAGE_LIMITS);
         return switch (ApiResult.send(request, tools)) {
-            case ApiResult.Failure nothing -> {
-                if (nothing.isOurs()) {
-                    tokens.invalidate();
-                }
-                yield Optional.of(new Fetched.NotYet(
-                        nothing.why(), place.text(), nothing.notBefore().orElse(Duration.ofMinutes(5))));
+            case ApiResult.Failure failure
+            when failure.isOurs() -> {
+                tokens.invalidate();
+                yield new End(new Fetched.Failed(
+                        failure.why() + "; the REST app needs the Transaction Search feature", true, Optional.empty()));
             }
+            case ApiResult.Failure failure ->
+                new End(new Fetched.NotYet(
+                        failure.why(), position.token(), failure.notBefore().orElse(Duration.ofMinutes(5))));
             case ApiResult.Response response -> {
                 try {
-                    yield taken(response, last.toInstant(), place, into, next);
+                    yield read(response, window, position, into);
                 } catch (UnreadableException | ArithmeticException | NumberFormatException e) {
-                    yield Optional.of(Fetched.Failed.later(
+                    yield new End(Fetched.Failed.later(
                             "PayPal's response (HTTP " + response.status() + ") cannot be read: " + e.getMessage()));
                 }
             }
         };
     }
 
-    private static Optional<Fetched> taken(
-            ApiResult.Response response, Instant last, Place place, Path into, String[] next)
+    private static Step read(ApiResult.Response response, Window window, Position position, Path into)
             throws UnreadableException, IOException {
-        JsonValue answer = response.json();
+        JsonValue page = response.json();
+        String error = JsonFields.errorCode(page.scalarAt("/name"));
+        if (error.equals("RESULTSET_TOO_LARGE") && position.page() == 1 && window.seconds() > 1) {
+            return new Position(1, position.rows(), position.bytes(), position.start(), window.seconds() / 2);
+        }
         if (!response.isFound()) {
-            String why = "PayPal returned HTTP " + response.status() + " " + answer.scalarAt("/name");
-            return Optional.of(Fetched.Failed.later(why));
+            return new End(Fetched.Failed.later("PayPal returned HTTP " + response.status() + " " + error));
         }
-        boolean isWhole = Moments.iso(zoned(answer.scalarAt("/last_refreshed_datetime")))
-                .filter(refreshed -> refreshed.isAfter(last))
+        boolean coversDay = Moments.iso(zoned(page.scalarAt("/last_refreshed_datetime")))
+                .filter(refreshed -> refreshed.isAfter(window.lastOfDay().toInstant()))
                 .isPresent();
-        if (!isWhole) {
-            return Optional.of(
-                    new Fetched.NotYet("PayPal's search does not reach the end of the day yet", "", REFRESH));
+        if (!coversDay) {
+            return new End(new Fetched.NotYet("PayPal's search does not reach the end of the day yet", "", REFRESH));
         }
-        int pages = Integer.parseInt(JsonFields.first(answer, "/total_pages"));
         StringBuilder text = new StringBuilder();
-        if (place.page() == 1) {
+        if (position.bytes() == 0) {
             text.append("\"RH\",\"\",\"A\",\"\",\"011\"\n\"FH\",\"01\"\n");
-            line(text, "SH", Stream.of("", "", answer.scalarAt("/account_number"), ""));
+            line(text, "SH", Stream.of("", "", page.scalarAt("/account_number"), ""));
             line(text, "CH", COLUMNS.stream());
         }
-        List<JsonValue> details = JsonFields.listOrNone(answer, "transaction_details").stream()
+        List<JsonValue> details = JsonFields.listOrNone(page, "transaction_details").stream()
                 .filter(detail -> !UNSETTLED.contains(detail.scalarAt("/transaction_info/transaction_status")))
                 .toList();
         for (JsonValue detail : details) {
             row(text, detail);
         }
-        long rows = place.rows() + details.size();
-        boolean isLast = place.page() >= pages;
-        if (isLast) {
-            text.append("\"SC\",\"")
-                    .append(rows)
-                    .append("\"\n\"RC\",\"")
-                    .append(rows)
-                    .append("\"\n\"FF\",\"\"\n");
+        long rows = position.rows() + details.size();
+        boolean endsWindow = position.page() >= Integer.parseInt(page.scalarAt("/total_pages"));
+        boolean endsDay = endsWindow && window.last().equals(window.lastOfDay());
+        if (endsDay) {
+            line(text, "SC", Stream.of(Long.toString(rows)));
+            line(text, "RC", Stream.of(Long.toString(rows)));
+            line(text, "FF", Stream.of(""));
         }
-        long bytes = write(into, place.bytes(), text.toString());
-        next[0] = new Place(place.page() + 1, rows, bytes).text();
-        return isLast ? Optional.of(new Fetched.Whole("")) : Optional.empty();
+        long bytes = write(into, position.bytes(), text.toString());
+        if (endsDay) {
+            return new End(new Fetched.Whole(""));
+        }
+        // The next window may be longer, so that one busy minute does not split the rest of the day.
+        return endsWindow
+                ? new Position(1, rows, bytes, position.start() + window.seconds(), window.seconds() * 2)
+                : new Position(position.page() + 1, rows, bytes, position.start(), position.length());
     }
 
     /** Writes at the last good position, overwriting the output of an interrupted attempt. */

@@ -24,7 +24,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * Square's payments and events (developer.squareup.com/reference/square). The list of events is off until the merchant switches
  * it on ({@code PUT /v2/events/enable}) and holds 28 days.
  */
-record SquareQuery(Api api, String accessToken) implements StateQuery, EventList {
+record SquareQuery(Api api, String accessToken, Optional<String> merchantId) implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Map<String, Standing> STANDINGS = Map.of(
             "COMPLETED", Standing.PAID,
@@ -42,7 +42,8 @@ record SquareQuery(Api api, String accessToken) implements StateQuery, EventList
                 if (!keys.has("access-token")) {
                     return Queries.NONE;
                 }
-                SquareQuery query = new SquareQuery(api, keys.text("access-token"));
+                SquareQuery query = new SquareQuery(
+                        api, keys.text("access-token"), keys.options().merchantId());
                 return Queries.of(query, query);
             });
 
@@ -72,7 +73,10 @@ record SquareQuery(Api api, String accessToken) implements StateQuery, EventList
     }
 
     private static Found payment(ApiResult.Response response) throws UnreadableException {
-        if (response.status() == 404) {
+        // An unknown path has the same code.
+        if (response.isMissing()
+                && response.json().scalarAt("/errors/0/code").equals("NOT_FOUND")
+                && !response.json().scalarAt("/errors/0/detail").contains("endpoint")) {
             return new Found.NoSuch("Square has no such payment");
         }
         JsonValue payment = response.json().members().get("payment");
@@ -84,7 +88,7 @@ record SquareQuery(Api api, String accessToken) implements StateQuery, EventList
         boolean isPaid = status.equals("COMPLETED");
         EventDraft draft = new EventDraft(id + ":" + status)
                 .type("payment." + status)
-                .order(JsonFields.first(payment, "/reference_id", "/order_id"))
+                .firstOrder(payment.scalarAt("/reference_id"), payment.scalarAt("/order_id"))
                 .transaction(id)
                 .status(status)
                 .amount(payment.scalarAt("/total_money/amount"), AMOUNTS, payment.scalarAt("/total_money/currency"))
@@ -99,8 +103,12 @@ record SquareQuery(Api api, String accessToken) implements StateQuery, EventList
 
     @Override
     public Listed page(Span span, String cursor, QueryTools tools) throws InterruptedException {
-        String filter = "\"query\":{\"filter\":{\"created_at\":{\"start_at\":\"" + span.since() + "\",\"end_at\":\""
-                + span.until() + "\"}}},\"limit\":100";
+        // The list covers every seller who authorised the application.
+        String merchant = merchantId
+                .map(id -> "\"merchant_ids\":[" + JsonWriter.write(new JsonValue.Text(id)) + "],")
+                .orElse("");
+        String filter = "\"query\":{\"filter\":{" + merchant + "\"created_at\":{\"start_at\":\"" + span.since()
+                + "\",\"end_at\":\"" + span.until() + "\"}}},\"limit\":100";
         JsonValue text = new JsonValue.Text(cursor);
         String body = "{" + (cursor.isEmpty() ? "" : "\"cursor\":" + JsonWriter.write(text) + ",") + filter + "}";
         return ApiResult.page(

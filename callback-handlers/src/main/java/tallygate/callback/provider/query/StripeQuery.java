@@ -27,6 +27,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
     private static final Set<String> OPEN =
             Set.of("requires_payment_method", "requires_confirmation", "requires_action");
     private static final int PAGE = 100;
+    private static final int SMALL_PAGE = 5;
     private static final String EVENT_TYPES = "event-types";
 
     /** Stripe filters by at most this many types, none of them a pattern. */
@@ -84,7 +85,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         String id = subject.transactionId();
-        if (id.startsWith("re_")) {
+        if (id.startsWith("re_") || id.startsWith("pyr_")) {
             return ApiResult.state(get("/v1/refunds/" + Api.encoded(id)), tools, StripeQuery::refund);
         }
         if (id.startsWith("pi_")) {
@@ -93,7 +94,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                     tools,
                     StripeQuery::payment);
         }
-        return new Found.NotAskable("Stripe is queried for PaymentIntents (pi_…) and refunds (re_…)");
+        return new Found.NotAskable("Stripe is queried for PaymentIntents (pi_…) and refunds (re_…, pyr_…)");
     }
 
     private OutboundRequest get(String resource) {
@@ -102,8 +103,8 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
 
     private static Found payment(ApiResult.Response response) throws UnreadableException {
         JsonValue intent = response.json();
-        if (response.status() == 404 && intent.scalarAt("/error/code").equals("resource_missing")) {
-            return new Found.NoSuch("Stripe has no such PaymentIntent");
+        if (response.isMissing() && intent.scalarAt("/error/code").equals("resource_missing")) {
+            return missing(intent, "PaymentIntent");
         }
         String id = intent.scalarAt("/id");
         if (!response.isFound() || id.isEmpty()) {
@@ -121,6 +122,14 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
         return new Found.Known(standing(intent, status), List.of(event));
     }
 
+    /** Stripe uses the same code for an object of the other mode. */
+    private static Found missing(JsonValue error, String object) {
+        return error.scalarAt("/error/message").contains("a similar object exists in")
+                ? Found.Failed.misconfigured(
+                        "the " + object + " exists, but api-key is for the other mode (live or test)")
+                : new Found.NoSuch("Stripe has no such " + object);
+    }
+
     private static Standing standing(JsonValue intent, String status) {
         if (status.equals("succeeded")) {
             boolean isWhole = intent.scalarAt("/latest_charge/amount_refunded").matches("0?");
@@ -134,8 +143,8 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
 
     private static Found refund(ApiResult.Response response) throws UnreadableException {
         JsonValue refund = response.json();
-        if (response.status() == 404 && refund.scalarAt("/error/code").equals("resource_missing")) {
-            return new Found.NoSuch("Stripe has no such refund");
+        if (response.isMissing() && refund.scalarAt("/error/code").equals("resource_missing")) {
+            return missing(refund, "refund");
         }
         String id = refund.scalarAt("/id");
         if (!response.isFound() || id.isEmpty()) {
@@ -166,10 +175,16 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
 
     @Override
     public Listed page(Span span, String cursor, QueryTools tools) throws InterruptedException {
-        String resource =
-                "/v1/events?limit=" + PAGE + "&created%5Bgte%5D=" + span.since().getEpochSecond()
-                        + "&created%5Blt%5D=" + ceiling(span.until()) + typeFilter()
-                        + (cursor.isEmpty() ? "" : "&starting_after=" + Api.encoded(cursor));
+        Listed listed = page(span, cursor, PAGE, tools);
+        // A full page of invoices can exceed the limits on size or on JSON tokens.
+        return listed instanceof Failed failed && failed.isOurs() ? page(span, cursor, SMALL_PAGE, tools) : listed;
+    }
+
+    private Listed page(Span span, String cursor, int limit, QueryTools tools) throws InterruptedException {
+        String resource = "/v1/events?limit=" + limit + "&created%5Bgte%5D="
+                + span.since().getEpochSecond()
+                + "&created%5Blt%5D=" + ceiling(span.until()) + typeFilter()
+                + (cursor.isEmpty() ? "" : "&starting_after=" + Api.encoded(cursor));
         return ApiResult.page(get(resource), tools, this::events);
     }
 

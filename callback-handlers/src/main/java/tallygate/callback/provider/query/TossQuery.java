@@ -65,7 +65,7 @@ record TossQuery(Api api, String authorization) implements StateQuery {
     private static Found read(ApiResult.Response response, Subject subject) throws UnreadableException {
         JsonValue payment = response.json();
         String code = payment.scalarAt("/code");
-        if (response.status() == 404 || code.equals("NOT_FOUND_PAYMENT")) {
+        if (code.equals("NOT_FOUND_PAYMENT") || (response.isMissing() && code.equals("NOT_FOUND"))) {
             return new Found.NoSuch("Toss Payments has no such payment");
         }
         String key = payment.scalarAt("/paymentKey");

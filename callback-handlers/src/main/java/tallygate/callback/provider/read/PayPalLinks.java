@@ -10,6 +10,21 @@ public final class PayPalLinks {
 
     private PayPalLinks() {}
 
+    /** The values of the fields that can hold a resource's order, best first. */
+    public static String[] orderReferences(JsonValue resource) {
+        return Stream.of(
+                        "/custom_id",
+                        "/custom",
+                        "/invoice_id",
+                        "/invoice_number",
+                        "/supplementary_data/related_ids/order_id",
+                        "/purchase_units/0/custom_id",
+                        "/purchase_units/0/invoice_id",
+                        "/purchase_units/0/reference_id")
+                .map(resource::scalarAt)
+                .toArray(String[]::new);
+    }
+
     /** The id of the capture or sale that the object is or belongs to; empty if it links to none. */
     public static String paymentId(JsonValue object) {
         return urls(object)

@@ -143,7 +143,11 @@ final class RecipeProvider implements BoundProvider {
     @Override
     public List<PaymentEvent> readProven(RawRequest request) {
         try {
-            return reader.read(new Scope(request, endpoint), true);
+            Scope scope = new Scope(request, endpoint);
+            // A platform's API key can list the events of other merchants too.
+            return new IdentityCheck(recipe.events()).mismatch(scope).isPresent()
+                    ? List.of()
+                    : reader.read(scope, true);
         } catch (UnreadableException e) {
             return List.of();
         }

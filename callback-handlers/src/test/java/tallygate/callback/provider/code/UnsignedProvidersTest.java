@@ -51,7 +51,8 @@ class UnsignedProvidersTest {
     void aTransactionOfLinePayKeepsAllItsDigits() {
         Judgement.NeedsConfirmation hint =
                 hint(TestEndpoint.of("linepay"), get("transactionId=2026010100698709711&orderId=ORDER-1"));
-        assertThat(hint.hintId()).isEqualTo("2026010100698709711");
+        assertThat(hint.hintId())
+                .isEqualTo("2026010100698709711:" + hint.claimed().getFirst().bizId());
         assertThat(hint.claimed()).extracting(PaymentEvent::bizId).containsExactly("ORDER-1");
         assertThat(TestEndpoint.of("linepay").refusal(get("orderId=1"))).isEqualTo(Reason.BODY_MALFORMED);
     }
@@ -64,7 +65,7 @@ class UnsignedProvidersTest {
         PaymentEvent claimed = hint.claimed().getFirst();
         assertThat(hint.answer().body()).isEqualTo(new byte[] {'0'});
         assertThat(gmo.bound().tryAgain().body()).isEqualTo(new byte[] {'1'});
-        assertThat(hint.hintId()).isEqualTo("A1");
+        assertThat(hint.hintId()).isEqualTo("A1:" + hint.claimed().getFirst().bizId());
         assertThat(claimed.currency()).isEqualTo("JPY");
         assertThat(claimed.amountMinor()).hasValue(1_000);
         assertThat(claimed.effect()).isEmpty();
@@ -89,7 +90,10 @@ class UnsignedProvidersTest {
         Judgement.NeedsConfirmation pending = hint(ipn, form(body.formatted("Pending")));
         Judgement.NeedsConfirmation completed = hint(ipn, form(body.formatted("Completed")));
         PaymentEvent claimed = completed.claimed().getFirst();
-        assertThat(pending.hintId()).isEqualTo(completed.hintId()).isEqualTo("T1");
+        assertThat(completed.hintId())
+                .as("each distinct IPN is validated")
+                .isNotEqualTo(pending.hintId())
+                .isEqualTo(hint(ipn, form(body.formatted("Completed"))).hintId());
         assertThat(claimed.eventId()).isNotEqualTo(pending.claimed().getFirst().eventId());
         assertThat(new String(claimed.content(), StandardCharsets.UTF_8)).contains("item_name=Caf%C3%A9");
         assertThat(claimed.occurredAt()).contains(Instant.parse("2009-01-14T04:12:59Z"));

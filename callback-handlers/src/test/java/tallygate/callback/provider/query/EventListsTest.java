@@ -160,7 +160,7 @@ class EventListsTest {
                 Reply.of("{\"id\":\"ref_1\",\"status\":\"COMPLETED\",\"amount\":{\"value\":\"1.00\",\"currency_code\":"
                         + "\"USD\"}}");
             case "/v2/payments/captures/cap_401" -> Reply.of(401, "{}");
-            default -> Reply.of(404, "{}");
+            default -> Reply.of(404, "{\"name\":\"RESOURCE_NOT_FOUND\"}");
         });
         BoundProvider paypal = paypal();
         Found.Known capture = (Found.Known) state(paypal, "cap_1");

@@ -121,14 +121,14 @@ class UnsignedQueriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"404, NoSuch", "410, NoSuch", "401, Failed", "500, Failed", "429, Failed", "302, Failed", "200, Failed"
+    @CsvSource({"404, Failed", "410, Failed", "401, Failed", "500, Failed", "429, Failed", "302, Failed", "200, Failed"
     })
     void responseWithoutPaymentGivesNoStatus(int status, String kind) throws InterruptedException {
         api.answering(_ -> Reply.of(status, "<html>"));
         Found found = asked(mollie(), post("id=tr_1"));
         assertThat(found.getClass().getSimpleName()).isEqualTo(kind);
         if (found instanceof Found.Failed failed) {
-            assertThat(failed.isOurs()).isEqualTo(status == 401 || status == 302);
+            assertThat(failed.isOurs()).isEqualTo(status >= 302 && status <= 410);
             assertThat(failed.why()).doesNotContain("live_key");
         }
     }

@@ -108,6 +108,7 @@ public final class StatementFeedFactory {
                 .filter(feed -> feed.account().source().equals(report.source()))
                 .filter(feed ->
                         !feed.source().isByDay() && !report.transaction().isEmpty())
+                .filter(feed -> feed.source().isOwnReport(report.eventId()))
                 .forEach(feed -> stores.fetches()
                         .enqueue(new FetchStore.Item(
                                 report.source(),

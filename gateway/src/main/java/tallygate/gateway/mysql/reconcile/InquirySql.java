@@ -66,7 +66,7 @@ final class InquirySql {
 
     static final MultiRowSql CANDIDATES = MultiRowSql.of("""
         SELECT id, source, endpoint, event_type, biz_type, biz_id, provider_txn_id, amount_minor, currency,
-               wait_reason = 5 AND status = 0, overlong
+               wait_reason = 5 AND status = 0, overlong, event_id
           FROM async_task
          WHERE id > ? AND id <= ? AND effect_of IS NULL AND endpoint <> '' AND LOCATE('@', source) = 0
            AND (wait_reason = 5 AND status = 0 OR effect_key IS NULL AND event_type IN ((…)))

@@ -182,6 +182,7 @@ public final class MySqlInquiryStore implements InquiryStore {
                 new TaskId(row.getLong(1)),
                 LeasedRows.key(row, 2, "source", overlong),
                 row.getString(3),
+                LeasedRows.key(row, row.findColumn("event_id"), "event_id", overlong),
                 row.getString(4),
                 row.getString(5),
                 LeasedRows.key(row, 6, "biz_id", overlong),
