@@ -25,6 +25,9 @@ import tallygate.signature.Header;
  * the request (RFC 9112 section 9.3.1). The caller limits concurrency.
  */
 public final class HttpCalls implements Closeable {
+    /** A busy connection never idles out, so only this limit makes calls follow a DNS change. */
+    private static final Duration CONNECTION_AGE_MAX = Duration.ofSeconds(15);
+
     private final Limits limits;
     private final List<Header> headers;
     private final LongSupplier nanos;
@@ -47,7 +50,7 @@ public final class HttpCalls implements Closeable {
         this.limits = limits;
         this.headers = options.headers();
         this.nanos = nanos;
-        this.connector = new HttpConnector(limits, options, names, pinsAddress);
+        this.connector = new HttpConnector(limits, options, nanos, names, pinsAddress);
     }
 
     /** @throws InterruptedException if the thread is interrupted; the request may have arrived */
@@ -131,7 +134,9 @@ public final class HttpCalls implements Closeable {
     }
 
     private void release(HttpConnection connection) {
-        if (connection.isOpen()) {
+        if (nanos.getAsLong() - connection.openedNanos() > CONNECTION_AGE_MAX.toNanos()) {
+            connection.close();
+        } else if (connection.isOpen()) {
             idle.addFirst(connection);
         }
         if (isClosed) {

@@ -31,6 +31,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Duration MAX_IDLE = Duration.ofSeconds(4);
 
     private final Channel channel;
+    private final long openedNanos;
     private final ResponseDecoder decoder = new ResponseDecoder();
     private @Nullable HttpExchange current;
     private @Nullable ScheduledFuture<?> timer;
@@ -38,13 +39,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** A TLS channel stays active until its close_notify is written. */
     private volatile boolean isClosing;
 
-    private HttpConnection(Channel channel) {
+    private HttpConnection(Channel channel, long openedNanos) {
         this.channel = channel;
+        this.openedNanos = openedNanos;
     }
 
     /** @param decompress whether to decode a gzip or deflate Content-Encoding */
-    static HttpConnection install(Channel channel, boolean decompress) {
-        var connection = new HttpConnection(channel);
+    static HttpConnection install(Channel channel, boolean decompress, long nowNanos) {
+        var connection = new HttpConnection(channel, nowNanos);
         channel.pipeline().addLast(new HttpRequestEncoder(), connection.decoder);
         if (decompress) {
             channel.pipeline().addLast(new Decompressor());
@@ -152,6 +154,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             timer.cancel(false);
         }
         exchange.complete(result);
+    }
+
+    long openedNanos() {
+        return openedNanos;
     }
 
     boolean isOpen() {

@@ -22,6 +22,7 @@ import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -31,9 +32,13 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.outbound.HttpExchange.Deadline;
 
@@ -41,6 +46,9 @@ import tallygate.callback.outbound.HttpExchange.Deadline;
 final class HttpConnector {
     /** How long one address has before the next is tried in parallel (RFC 8305 section 5). */
     private static final Duration NEXT_ADDRESS_DELAY = Duration.ofMillis(250);
+
+    /** Bridges a resolver's hiccup. Any longer, and the address of a deleted name may belong to another server. */
+    private static final Duration STALE_ADDRESS_MAX = Duration.ofMinutes(1);
 
     private static final EventLoopGroup CALL_LOOPS =
             eventLoops("outbound", Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4));
@@ -52,8 +60,11 @@ final class HttpConnector {
     private final ClientOptions options;
     private final NameService names;
     private final boolean pinsAddress;
-    private volatile List<InetAddress> lastAddresses = List.of();
+    private final LongSupplier nanos;
+    private volatile @Nullable Resolved lastResolved;
     private @Nullable SSLContext tls;
+
+    private record Resolved(List<InetAddress> addresses, long atNanos) {}
 
     /** A proxy refused to open a tunnel. */
     static final class TunnelException extends IOException {
@@ -72,7 +83,13 @@ final class HttpConnector {
     }
 
     /** @param pinsAddress whether a proxy is given the address from {@code names} instead of the host name */
-    HttpConnector(HttpCalls.Limits limits, ClientOptions options, NameService names, boolean pinsAddress) {
+    HttpConnector(
+            HttpCalls.Limits limits,
+            ClientOptions options,
+            LongSupplier nanos,
+            NameService names,
+            boolean pinsAddress) {
+        this.nanos = nanos;
         this.limits = limits;
         this.options = options;
         this.names = names;
@@ -107,7 +124,7 @@ final class HttpConnector {
                 : connect(loops, resolve(names, target.host()), target.port(), deadline);
         try {
             // A download keeps its exact bytes, which the provider's checksum covers.
-            HttpConnection connection = HttpConnection.install(channel, !isDownload);
+            HttpConnection connection = HttpConnection.install(channel, !isDownload, nanos.getAsLong());
             channel.config().setAutoRead(true);
             if (proxy.isPresent() && forwardProxy(target).isEmpty()) {
                 tunnel(connection, proxy.get(), target, deadline);
@@ -122,16 +139,19 @@ final class HttpConnector {
         }
     }
 
-    /** Falls back to the last known addresses while name resolution fails. */
+    /** Falls back to recently resolved addresses while name resolution fails. */
     private List<InetAddress> resolve(NameService service, String host) throws UnknownHostException {
         try {
-            lastAddresses = service.addressesOf(host);
+            List<InetAddress> addresses = service.addressesOf(host);
+            lastResolved = new Resolved(addresses, nanos.getAsLong());
+            return addresses;
         } catch (UnknownHostException e) {
-            if (lastAddresses.isEmpty()) {
+            Resolved last = lastResolved;
+            if (last == null || nanos.getAsLong() - last.atNanos() > STALE_ADDRESS_MAX.toNanos()) {
                 throw e;
             }
+            return last.addresses();
         }
-        return lastAddresses;
     }
 
     /** Returns the first connection that succeeds and closes the other attempts. */
@@ -204,6 +224,7 @@ final class HttpConnector {
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS"); // verifies the host name
         parameters.setProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
+        parameters.setServerNames(serverNames(target.host()));
         engine.setSSLParameters(parameters);
         var handler = new SslHandler(engine);
         handler.setHandshakeTimeoutMillis(0);
@@ -214,6 +235,21 @@ final class HttpConnector {
         }
         if (!handshake.isSuccess()) {
             throw asIoException(handshake.cause());
+        }
+    }
+
+    /** On its own, the JDK sends no server name for a host without a dot, such as a container's. */
+    private static List<SNIServerName> serverNames(String host) throws SSLPeerUnverifiedException {
+        if (NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)) {
+            return List.of();
+        }
+        try {
+            return List.of(new SNIHostName(host.endsWith(".") ? host.substring(0, host.length() - 1) : host));
+        } catch (IllegalArgumentException e) {
+            var unverifiable = new SSLPeerUnverifiedException("no certificate can match " + host
+                    + ": with HTTPS, a host name has only letters, digits, hyphens and dots");
+            unverifiable.initCause(new CertificateException(e));
+            throw unverifiable;
         }
     }
 

@@ -1,6 +1,7 @@
 package tallygate.callback.outbound;
 
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsServer;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -15,7 +16,9 @@ import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.Extension;
@@ -31,6 +34,8 @@ final class TlsServer implements AutoCloseable {
     private final X509Certificate certificate;
     private final AtomicInteger requests = new AtomicInteger();
 
+    private volatile List<SNIServerName> serverNames = List.of();
+
     private TlsServer(KeyPair pair, X509Certificate certificate) throws Exception {
         this.certificate = certificate;
         KeyStore keys = KeyStore.getInstance("PKCS12");
@@ -44,6 +49,7 @@ final class TlsServer implements AutoCloseable {
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.createContext("/", exchange -> {
             requests.incrementAndGet();
+            serverNames = ((ExtendedSSLSession) ((HttpsExchange) exchange).getSSLSession()).getRequestedServerNames();
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
@@ -79,6 +85,11 @@ final class TlsServer implements AutoCloseable {
 
     int port() {
         return server.getAddress().getPort();
+    }
+
+    /** The server names that the last request indicated. */
+    List<SNIServerName> serverNames() {
+        return serverNames;
     }
 
     int requests() {

@@ -115,10 +115,10 @@ final class Drain {
         var cut = new Aborted(
                 (int) listener.inFlight().used(), (int) listener.counts().open().used());
         log.info(
-                "listener={} stage=closed requestsCut={} connectionsCut={}; their senders will send again",
+                "listener={} stage=closed requestsCut={}{}",
                 listener.name(),
                 cut.requests(),
-                cut.connections());
+                cut.requests() == 0 ? "" : " connectionsCut=" + cut.connections() + "; their senders will send again");
         server.close()
                 .addListener(_ ->
                         loops.closeConnections().thenRun(() -> loops.shutDown().addListener(_ -> done.complete(cut))));

@@ -36,6 +36,22 @@ class ShopInsertTest {
         insertsInItsOwnTransaction(database.get());
     }
 
+    @Test
+    void oneStatementInsertsMoreTasksThanAMillisecondHasIds() throws SQLException {
+        try (RealRig rig = new RealRig(TestDatabases.embedded());
+                Connection shop = rig.database().connect();
+                Statement statement = shop.createStatement()) {
+            statement.execute("SET time_zone = '+08:00'");
+            statement.execute("INSERT INTO async_task (route, event_id) SELECT 'orders', seq FROM "
+                    + Numbers.of(1, 9_000) + " s");
+
+            assertThat(rig.number("""
+                SELECT COUNT(*) FROM async_task
+                 WHERE TIMESTAMP('2020-01-01') + INTERVAL (id >> 22) * 1000 MICROSECOND BETWEEN created_at AND UTC_TIMESTAMP(3)
+                """)).isEqualTo(9_000);
+        }
+    }
+
     private static void insert(Connection shop, String order, String event) throws SQLException {
         try (PreparedStatement insert = shop.prepareStatement(INSERT)) {
             insert.setString(1, "orders");

@@ -76,14 +76,19 @@ public final class CheckConfigCommand implements Callable<Integer> {
         }
         warnings.forEach(warning -> out.println(message("check-config.warning", warning)));
         problems.forEach(out::println);
-        out.println(
-                problems.isEmpty()
-                        ? message("check-config.valid", file)
-                        : message("check-config.invalid", file, problems.size()));
         int exit = problems.isEmpty() ? Exit.OK : Exit.CONFIG;
         if (connects && exit == Exit.OK && GatewayConfig.load(file, System.getenv()) instanceof Loading.Loaded loaded) {
             exit = connect(loaded.config(), out);
         }
+        out.println(
+                switch (exit) {
+                    case Exit.OK -> message("check-config.valid", file);
+                    case Exit.UNAVAILABLE -> message("check-config.unchecked", file);
+                    default ->
+                        problems.isEmpty()
+                                ? message("check-config.refused", file)
+                                : message("check-config.invalid", file, problems.size());
+                });
         out.flush();
         return exit;
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,15 @@ final class DatabaseStartup {
     private static final Logger log = LoggerFactory.getLogger(DatabaseStartup.class);
     private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+
+    /** Each attempt to alter a table that a dump holds delays the running nodes by a second. */
+    private static final Duration MIGRATION_PAUSE_STEP = Duration.ofSeconds(10);
+
+    private static final int MIGRATION_PAUSE_STEPS_MAX = 3;
+
+    /** About ten minutes. Up to then, waiting for a dump is no outage of the database. */
+    private static final int MIGRATION_WAITS_BEFORE_ALERT = 20;
+
     /** The account of tasks that the shop inserts itself. */
     private static final String SHOP = "shop";
 
@@ -57,7 +67,7 @@ final class DatabaseStartup {
         Duration pause = PAUSE_FIRST;
         while (true) {
             try {
-                return open(err);
+                return open(stopRequested, err);
             } catch (StoreException e) {
                 gateway.databaseFailed(e);
                 log.warn(
@@ -73,7 +83,7 @@ final class DatabaseStartup {
         }
     }
 
-    private int open(PrintWriter err) {
+    private int open(CountDownLatch stopRequested, PrintWriter err) throws InterruptedException {
         List<Finding> findings = DatabaseReport.check(stores, config, clock, Language.ENGLISH);
         if (findings.stream().anyMatch(Finding::isReadOnly)) {
             // Normal during a failover. A service manager would not restart after a configuration error.
@@ -83,7 +93,11 @@ final class DatabaseStartup {
         if (reportBlocking(findings, err)) {
             return Exit.CONFIG;
         }
-        if (stores.migrate() > 0) {
+        OptionalInt migrated = migrate(stopRequested);
+        if (migrated.isEmpty()) {
+            return Exit.OK;
+        }
+        if (migrated.getAsInt() > 0) {
             findings = DatabaseReport.check(stores, config, clock, Language.ENGLISH);
         }
         if (reportBlocking(findings, err) || reportBlocking(List.of(stores.probeCommit()), err)) {
@@ -115,6 +129,27 @@ final class DatabaseStartup {
         }
         gateway.open();
         return Exit.OK;
+    }
+
+    /** @return the number of migrations that were pending; empty if the node was stopped while it waited for a table */
+    private OptionalInt migrate(CountDownLatch stopRequested) throws InterruptedException {
+        for (int waits = 0; ; waits++) {
+            Duration pause = MIGRATION_PAUSE_STEP.multipliedBy(Math.min(waits + 1, MIGRATION_PAUSE_STEPS_MAX));
+            try {
+                return OptionalInt.of(stores.migrate());
+            } catch (StoreException e) {
+                if (e.kind() != StoreException.Kind.TRANSIENT) {
+                    throw e;
+                }
+                if (waits >= MIGRATION_WAITS_BEFORE_ALERT) {
+                    gateway.databaseFailed(e);
+                }
+                log.warn("Webhooks to this node get 503. Retrying in {} s: {}", pause.toSeconds(), e.getMessage());
+            }
+            if (stopRequested.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+                return OptionalInt.empty();
+            }
+        }
     }
 
     /** @return whether any finding prevents the start */

@@ -161,11 +161,14 @@ public final class DatabaseChecks {
             findings.add(Finding.ok(name, value(name)));
         }
         long packet = value("max_allowed_packet").isEmpty() ? 0 : Long.parseLong(value("max_allowed_packet"));
-        findings.add(Finding.require(
-                packet >= PACKET_MIN,
-                "max_allowed_packet",
-                Long.toString(packet),
-                "Set max_allowed_packet to 64M (at least 16M): a group commit with large callbacks does not fit."));
+        findings.add(
+                packet >= PACKET_MIN
+                        ? Finding.ok("max_allowed_packet", Long.toString(packet))
+                        : Finding.degraded(
+                                "max_allowed_packet",
+                                Long.toString(packet),
+                                "Set max_allowed_packet to 64M (at least 16M): a group commit with large callbacks"
+                                        + " does not fit, and they get 503."));
     }
 
     /** Some drivers and servers cut the fraction, some round it into the next day. */
@@ -195,7 +198,7 @@ public final class DatabaseChecks {
             String advice =
                     "Synchronise both clocks (NTP): replay windows follow this clock, due times the database's.";
             if (skew.abs().compareTo(SKEW_MAX) > 0) {
-                return Finding.unsafe("clock", value, advice);
+                return Finding.degraded("clock", value, advice);
             }
             return skew.abs().compareTo(SKEW_WARNING) > 0
                     ? Finding.warning("clock", value, advice)

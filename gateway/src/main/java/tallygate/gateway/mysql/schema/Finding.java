@@ -19,7 +19,7 @@ public record Finding(Level level, String what, String value, String advice, boo
         OK,
         /** Works, with a risk that the advice names. */
         WARNING,
-        /** Work may stall, but nothing is lost: the gateway starts and raises a critical alert. */
+        /** Work may stall, but nothing is lost: a gateway that stayed down would do more harm. */
         DEGRADED,
         /** An acknowledged callback could be lost or done twice: production refuses to start. */
         UNSAFE

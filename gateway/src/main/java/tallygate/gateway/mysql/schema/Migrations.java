@@ -36,6 +36,16 @@ public final class Migrations {
     private static final Set<Integer> ALREADY_APPLIED = Set.of(1050, 1060, 1061, 1826, 3822, 1051, 1091, 4092);
 
     private static final int DUPLICATE_KEY = 1062;
+    private static final int LOCK_WAIT_TIMEOUT = 1205;
+
+    /** Needs the PROCESS privilege. */
+    private static final String OLDEST_TRANSACTION = """
+        SELECT CONCAT('connection ', p.id, ' of ', p.user, '@', p.host, ', whose transaction began at ', t.trx_started) AS blocker
+          FROM information_schema.innodb_trx t
+          JOIN information_schema.processlist p ON p.id = t.trx_mysql_thread_id
+         ORDER BY t.trx_started
+         LIMIT 1
+        """;
 
     /** Version 0.1.0 ran the scripts up to this one without recording progress, so their seed rows may already exist. */
     private static final int LAST_UNTRACKED_VERSION = 19;
@@ -92,7 +102,20 @@ public final class Migrations {
         this.session = session;
     }
 
-    /** @return how many migrations were pending */
+    /** Another session keeps a table open that a migration must change. */
+    private static final class TableInUseException extends SQLException {
+        private static final long serialVersionUID = 1L;
+
+        TableInUseException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * @return how many migrations were pending
+     * @throws StoreException of kind {@code TRANSIENT} if another session holds a table; try again after a long pause,
+     *     because each attempt delays the running nodes
+     */
     public static int apply(ConnectionFactory connector, Duration connectTimeout) {
         try (Connection connection = connector.connect(connectTimeout);
                 JdbcSession session = new JdbcSession(connection)) {
@@ -100,6 +123,8 @@ public final class Migrations {
             int applied = new Migrations(session).apply(MigrationScript.BUNDLED);
             log.info("migrations={} schema is up to date", applied);
             return applied;
+        } catch (TableInUseException e) {
+            throw new StoreException(StoreException.Kind.TRANSIENT, String.valueOf(e.getMessage()), e);
         } catch (SQLException e) {
             throw new StoreException(
                     StoreException.Kind.UNAVAILABLE,
@@ -119,8 +144,9 @@ public final class Migrations {
                 throw new SQLException(finding.what() + ": " + finding.value() + ". " + finding.advice());
             }
         }
-        // While a schema change waits for a metadata lock, the running nodes' statements queue up behind it.
-        session.execute("SET SESSION lock_wait_timeout = 2");
+        // While a schema change waits for a metadata lock, the running nodes' statements queue up behind it. One
+        // second is MySQL's minimum, and well within their response deadline.
+        session.execute("SET SESSION lock_wait_timeout = 1");
         session.execute(CREATE_HISTORY);
         session.execute(CREATE_PROGRESS);
         for (MigrationScript script : pending) {
@@ -134,6 +160,8 @@ public final class Migrations {
             try {
                 applyScript(script);
                 return;
+            } catch (TableInUseException e) {
+                throw e;
             } catch (SQLException e) {
                 if (attempt == MAX_CONFLICTS || SqlErrorClassifier.kind(e, false) != StoreException.Kind.TRANSIENT) {
                     throw new SQLException(
@@ -199,11 +227,31 @@ public final class Migrations {
                 } catch (SQLException notReleased) {
                     e.addSuppressed(notReleased);
                 }
+                if (e.getErrorCode() == LOCK_WAIT_TIMEOUT) {
+                    throw new TableInUseException("migration %s waits for table %s, probably held by %s"
+                            .formatted(
+                                    script.fileName(),
+                                    statement
+                                            .alteredTable()
+                                            .or(statement::createdName)
+                                            .orElse("?"),
+                                    blocker()));
+                }
                 throw e;
             }
             log.info("migration={} statement={} was already applied", script.fileName(), index + 1);
         }
         updateProgress(ADVANCE, script, index);
+    }
+
+    private String blocker() {
+        String unknown =
+                "a dump or another long transaction; an administrator finds it in information_schema.innodb_trx";
+        try (ResultSet row = session.prepare(OLDEST_TRANSACTION).query()) {
+            return row.next() ? row.getString("blocker") : unknown;
+        } catch (SQLException _) {
+            return unknown;
+        }
     }
 
     /** One column or index that somebody added by hand must not pass for a whole ALTER TABLE. */

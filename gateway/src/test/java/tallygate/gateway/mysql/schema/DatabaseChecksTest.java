@@ -115,11 +115,22 @@ class DatabaseChecksTest {
     }
 
     @Test
+    void aSmallPacketLimitDoesNotPreventAStart() throws SQLException {
+        String before = find("max_allowed_packet").value();
+        asRoot("SET GLOBAL max_allowed_packet = 4194304");
+        try {
+            assertThat(find("max_allowed_packet").level()).isEqualTo(Finding.Level.DEGRADED);
+        } finally {
+            asRoot("SET GLOBAL max_allowed_packet = " + before);
+        }
+    }
+
+    @Test
     void reportsClockSkew() {
         for (var expected : List.of(
                 java.util.Map.entry(Duration.ofMillis(500), Finding.Level.OK),
                 java.util.Map.entry(Duration.ofSeconds(-5), Finding.Level.WARNING),
-                java.util.Map.entry(Duration.ofHours(1), Finding.Level.UNSAFE))) {
+                java.util.Map.entry(Duration.ofHours(1), Finding.Level.DEGRADED))) {
             InstantSource off = InstantSource.system().withZone(java.time.ZoneOffset.UTC);
             assertThat(check(database, () -> off.instant().plus(expected.getKey())))
                     .filteredOn(finding -> finding.what().equals("clock"))

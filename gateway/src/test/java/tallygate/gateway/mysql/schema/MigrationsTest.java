@@ -161,6 +161,26 @@ class MigrationsTest {
     }
 
     @Test
+    void givesWayToALongTransactionAndNamesIt() throws SQLException {
+        execute("CREATE TABLE sample (id INT PRIMARY KEY)");
+        var scripts = List.of(MigrationScript.parse("V900__add.sql", "ALTER TABLE sample ADD COLUMN a INT;"));
+        try (Connection dump = DATABASE.connect();
+                Statement reading = dump.createStatement();
+                Connection node = DATABASE.connectAsRoot()) {
+            reading.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+            reading.execute("SELECT * FROM sample");
+
+            assertThatThrownBy(() -> new Migrations(new JdbcSession(node)).apply(scripts))
+                    .hasMessageMatching(
+                            "migration V900__add.sql waits for table sample, probably held by connection \\d+ of"
+                                    + " tallygate@.*");
+
+            reading.execute("COMMIT");
+            assertThat(new Migrations(new JdbcSession(node)).apply(scripts)).isEqualTo(1);
+        }
+    }
+
+    @Test
     void commitProbeLeavesAnEmptyDatabaseEmpty() throws SQLException {
         try (MySqlStores stores = DATABASE.open()) {
             assertThat(stores.probeCommit().level()).isEqualTo(Finding.Level.OK);
