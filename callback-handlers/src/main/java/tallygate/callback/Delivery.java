@@ -90,4 +90,30 @@ public record Delivery(
                 "",
                 false);
     }
+
+    public Delivery withRequest(RawRequest other) {
+        return new Delivery(
+                taskId,
+                source,
+                endpoint,
+                provider,
+                route,
+                bizType,
+                bizId,
+                eventId,
+                eventType,
+                effectKey,
+                amountMinor,
+                currency,
+                attempt,
+                handOut,
+                receivedAt,
+                idempotencyKey,
+                statusUrl,
+                other,
+                content,
+                effect,
+                relatedEffectKey,
+                isTest);
+    }
 }

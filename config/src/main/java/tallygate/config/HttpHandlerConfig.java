@@ -33,7 +33,8 @@ public record HttpHandlerConfig(
         StatusSet alreadyDone,
         StatusSet permanent,
         StatusSet retry,
-        HttpClientConfig client)
+        HttpClientConfig client,
+        ResignConfig resign)
         implements HandlerConfig {
     /** The request format. */
     public enum Format {
@@ -78,6 +79,9 @@ public record HttpHandlerConfig(
                     CONNECT_TIMEOUT,
                     SECRET,
                     FORMAT,
+                    ResignConfig.RESIGN,
+                    ResignConfig.KEY,
+                    ResignConfig.KEY_ID,
                     ALREADY_DONE,
                     PERMANENT,
                     RETRY,
@@ -135,16 +139,30 @@ public record HttpHandlerConfig(
         StatusSet permanent = section.value(PERMANENT);
         StatusSet retry = section.value(RETRY);
         HttpClientConfig client = HttpClientConfig.from(section, url);
+        ResignConfig resign = ResignConfig.from(section);
         warn(section, format);
         return section.make(
                 () -> url.map(u -> new HttpHandlerConfig(
-                        u, timeout, connectTimeout, secrets, format, success, alreadyDone, permanent, retry, client)),
+                        u,
+                        timeout,
+                        connectTimeout,
+                        secrets,
+                        format,
+                        success,
+                        alreadyDone,
+                        permanent,
+                        retry,
+                        client,
+                        resign)),
                 Optional::empty);
     }
 
     private static void warn(Section section, Format format) {
         if (format == Format.ENVELOPE && !section.isWritten("secret")) {
             section.warning("secret", "is not set: deliveries are unsigned, so the receiver cannot verify them");
+        }
+        if (format == Format.ENVELOPE && section.isWritten("signing-key")) {
+            section.warning("signing-key", "has no effect without format: original; envelopes are signed with secret");
         }
         if (format == Format.ORIGINAL && section.isWritten("secret")) {
             section.warning("secret", "has no effect with format: original, which forwards the webhook unchanged");
@@ -155,7 +173,7 @@ public record HttpHandlerConfig(
     @Override
     public String toString() {
         return ("HttpHandlerConfig[url=%s, timeout=%s, connectTimeout=%s, secrets=%s, format=%s,"
-                        + " success=%s, alreadyDone=%s, permanent=%s, retry=%s%s]")
+                        + " success=%s, alreadyDone=%s, permanent=%s, retry=%s%s%s]")
                 .formatted(
                         url,
                         timeout,
@@ -166,6 +184,7 @@ public record HttpHandlerConfig(
                         alreadyDone,
                         permanent,
                         retry,
-                        client.equals(HttpClientConfig.DEFAULT) ? "" : ", client=" + client);
+                        client.equals(HttpClientConfig.DEFAULT) ? "" : ", client=" + client,
+                        resign.equals(ResignConfig.DEFAULT) ? "" : ", resign=" + resign);
     }
 }

@@ -38,6 +38,28 @@ public record RawRequest(
         return values;
     }
 
+    /** A copy in which the header has this one value. An existing header keeps its place and spelling. */
+    public RawRequest withHeader(String name, String value) {
+        List<Header> changed = new ArrayList<>(headers.size() + 1);
+        boolean isSet = false;
+        for (Header header : headers) {
+            if (!header.isNamed(name)) {
+                changed.add(header);
+            } else if (!isSet) {
+                changed.add(new Header(header.name(), value));
+                isSet = true;
+            }
+        }
+        if (!isSet) {
+            changed.add(new Header(name, value));
+        }
+        return new RawRequest(method, scheme, authority, target, changed, body, remoteAddress);
+    }
+
+    public RawRequest withTarget(String other) {
+        return new RawRequest(method, scheme, authority, other, headers, body, remoteAddress);
+    }
+
     /** The raw path: the target up to the question mark. */
     public String path() {
         int query = target.indexOf('?');

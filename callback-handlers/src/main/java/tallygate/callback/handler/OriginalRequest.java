@@ -58,7 +58,7 @@ final class OriginalRequest {
                 headers.add(header);
             }
         }
-        return new HttpCall(request.method(), target.withResource(resource(target, request)), headers, request.body());
+        return new HttpCall(request.method(), target.withResource(resource(target, delivery)), headers, request.body());
     }
 
     /** Removes the encodings in which the script's response could not be read. */
@@ -70,10 +70,15 @@ final class OriginalRequest {
         return new Header(acceptEncoding.name(), kept.isEmpty() ? "identity" : kept);
     }
 
-    private static String resource(HttpTarget target, RawRequest request) {
-        if (request.query().isEmpty()) {
-            return target.resource();
-        }
-        return target.resource() + (target.resource().contains("?") ? "&" : "?") + request.query();
+    /** Appends the path after the endpoint's name to the URL's path, and the callback's query to the URL's query. */
+    private static String resource(HttpTarget target, Delivery delivery) {
+        RawRequest request = delivery.request();
+        String[] configured = target.resource().split("\\?", 2);
+        String endpoint = "/callbacks/" + delivery.endpoint() + "/";
+        String suffix = request.path().startsWith(endpoint) ? request.path().substring(endpoint.length()) : "";
+        String path =
+                suffix.isEmpty() || configured[0].endsWith("/") ? configured[0] + suffix : configured[0] + "/" + suffix;
+        String resource = configured.length == 1 ? path : path + "?" + configured[1];
+        return request.query().isEmpty() ? resource : resource + (configured.length == 1 ? "?" : "&") + request.query();
     }
 }

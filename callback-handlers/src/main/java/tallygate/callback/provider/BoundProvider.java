@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
 import tallygate.signature.RawRequest;
@@ -40,6 +41,16 @@ public interface BoundProvider {
     /** Generates test callbacks; empty if that needs a private key and none is configured. */
     default Optional<CallbackMaker> maker() {
         return Optional.empty();
+    }
+
+    /** Signs stored webhooks again for {@code format: original}. */
+    default Resigner resigner() {
+        return Resigner.NONE;
+    }
+
+    /** Headers in which the provider sends the endpoint's secret itself. They must never be shown. */
+    default Set<String> secretHeaders() {
+        return Set.of();
     }
 
     /** Settings that are valid but keep payments from being booked, for {@code check-config}. */

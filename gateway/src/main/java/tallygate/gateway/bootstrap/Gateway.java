@@ -31,6 +31,7 @@ import tallygate.gateway.admin.Management.Reload;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
+import tallygate.gateway.bootstrap.factory.ForwardingFactory;
 import tallygate.gateway.bootstrap.factory.ListenerFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
@@ -286,7 +287,12 @@ public final class Gateway {
     private List<WorkRoute> workRoutes(GatewayConfig config, EndpointBindings bound) {
         return confirmations.addRoutes(
                 PaymentModule.prepared(
-                        WorkRouteFactory.of(config.routes(), tools, sagas::handler),
+                        ForwardingFactory.wrap(
+                                WorkRouteFactory.of(config.routes(), tools, sagas::handler),
+                                config,
+                                intake::endpoint,
+                                stores.discrepancies(),
+                                runtime),
                         config,
                         reconciliation,
                         stores,

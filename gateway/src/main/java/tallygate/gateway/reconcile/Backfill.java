@@ -84,7 +84,7 @@ public final class Backfill {
         }
         List<MissingEvent> shown = new ArrayList<>();
         AtomicLong missing = new AtomicLong();
-        GapCheck.Checked result = gaps.compare(account, target, list.get(), span, event -> {
+        GapCheck.Checked result = gaps.compare(account, target, list.get(), span, (event, body) -> {
             if (missing.incrementAndGet() <= SHOWN_MAX) {
                 shown.add(new MissingEvent(
                         event.eventId(),
@@ -94,7 +94,7 @@ public final class Backfill {
                         event.amountMinor(),
                         event.currency()));
             }
-            return apply && gaps.recover(account, target, event);
+            return apply && gaps.recover(account, target, event, body);
         });
         return new BackfillReport(
                 span.since(),

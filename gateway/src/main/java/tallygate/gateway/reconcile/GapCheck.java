@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,7 +94,8 @@ public final class GapCheck {
         }
         boolean isTooLate = since.isBefore(oldest);
         EventList.Span span = new EventList.Span(isTooLate ? oldest : since, until);
-        Checked checked = compare(source, target, list.get(), span, event -> recover(source, target, event));
+        Checked checked =
+                compare(source, target, list.get(), span, (event, body) -> recover(source, target, event, body));
         if (checked instanceof Checked.Whole whole) {
             store.confirm(source, settled);
             return new Checked.Whole(whole.since(), whole.listed(), whole.recovered(), isTooLate);
@@ -106,13 +107,13 @@ public final class GapCheck {
         return providerClients.events(target.endpoint());
     }
 
-    /** @param onMissing gets each missing event and returns whether it became a new task */
+    /** @param onMissing gets each missing event with its webhook's body, and returns whether it became a new task */
     Checked compare(
             String source,
             Account.Target target,
             EventList list,
             EventList.Span span,
-            Predicate<PaymentEvent> onMissing)
+            BiPredicate<PaymentEvent, byte[]> onMissing)
             throws InterruptedException {
         Set<String> receivedTypes = store.receivedTypes(source);
         long listed = 0;
@@ -125,9 +126,11 @@ public final class GapCheck {
                 }
                 case EventList.Page found -> {
                     listed += found.events().size();
-                    for (PaymentEvent event : missing(source, target, found.events())) {
-                        if (isWanted(event, target, receivedTypes) && onMissing.test(event)) {
-                            recovered++;
+                    for (RawRequest request : missing(source, target, found.events())) {
+                        for (PaymentEvent event : providerClients.read(target.endpoint(), request)) {
+                            if (isWanted(event, target, receivedTypes) && onMissing.test(event, request.body())) {
+                                recovered++;
+                            }
                         }
                     }
                     if (found.next().isEmpty()) {
@@ -147,7 +150,7 @@ public final class GapCheck {
                 || target.routing().selectsByName(event);
     }
 
-    private List<PaymentEvent> missing(String source, Account.Target target, List<ListedEvent> events) {
+    private List<RawRequest> missing(String source, Account.Target target, List<ListedEvent> events) {
         Set<String> ids = events.stream().map(ListedEvent::eventId).collect(Collectors.toSet());
         Set<String> known = new HashSet<>(store.known(source, ids));
         target.routing().formerAccounts().forEach(former -> known.addAll(store.known(former, ids)));
@@ -155,12 +158,14 @@ public final class GapCheck {
                 .filter(listed -> !known.contains(listed.eventId()))
                 .map(listed -> new RawRequest(
                         "POST", "https", "", "/callbacks/" + target.endpoint(), List.of(), listed.body(), ""))
-                .flatMap(request -> providerClients.read(target.endpoint(), request).stream())
                 .toList();
     }
 
-    boolean recover(String source, Account.Target target, PaymentEvent event) {
-        if (recovery.recover(source, target, event, Recovery.EVENT_LIST) instanceof Recovery.Result.Fresh(var task)) {
+    boolean recover(String source, Account.Target target, PaymentEvent event, byte[] body) {
+        boolean canBeSigned = target.routing().forwardsOriginals()
+                && providerClients.canSign(target.endpoint(), body, clock.instant());
+        if (recovery.recoverListed(source, target, event, body, canBeSigned)
+                instanceof Recovery.Result.Fresh(var task)) {
             log.warn(
                     "task={} account={} eventId={} type={} no webhook arrived; recovered from the provider's event"
                             + " list",

@@ -1,5 +1,6 @@
 package tallygate.gateway.reconcile;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,11 @@ public interface ProviderClients {
 
     /** Parses a listed event like a callback. Empty if it is not meant for this endpoint. */
     List<PaymentEvent> read(String endpoint, RawRequest request);
+
+    /** Whether the endpoint's secrets can turn a listed event into a webhook that a receiver verifies. */
+    default boolean canSign(String endpoint, byte[] body, Instant now) {
+        return false;
+    }
 
     /** Where the endpoint's recovered events go. Empty if it is no longer configured. */
     Optional<Account.Target> target(String endpoint);

@@ -13,6 +13,7 @@ import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
@@ -22,10 +23,7 @@ import tallygate.signature.RawRequest;
  */
 public final class Recovery {
     /** Prefix of a recovered task's origin, which is stored in place of the remote address. */
-    public static final String MARK = "recovered:";
-
-    /** The origin of events from a provider's event list, which are complete copies of the webhook's. */
-    static final String EVENT_LIST = "event-list";
+    public static final String MARK = RecoveredRequests.MARK;
 
     private static final Duration LEASE = Duration.ofSeconds(30);
     private static final Duration MEMORY_MARGIN = Duration.ofDays(1);
@@ -61,17 +59,36 @@ public final class Recovery {
      * @param origin where the event came from, at most 40 characters
      */
     public synchronized Result recover(String source, Account.Target at, PaymentEvent event, String origin) {
-        List<EventRouting.Routed> tasks = at.routing()
-                .route(
-                        source,
-                        event,
-                        origin.equals(EVENT_LIST) ? EventRouting.Origin.SINGLE : EventRouting.Origin.RECONSTRUCTED);
-        // The main route's task goes last: once it exists the event counts as known and is not recovered again.
-        tasks.subList(1, tasks.size()).forEach(task -> insert(task, at, origin));
-        return insert(tasks.getFirst(), at, origin);
+        return insertAll(
+                at.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED),
+                at,
+                request(event.content(), at, MARK + origin),
+                false);
     }
 
-    private Result insert(EventRouting.Routed routed, Account.Target at, String origin) {
+    /**
+     * Recovers an event from the provider's event list, which is a complete copy of the webhook's.
+     *
+     * @param body what the webhook would have carried
+     * @param canBeSigned whether it can be forwarded to a route with {@code format: original}
+     */
+    synchronized Result recoverListed(
+            String source, Account.Target at, PaymentEvent event, byte[] body, boolean canBeSigned) {
+        return insertAll(
+                at.routing().route(source, event, EventRouting.Origin.SINGLE),
+                at,
+                request(body, at, RecoveredRequests.FROM_EVENT_LIST),
+                canBeSigned);
+    }
+
+    private Result insertAll(
+            List<EventRouting.Routed> tasks, Account.Target at, RawRequest request, boolean canBeSigned) {
+        // The main route's task goes last: once it exists the event counts as known and is not recovered again.
+        tasks.subList(1, tasks.size()).forEach(task -> insert(task, at, request, canBeSigned));
+        return insert(tasks.getFirst(), at, request, canBeSigned);
+    }
+
+    private Result insert(EventRouting.Routed routed, Account.Target at, RawRequest request, boolean canBeSigned) {
         NewTask task = new NewTask(
                 ids.get(),
                 routed.source(),
@@ -80,8 +97,8 @@ public final class Recovery {
                 routed.route(),
                 routed.event(),
                 routed.effectKey(),
-                request(routed.event().content(), at, MARK + origin),
-                start(routed),
+                request,
+                start(routed, canBeSigned),
                 routed.payment());
         return switch (store.insert(List.of(task), 0, LEASE).getFirst()) {
             case Insertion.Fresh fresh -> new Result.Fresh(fresh.task());
@@ -93,7 +110,7 @@ public final class Recovery {
         };
     }
 
-    private NewTask.Start start(EventRouting.Routed routed) {
+    private NewTask.Start start(EventRouting.Routed routed, boolean canBeSigned) {
         PaymentEvent event = routed.event();
         Instant oldest = clock.instant().minus(dedupMemory).plus(MEMORY_MARGIN);
         Optional<Instant> occurred = event.occurredAt();
@@ -103,7 +120,7 @@ public final class Recovery {
         if (occurred.isPresent() && occurred.get().isBefore(oldest)) {
             return new NewTask.Start.Held("older than the dedup memory: ask the provider");
         }
-        if (routed.payment().has(Flag.ORIGINAL_FORMAT)) {
+        if (routed.payment().has(Flag.ORIGINAL_FORMAT) && !canBeSigned) {
             return new NewTask.Start.Held("recovered by reconciliation, but this route needs the original callback");
         }
         return routed.hold().isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(routed.hold());

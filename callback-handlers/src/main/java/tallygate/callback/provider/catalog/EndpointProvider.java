@@ -19,6 +19,7 @@ import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.explain.Trial;
@@ -138,6 +139,16 @@ final class EndpointProvider implements BoundProvider {
     @Override
     public Optional<CallbackMaker> maker() {
         return provider.maker();
+    }
+
+    @Override
+    public Resigner resigner() {
+        return provider.resigner();
+    }
+
+    @Override
+    public Set<String> secretHeaders() {
+        return provider.secretHeaders();
     }
 
     @Override

@@ -11,6 +11,7 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -55,6 +56,11 @@ record CodedProvider(
         } catch (UnreadableException e) {
             return new Judgement.Refused(Reason.BODY_MALFORMED, String.valueOf(e.getMessage()), answers.refused());
         }
+    }
+
+    @Override
+    public Resigner resigner() {
+        return scheme instanceof Resigner resigner ? resigner : Resigner.NONE;
     }
 
     @Override

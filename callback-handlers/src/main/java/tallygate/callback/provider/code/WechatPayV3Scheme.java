@@ -1,6 +1,7 @@
 package tallygate.callback.provider.code;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -24,7 +26,7 @@ import tallygate.signature.WireText;
  * Verifies and decrypts notifications in the WeChat Pay API v3 format (pay.weixin.qq.com, signature and callback
  * decryption rules).
  */
-final class WechatPayV3Scheme implements Scheme {
+final class WechatPayV3Scheme implements Scheme, Resigner {
     /** WeChat Pay's own test of whether a merchant checks signatures: such a notification must be rejected. */
     static final String PROBE = "WECHATPAY/SIGNTEST/";
 
@@ -85,6 +87,34 @@ final class WechatPayV3Scheme implements Scheme {
             window.check(signedAt, at);
         }
         return key.id();
+    }
+
+    @Override
+    public Optional<SignedTime> signedTime(RawRequest request) {
+        Optional<Duration> limit = Optional.of(WechatPayV3Variant.WINDOW).filter(_ -> dialect.checksTime(options));
+        return request.headerValues(dialect.header("Timestamp")).stream()
+                .findFirst()
+                .flatMap(Moments::epochSeconds)
+                .map(at -> new SignedTime(at, limit, true));
+    }
+
+    @Override
+    public Optional<RawRequest> resign(RawRequest request, Instant now, Keys signing) {
+        try {
+            if (signing.own().isEmpty() || !signing.trusted().contains(verifySignature(request, Optional.empty()))) {
+                return Optional.empty();
+            }
+        } catch (VerificationException _) {
+            return Optional.empty();
+        }
+        OwnKey own = signing.own().get();
+        String timestamp = Long.toString(now.getEpochSecond());
+        String nonce = request.headerValues(dialect.header("Nonce")).getFirst();
+        byte[] signature =
+                dialect.algorithm().maker(own.key()).sign(dialect.signedText(timestamp, nonce, request.body()));
+        return Optional.of(request.withHeader(dialect.header("Timestamp"), timestamp)
+                .withHeader(dialect.header("Serial"), own.id())
+                .withHeader(dialect.header("Signature"), WireText.BASE64.encode(signature)));
     }
 
     private void checkType(Optional<String> type) throws VerificationException {

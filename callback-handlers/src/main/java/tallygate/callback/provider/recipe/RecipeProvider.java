@@ -4,6 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
@@ -11,6 +14,7 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -119,6 +123,22 @@ final class RecipeProvider implements BoundProvider {
     @Override
     public Optional<CallbackMaker> maker() {
         return maker;
+    }
+
+    @Override
+    public Resigner resigner() {
+        return new RecipeResigner(endpoint, modes, maker);
+    }
+
+    @Override
+    public Set<String> secretHeaders() {
+        return modes.stream()
+                .map(BoundMode::mode)
+                .filter(mode -> mode.algorithm().usual() instanceof Algorithm.Equal)
+                .flatMap(mode -> mode.form().values().stream())
+                .flatMap(
+                        source -> source instanceof Sources.HeaderValue(String name) ? Stream.of(name) : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -29,12 +29,12 @@ final class Sources {
 
     /** Sources with an argument. */
     private static final Map<String, Function<String, Source>> NAMED = Map.ofEntries(
-            Map.entry("header", name -> scope -> scope.header(name)),
+            Map.entry("header", HeaderValue::new),
             Map.entry("query", name -> scope -> scope.query().text(name)),
             Map.entry("form", name -> scope -> scope.form().text(name)),
             Map.entry("field", name -> scope -> scope.field(name)),
             Map.entry("key", name -> scope -> scope.key(name)),
-            Map.entry("sig", name -> scope -> scope.carried().parameter(name)),
+            Map.entry("sig", SignatureParameter::new),
             Map.entry("event", name -> scope -> scope.event(name)),
             Map.entry("sample", name -> scope -> scope.event(name)),
             Map.entry("text", text -> _ -> text),
@@ -83,6 +83,22 @@ final class Sources {
         return expression.startsWith("header:")
                 ? Optional.of(expression.substring("header:".length()))
                 : Optional.empty();
+    }
+
+    /** A header of the request. */
+    record HeaderValue(String name) implements Source {
+        @Override
+        public String text(Scope scope) {
+            return scope.header(name);
+        }
+    }
+
+    /** A parameter inside the signature header, such as Stripe's {@code t}. */
+    record SignatureParameter(String name) implements Source {
+        @Override
+        public String text(Scope scope) {
+            return scope.carried().parameter(name);
+        }
     }
 
     /** The body's bytes, never decoded on the way to the signature. */

@@ -20,6 +20,7 @@ import javax.net.ssl.X509TrustManager;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpClientConfig;
+import tallygate.config.HttpHandlerConfig;
 import tallygate.config.OutboundConfig;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.config.source.Origin;
@@ -39,6 +40,9 @@ public final class ClientOptionsLoader {
         config.routes().forEach((name, route) -> {
             if (!(route.handler() instanceof SagaHandlerConfig)) {
                 checks.put("routes." + name + ".handler", () -> HandlerFactory.of(route.handler()));
+            }
+            if (route.handler() instanceof HttpHandlerConfig http) {
+                checks.put("routes." + name + ".handler.signing-key", () -> ForwardingFactory.signing(http.resign()));
             }
             route.care()
                     .probe()

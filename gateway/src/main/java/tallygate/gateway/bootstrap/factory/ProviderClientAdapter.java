@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap.factory;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +41,13 @@ record ProviderClientAdapter(
     @Override
     public List<PaymentEvent> read(String endpoint, RawRequest request) {
         return bound(endpoint).map(provider -> provider.readProven(request)).orElse(List.of());
+    }
+
+    @Override
+    public boolean canSign(String endpoint, byte[] body, Instant now) {
+        return bound(endpoint)
+                .flatMap(provider -> provider.resigner().webhookOf(body, now))
+                .isPresent();
     }
 
     @Override

@@ -8,6 +8,8 @@ import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
+import tallygate.config.HttpHandlerConfig;
+import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.config.source.Problem;
@@ -39,6 +41,17 @@ public final class RoutingWarnings {
         return warnings;
     }
 
+    private static Optional<String> staleSignatures(ResignConfig resign, String provider) {
+        String effect = "repeats the provider's signed timestamp; a script that checks its age refuses every retry"
+                + " after about five minutes";
+        if (!resign.isEnabled()) {
+            return Optional.of("has resign: off, so it " + effect);
+        }
+        return provider.startsWith("wechatpay-v3") && resign.key().isEmpty()
+                ? Optional.of("has format: original without signing-key, so it " + effect)
+                : Optional.empty();
+    }
+
     private static List<String> about(RouteConfig route, String provider) {
         List<String> texts = new ArrayList<>();
         boolean byEffectOnly = !route.events().isEmpty()
@@ -49,9 +62,9 @@ public final class RoutingWarnings {
                         + " [\"effect:paid\"]");
             }
         } else if (route.sendsOriginal()) {
-            texts.add(
-                    "has format: original, which repeats the provider's signed timestamp; a script that checks its age"
-                            + " refuses every retry after about five minutes");
+            if (route.handler() instanceof HttpHandlerConfig http) {
+                staleSignatures(http.resign(), provider).ifPresent(texts::add);
+            }
         } else if (!route.deliversEveryEvent() && !byEffectOnly && WITH_SIBLINGS.contains(provider)) {
             texts.add("has effects: once, which suppresses sibling events: " + provider
                     + " reports one payment in several events and only the first is delivered; set effects:"

@@ -47,8 +47,10 @@ class RoutingWarningsTest {
     }
 
     @Test
-    void warnsThatTheOriginalFormatRepeatsTheTimestamp() {
+    void warnsOnlyIfTheOriginalFormatRepeatsTheTimestamp() {
         assertThat(warnings("handler: { kind: http, url: 'http://127.0.0.1/', format: original }"))
+                .isEmpty();
+        assertThat(warnings("handler: { kind: http, url: 'http://127.0.0.1/', format: original, resign: off }"))
                 .singleElement()
                 .asString()
                 .contains("timestamp");

@@ -30,6 +30,7 @@ public final class DiscrepancyKinds {
             "bank-miss",
             "outcome-unknown",
             "amount-unknown",
+            "signature-stale",
             "fund-missing",
             "fund-unknown",
             "fund-differs",

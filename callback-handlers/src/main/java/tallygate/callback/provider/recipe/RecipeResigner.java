@@ -1,0 +1,204 @@
+package tallygate.callback.provider.recipe;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import tallygate.callback.provider.CallbackMaker;
+import tallygate.callback.provider.Resigner;
+import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.HashAlgorithm;
+import tallygate.signature.PublicKeyAlgorithm;
+import tallygate.signature.RawRequest;
+
+/** Signs again by a recipe's own verification rule, if that keeps timestamp and signature in headers. */
+record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<CallbackMaker> maker) implements Resigner {
+    /** Stripe sends at most two signatures while a secret is rolled, and the WooCommerce plugin refuses more. */
+    private static final int SIGNATURES_MAX = 2;
+
+    /** Millisecond timestamps have had more digits than this since 1973. */
+    private static final int SECONDS_DIGITS_MAX = 11;
+
+    /** The signed content and the secret's encoding that the provider used, where a recipe allows several. */
+    private record Variant(Template content, SecretDecoding decoding) {}
+
+    @Override
+    public Optional<SignedTime> signedTime(RawRequest request) {
+        try {
+            for (BoundMode bound : modes) {
+                Mode mode = bound.mode();
+                Scope scope = scope(request, mode);
+                if (!bound.checks().isEmpty()
+                        && mode.time().isPresent()
+                        && mode.when().matches(scope)
+                        && !scope.carried().candidates().isEmpty()) {
+                    TimeRule time = mode.time().get();
+                    Optional<Duration> window = time.isJudged()
+                            ? Optional.of(time.window().past())
+                            : endpoint.options().tolerance();
+                    return time.unit().read(scope.timestamp()).map(at -> new SignedTime(at, window, isPublicKey(mode)));
+                }
+            }
+            return Optional.empty();
+        } catch (UnreadableException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<RawRequest> resign(RawRequest request, Instant now, Keys keys) {
+        List<BoundMode> trusted = modes.stream()
+                .map(bound -> new BoundMode(bound.mode(), among(bound.checks(), keys.trusted())))
+                .toList();
+        try {
+            return new Verification(trusted).of(new Scope(request, endpoint), Optional.empty())
+                            instanceof SignatureResult.Valid valid
+                    ? resign(request, valid, now, keys)
+                    : Optional.empty();
+        } catch (UnreadableException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<RawRequest> resign(RawRequest request, SignatureResult.Valid valid, Instant now, Keys keys)
+            throws UnreadableException {
+        Mode mode = valid.mode();
+        Scope received = scope(request, mode);
+        Optional<SignatureHeader> header = SignatureHeader.of(mode.form(), received);
+        Optional<Variant> variant = variant(valid, received);
+        if (mode.time().isEmpty() || header.isEmpty() || variant.isEmpty() || mode.isContradicted(received)) {
+            return Optional.empty();
+        }
+        TimeRule time = mode.time().get();
+        String timestamp = timestamp(time.unit(), received.timestamp(), now);
+        Map<String, String> parameters = Map.of();
+        RawRequest dated = request;
+        switch (time.source()) {
+            case Sources.HeaderValue(String name) -> dated = request.withHeader(name, timestamp);
+            case Sources.SignatureParameter(String name) -> parameters = Map.of(name, timestamp);
+            default -> {
+                return Optional.empty();
+            }
+        }
+        dated = dated.withHeader(
+                header.get().name(), header.get().with(valid.carried().candidates(), parameters));
+        List<String> signatures = new ArrayList<>();
+        for (Signer signer : signers(valid, variant.get(), keys, header.get().holdsSeveral())) {
+            signatures.add(mode.text().encode(sign(mode, variant.get().content(), signer, scope(dated, mode))));
+        }
+        return signatures.isEmpty()
+                ? Optional.empty()
+                : Optional.of(dated.withHeader(header.get().name(), header.get().with(signatures, parameters)));
+    }
+
+    private static String timestamp(TimeUnit unit, String received, Instant now) {
+        boolean isSeconds = unit.kind() == TimeUnit.Kind.AUTO && received.length() <= SECONDS_DIGITS_MAX;
+        if (isSeconds) {
+            return Long.toString(now.getEpochSecond());
+        }
+        boolean isWholeSeconds = unit.kind() == TimeUnit.Kind.ISO && !received.contains(".");
+        return unit.write(isWholeSeconds ? now.truncatedTo(ChronoUnit.SECONDS) : now);
+    }
+
+    private Optional<Variant> variant(SignatureResult.Valid valid, Scope received) throws UnreadableException {
+        Mode mode = valid.mode();
+        for (Template content : mode.contents()) {
+            for (SecretDecoding decoding : mode.keys().decodings()) {
+                if (wasUsed(valid, new Variant(content, decoding), received)) {
+                    return Optional.of(new Variant(content, decoding));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean wasUsed(SignatureResult.Valid valid, Variant variant, Scope received) throws UnreadableException {
+        Mode mode = valid.mode();
+        List<byte[]> carried = valid.carried().candidates().stream()
+                .flatMap(text -> mode.text().decode(text).stream())
+                .toList();
+        if (isPublicKey(mode)) {
+            byte[][] content = variant.content().render(received);
+            return checksOf(mode).stream()
+                    .anyMatch(key -> carried.stream()
+                            .anyMatch(signature ->
+                                    key.check().matches(mode.algorithm().usual(), signature, content)));
+        }
+        byte[] expected = sign(mode, variant.content(), Signer.symmetric(valid.secret(), variant.decoding()), received);
+        return carried.stream().anyMatch(signature -> MessageDigest.isEqual(signature, expected));
+    }
+
+    /** The key that signed the request comes last, because some libraries read only the last signature. */
+    private List<Signer> signers(SignatureResult.Valid valid, Variant variant, Keys keys, boolean several) {
+        Mode mode = valid.mode();
+        if (mode.algorithm().usual() instanceof Algorithm.Public(PublicKeyAlgorithm scheme)) {
+            return keys.own().map(own -> Signer.asymmetric(scheme.maker(own.key()))).stream()
+                    .toList();
+        }
+        boolean namesItsKey = mode.keys().id().isPresent();
+        return among(checksOf(mode), keys.current()).stream()
+                .map(KeyVerifier::secret)
+                .filter(secret -> !namesItsKey || secret.equals(valid.secret()))
+                .distinct()
+                .sorted(Comparator.comparing(secret -> !secret.equals(valid.secret())))
+                .limit(several ? SIGNATURES_MAX : 1)
+                .map(secret -> Signer.symmetric(secret, variant.decoding()))
+                .toList()
+                .reversed();
+    }
+
+    private static byte[] sign(Mode mode, Template content, Signer signer, Scope scope) throws UnreadableException {
+        scope.secret(signer.secret());
+        return signer.sign(mode.algorithm().of(scope).orElse(mode.algorithm().usual()), content.render(scope));
+    }
+
+    @Override
+    public Optional<RawRequest> webhookOf(byte[] body, Instant now) {
+        Optional<String> url = endpoint.options().publicUrl();
+        boolean lacksKeyOrUrl = modes.stream()
+                .filter(bound -> !bound.checks().isEmpty())
+                .map(BoundMode::mode)
+                .anyMatch(mode -> isPublicKey(mode)
+                        || (url.isEmpty() && mode.contents().getFirst().uses("url")));
+        if (lacksKeyOrUrl) {
+            return Optional.empty();
+        }
+        var headerValues = new SampleEvent("", HashAlgorithm.MD5.hex(body), 1, "", "", OptionalLong.empty(), "");
+        String called =
+                url.orElse("https://localhost/callbacks/" + endpoint.options().endpoint());
+        return maker.flatMap(
+                generator -> generator.withBody(new String(body, StandardCharsets.UTF_8), headerValues, called, now));
+    }
+
+    private Scope scope(RawRequest request, Mode mode) throws UnreadableException {
+        Scope scope = new Scope(request, endpoint);
+        scope.canonicalBy(mode.canonical());
+        scope.timestampFrom(mode.time().map(TimeRule::source));
+        mode.form().in(scope).ifPresent(scope::carried);
+        return scope;
+    }
+
+    private List<KeyVerifier> checksOf(Mode mode) {
+        return modes.stream()
+                .filter(bound -> bound.mode().equals(mode))
+                .flatMap(bound -> bound.checks().stream())
+                .toList();
+    }
+
+    private static List<KeyVerifier> among(List<KeyVerifier> checks, Set<String> ids) {
+        return checks.stream().filter(check -> ids.contains(check.key().id())).toList();
+    }
+
+    private static boolean isPublicKey(Mode mode) {
+        return mode.algorithm().usual() instanceof Algorithm.Public;
+    }
+}

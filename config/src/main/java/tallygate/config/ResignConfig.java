@@ -1,0 +1,40 @@
+package tallygate.config;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import tallygate.config.key.Key;
+import tallygate.config.key.Kinds;
+import tallygate.config.key.Section;
+import tallygate.config.key.Words;
+
+/**
+ * How {@code format: original} replaces the provider's signature.
+ *
+ * @param isEnabled false forwards every request with the signature that it arrived with
+ * @param key a private key in a PEM file, for public-key schemes
+ * @param keyId the id under which the receiver knows that key
+ */
+public record ResignConfig(boolean isEnabled, Optional<Path> key, String keyId) {
+    private static final String DEFAULT_KEY_ID = "PUB_KEY_ID_TALLYGATE";
+
+    public static final ResignConfig DEFAULT = new ResignConfig(true, Optional.empty(), DEFAULT_KEY_ID);
+
+    static final Key<String> RESIGN = Key.of(
+                    "resign", Kinds.choice(List.of("auto", "off")), Words.of("http-handler.resign"))
+            .or("auto");
+    static final Key<Path> KEY = Key.of(
+                    "signing-key", Kinds.pemFile("PRIVATE KEY"), Words.of("http-handler.signing-key"))
+            .orAbsent(Words.of("http-handler.signing-key.default"));
+    static final Key<String> KEY_ID = Key.of("signing-key-id", Kinds.line(128), Words.of("http-handler.signing-key-id"))
+            .or(DEFAULT_KEY_ID);
+
+    static ResignConfig from(Section section) {
+        var config =
+                new ResignConfig(section.value(RESIGN).equals("auto"), section.optional(KEY), section.value(KEY_ID));
+        if (config.key().isPresent() && !config.isEnabled()) {
+            section.warning("signing-key", "has no effect with resign: off");
+        }
+        return config;
+    }
+}

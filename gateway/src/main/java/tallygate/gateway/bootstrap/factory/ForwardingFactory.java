@@ -1,0 +1,70 @@
+package tallygate.gateway.bootstrap.factory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import tallygate.callback.provider.Resigner;
+import tallygate.config.GatewayConfig;
+import tallygate.config.HttpHandlerConfig;
+import tallygate.config.ResignConfig;
+import tallygate.config.RouteConfig;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ingest.endpoint.Endpoint;
+import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.worker.ForwardingHandler;
+import tallygate.gateway.worker.policy.WorkRoute;
+import tallygate.signature.SigningKey;
+import tallygate.signature.UnusableKeyException;
+
+/** Adds {@link ForwardingHandler} to the routes with {@code format: original}. */
+public final class ForwardingFactory {
+    private ForwardingFactory() {}
+
+    /** @param endpoints the endpoints in force at each call, with their downloaded certificates */
+    public static List<WorkRoute> wrap(
+            List<WorkRoute> routes,
+            GatewayConfig config,
+            Function<String, Optional<Endpoint>> endpoints,
+            DiscrepancyStore discrepancies,
+            RuntimeContext runtime) {
+        Function<String, Optional<ForwardingHandler.Source>> sources = name -> endpoints
+                .apply(name)
+                .map(endpoint -> new ForwardingHandler.Source(endpoint.bound(), endpoint.aliases()));
+        return routes.stream()
+                .map(route -> {
+                    RouteConfig settings =
+                            Objects.requireNonNull(config.routes().get(route.name()));
+                    if (!settings.sendsOriginal() || !(settings.handler() instanceof HttpHandlerConfig http)) {
+                        return route;
+                    }
+                    var handler = new ForwardingHandler(
+                            route.handler(),
+                            signing(http.resign()),
+                            sources,
+                            discrepancies,
+                            runtime.alerts(),
+                            runtime.clock());
+                    return new WorkRoute(
+                            route.name(), route.version(), handler, route.policy(), route.limits(), route.rules());
+                })
+                .toList();
+    }
+
+    /** @throws IllegalArgumentException if the key cannot be read */
+    static ForwardingHandler.Signing signing(ResignConfig config) {
+        return new ForwardingHandler.Signing(
+                config.isEnabled(), config.key().map(file -> new Resigner.OwnKey(config.keyId(), read(file))));
+    }
+
+    private static SigningKey read(Path file) {
+        try {
+            return SigningKey.read(Files.readString(file));
+        } catch (IOException | UnusableKeyException e) {
+            throw new IllegalArgumentException("signing-key " + file + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+}
