@@ -76,7 +76,12 @@ final class HttpHandler implements NonBlockingHandler {
         long started = tools.nanos().getAsLong();
         return calls.tryCall(() -> post(delivery), cancelled)
                 .thenApply(called -> called.map(result -> outcome(
-                        result, answer -> read(delivery, answer, false, success), target, started, onFailedCall)));
+                        result,
+                        answer -> read(delivery, answer, false, success),
+                        target,
+                        List.of(),
+                        started,
+                        onFailedCall)));
     }
 
     private Outcome original(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
@@ -98,13 +103,20 @@ final class HttpHandler implements NonBlockingHandler {
 
     private Outcome send(HttpCall call, Function<Called.Answered, Outcome> classifier) throws InterruptedException {
         long started = tools.nanos().getAsLong();
-        return outcome(calls.call(call), classifier, call.target(), started, FailedCall.LISTENER.orElse(_ -> {}));
+        return outcome(
+                calls.call(call),
+                classifier,
+                call.target(),
+                call.headers(),
+                started,
+                FailedCall.LISTENER.orElse(_ -> {}));
     }
 
     private Outcome outcome(
             Called result,
             Function<Called.Answered, Outcome> classifier,
             HttpTarget called,
+            List<Header> sent,
             long started,
             Consumer<FailedCall> onFailedCall) {
         Outcome outcome = switch (result) {
@@ -114,12 +126,12 @@ final class HttpHandler implements NonBlockingHandler {
         };
         if (!(outcome instanceof Outcome.Done)) {
             long millis = (tools.nanos().getAsLong() - started) / 1_000_000;
-            onFailedCall.accept(describe(called.shown(), result, millis));
+            onFailedCall.accept(describe(called.shown(), result, sent, millis));
         }
         return outcome;
     }
 
-    private static FailedCall describe(String url, Called result, long millis) {
+    private FailedCall describe(String url, Called result, List<Header> sent, long millis) {
         if (!(result instanceof Called.Answered response)) {
             return new FailedCall(url, 0, millis, "", false);
         }
@@ -128,13 +140,16 @@ final class HttpHandler implements NonBlockingHandler {
                 .filter(Matcher::find)
                 .map(match -> Charset.forName(match.group(1), StandardCharsets.UTF_8))
                 .orElse(StandardCharsets.UTF_8);
-        int length = Math.min(response.body().length, FailedCall.BODY_BYTES_MAX);
+        // Before the cut, which could leave the start of a credential.
+        byte[] body = EchoedCredentials.remove(new String(response.body(), charset), config, sent)
+                .getBytes(StandardCharsets.UTF_8);
+        int length = Math.min(body.length, FailedCall.BODY_BYTES_MAX);
         return new FailedCall(
                 url,
                 response.status(),
                 millis,
-                new String(response.body(), 0, length, charset),
-                length < response.body().length);
+                new String(body, 0, length, StandardCharsets.UTF_8),
+                length < body.length);
     }
 
     private Outcome read(Delivery delivery, Called.Answered answer, boolean wasAsked, HttpConfig.SuccessWhen success) {

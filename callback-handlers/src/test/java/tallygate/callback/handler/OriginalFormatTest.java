@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -14,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Delivery;
+import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
+import tallygate.callback.outbound.ClientOptions;
 import tallygate.signature.Header;
 
 class OriginalFormatTest {
@@ -140,5 +144,44 @@ class OriginalFormatTest {
         assertThat(send("/", new HttpConfig.SuccessWhen(Set.of(200), ""), callback("POST", "/", smuggled, "x")))
                 .isInstanceOf(Outcome.Permanent.class);
         assertThat(script.got()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/notify, /G5?a=1, /notify/G5?a=1",
+        "/notify/?k=1, /a/b?a=1, /notify/a/b?k=1&a=1",
+        "/notify.php, /, /notify.php"
+    })
+    void appendsThePathAfterTheEndpointsName(String url, String suffix, String expected) throws InterruptedException {
+        String endpoint = callback("POST", "/", List.of(), "").endpoint();
+        send(
+                url,
+                new HttpConfig.SuccessWhen(Set.of(200), ""),
+                callback("POST", "/callbacks/" + endpoint + suffix, List.of(), "{}"));
+        assertThat(script.got().getFirst().uri()).hasToString(expected);
+    }
+
+    @Test
+    void aStoredResponseHoldsNoneOfOurCredentials() throws InterruptedException {
+        script(500, "HTTP_AUTHORIZATION=tok\\/en-123 verif=hash-456 key=query-789 kept");
+        var config = new HttpConfig(
+                script.url("/notify.php?key=query-789"),
+                new HttpConfig.Format.Original(new HttpConfig.SuccessWhen(Set.of(200), "")),
+                HttpConfig.Timeouts.of(Duration.ofSeconds(5)),
+                List.of(),
+                HttpConfig.Answers.DEFAULT,
+                new ClientOptions(
+                        List.of(new Header("Authorization", "Bearer tok/en-123")),
+                        Optional.empty(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty()));
+        List<FailedCall> calls = new ArrayList<>();
+        try (Handler handler = Handlers.of(config, TOOLS)) {
+            ScopedValue.where(FailedCall.LISTENER, calls::add)
+                    .call(() -> handler.handle(
+                            callback("POST", "/callbacks/shop", List.of(new Header("verif-hash", "hash-456")), "{}")));
+        }
+        assertThat(calls.getFirst().body()).isEqualTo("HTTP_AUTHORIZATION=••• verif=••• key=••• kept");
     }
 }

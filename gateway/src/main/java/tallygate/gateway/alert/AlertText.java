@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
@@ -29,11 +30,16 @@ public record AlertText(String node, Optional<URI> console, Language language) {
 
     /** The whole message as plain text. */
     public String body(AlertMessage message) {
+        return body(message, UnaryOperator.identity());
+    }
+
+    /** @param escape applied to every part that may hold a sender's text, such as an order number */
+    String body(AlertMessage message, UnaryOperator<String> escape) {
         StringBuilder text = new StringBuilder(title(message)).append('\n');
-        message.raised().forEach(alert -> raised(alert, text));
+        message.raised().forEach(alert -> raised(alert, text, escape));
         for (Alert alert : message.resolved()) {
             text.append('\n')
-                    .append(translate("resolved", alert.kind(), alert.subject()))
+                    .append(translate("resolved", alert.kind(), escape.apply(alert.subject())))
                     .append('\n');
         }
         if (message.unsaid() > 0) {
@@ -42,19 +48,19 @@ public record AlertText(String node, Optional<URI> console, Language language) {
         return text.append('\n').append(translate("node", node)).append('\n').toString();
     }
 
-    private void raised(Alert alert, StringBuilder text) {
+    private void raised(Alert alert, StringBuilder text, UnaryOperator<String> escape) {
         text.append("\n[")
                 .append(severity(alert.severity()))
                 .append("] ")
                 .append(alert.kind())
                 .append(' ')
-                .append(alert.subject())
+                .append(escape.apply(alert.subject()))
                 .append('\n')
-                .append(alert.summary())
+                .append(escape.apply(alert.summary().replaceAll("\\s+", " ")))
                 .append('\n');
         if (!alert.facts().isEmpty()) {
             text.append(alert.orderedFacts().entrySet().stream()
-                            .map(fact -> fact.getKey() + "=" + shortened(fact.getValue()))
+                            .map(fact -> fact.getKey() + "=" + escape.apply(shortened(fact.getValue())))
                             .collect(Collectors.joining(" ")))
                     .append('\n');
         }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -27,7 +28,12 @@ public enum ChatKind {
     SLACK {
         @Override
         ObjectNode body(String title, String text, String secret, Instant now) {
-            return object().put("text", text);
+            return object().put("text", text).put("mrkdwn", false);
+        }
+
+        @Override
+        String escape(String text) {
+            return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         }
 
         @Override
@@ -97,6 +103,8 @@ public enum ChatKind {
     };
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern MARKUP = Pattern.compile("[<>\\[\\]*`~]|^#|(?<!\\p{Alnum})[_@]|_(?!\\p{Alnum})");
+    private static final int FULL_WIDTH_OFFSET = '＜' - '<';
 
     abstract ObjectNode body(String title, String text, String secret, Instant now);
 
@@ -104,6 +112,15 @@ public enum ChatKind {
 
     URI url(URI robot, String secret, Instant now) {
         return robot;
+    }
+
+    /**
+     * Keeps untrusted text from becoming a link, a mention or formatting. These services document no escapes, so markup
+     * characters become their full-width forms. An underscore inside a word, as in an event id, is no markup.
+     */
+    String escape(String text) {
+        return MARKUP.matcher(text)
+                .replaceAll(found -> Character.toString(found.group().charAt(0) + FULL_WIDTH_OFFSET));
     }
 
     /** Leaves room for markup and JSON escapes within DingTalk's limit of 20,000 bytes per request. */

@@ -62,7 +62,7 @@ public final class HttpAlertChannel implements AlertChannel {
         if (chat.isEmpty()) {
             return post(webhook(message));
         }
-        for (String part : chat.get().split(text.body(message))) {
+        for (String part : chat.get().split(text.body(message, chat.get()::escape))) {
             if (post(chatRequest(chat.get(), text.title(message), part)) instanceof Told.Failed failed) {
                 return failed;
             }

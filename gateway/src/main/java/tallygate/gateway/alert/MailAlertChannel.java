@@ -4,6 +4,7 @@ import jakarta.mail.Authenticator;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.PasswordAuthentication;
+import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
@@ -16,9 +17,12 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Alerts by e-mail. */
 public final class MailAlertChannel implements AlertChannel {
+    private static final Logger log = LoggerFactory.getLogger(MailAlertChannel.class);
     private static final String TIMEOUT_MILLIS = "10000";
     private static final int SUBMISSION_PORT = 587;
     private static final int TLS_PORT = 465;
@@ -29,7 +33,7 @@ public final class MailAlertChannel implements AlertChannel {
     private final InstantSource clock;
 
     /**
-     * @param server {@code smtp://user:password@host:587} (STARTTLS as soon as a password is sent) or {@code smtps://…:465}
+     * @param server {@code smtp://user:password@host:587} (STARTTLS if offered, and required with a password) or {@code smtps://…:465}
      */
     public record Terms(String name, Alert.Severity least, URI server, String from, List<String> to) {
         public Terms {
@@ -76,6 +80,16 @@ public final class MailAlertChannel implements AlertChannel {
             Transport.send(mail);
             return new Told.Delivered();
         } catch (MessagingException e) {
+            if (e instanceof SendFailedException partial
+                    && partial.getValidSentAddresses() != null
+                    && partial.getValidSentAddresses().length > 0) {
+                log.warn(
+                        "channel={} the mail server accepted only {} of {} recipients; check the channel's to",
+                        terms.name(),
+                        partial.getValidSentAddresses().length,
+                        terms.to().size());
+                return new Told.Delivered();
+            }
             // The exception's message may contain addresses and the server's reply, which must not be logged.
             return new Told.Failed("mail delivery failed: " + e.getClass().getSimpleName()
                     + (e.getCause() == null
@@ -102,9 +116,18 @@ public final class MailAlertChannel implements AlertChannel {
         settings.setProperty(prefix + "connectiontimeout", TIMEOUT_MILLIS);
         settings.setProperty(prefix + "timeout", TIMEOUT_MILLIS);
         settings.setProperty(prefix + "writetimeout", TIMEOUT_MILLIS);
+        settings.setProperty(prefix + "sendpartial", "true");
         settings.setProperty(prefix + "ssl.checkserveridentity", "true");
         String login = server.group("login");
         if (login == null) {
+            if (!terms.isTls()) {
+                // Opportunistic TLS (RFC 7435): the alternative is plain text, so a relay's self-signed certificate
+                // must
+                // not stop alerts.
+                settings.setProperty(prefix + "starttls.enable", "true");
+                settings.setProperty(prefix + "ssl.trust", "*");
+                settings.setProperty(prefix + "ssl.checkserveridentity", "false");
+            }
             return Session.getInstance(settings);
         }
         settings.setProperty(prefix + "auth", "true");

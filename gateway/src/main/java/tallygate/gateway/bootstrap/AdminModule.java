@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import tallygate.callback.handler.ToldResults;
@@ -256,7 +257,7 @@ public final class AdminModule {
         routes.addAll(new FailedPages(views, plans(), jobs(), stores.bulk()).routes());
         routes.addAll(replays.routes());
         routes.addAll(new ReplayPages(views, replays, this::facts).routes());
-        routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin()).routes());
+        routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin(), this::facts).routes());
         routes.addAll(new ConflictPages(views, operations).routes());
         routes.addAll(new ReconciliationPage(views, stores.discrepancies(), stores.statements()).routes());
         routes.addAll(new DiscrepancyPages(views, stores.discrepancies()).routes());
@@ -284,7 +285,7 @@ public final class AdminModule {
         routes.addAll(new UploadPages(views, statements, stores.statements()).routes());
 
         // Endpoints and their keys
-        routes.addAll(new RejectedApi(keyService).routes());
+        routes.addAll(new RejectedApi(keyService, stores.admin()).routes());
         routes.addAll(new KeysApi(keyService, candidateKeys).routes());
         routes.addAll(new RejectedPages(views, keyService).routes());
         routes.addAll(new EndpointsApi(endpoints).routes());
@@ -325,7 +326,8 @@ public final class AdminModule {
                 endpoint.account(),
                 endpoint.route(),
                 endpoint.path().orElse(""),
-                keys);
+                keys,
+                bound.map(BoundProvider::secretHeaders).orElse(Set.of()));
     }
 
     private static ConfigSummary.RouteFact fact(RouteConfig route) {

@@ -1,39 +1,42 @@
 package tallygate.gateway.privacy;
 
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Masks payloads for display. Card numbers keep their first six and last four digits (PCI DSS 3.4.1), verification
- * values are removed, and personal fields keep two characters.
+ * values and secrets are removed, and personal fields keep at most two characters.
  */
 public final class Masking {
     private static final Pattern DIGITS = Pattern.compile("(?<![0-9])[0-9](?:[ -]?[0-9]){12,18}(?![0-9])");
-    private static final String NAMES =
-            "cvv2?|cvc2?|cid|csc|card_?(?:verification|security)_?(?:code|value)|security_?code|verification_?value";
-    private static final String PERSONAL =
-            "open_?id|union_?id|e?mail|buyer_?(?:email|id|logon_id|user_id)|payer_?(?:email|name|phone|id)|phone|mobile|telephone|full_?name|first_?name|last_?name|holder_?name|card_?holder(?:_?name)?|address|line1|line2|id_?(?:no|number)|customer_?(?:email|phone|name)";
-    private static final Pattern DROPPED = field(NAMES);
-    private static final Pattern SHORTENED = field(PERSONAL);
+    private static final Pattern EMAIL =
+            Pattern.compile("(?<![\\w.+-])[\\w.+-]{1,64}(?:@|%40)[A-Za-z0-9-]{1,63}\\.[A-Za-z0-9.-]{2,190}");
+    private static final Pattern AUTHORIZATION =
+            Pattern.compile("\\b(Bearer|Basic) (?=[\\w.~+/-]{0,200}[0-9=_])[\\w.~+/=-]{8,}");
 
-    private static final Pattern CREDENTIAL =
-            Pattern.compile("(?i)(?:proxy-)?authorization|cookie|.*(?:token|secret|passw(?:or)?d|api-?key|auth-?key)");
+    /** A JSON or XML document in base64, as Braintree, PhonePe and Redsys send it. The content view shows it decoded. */
+    private static final Pattern ENCODED_DOCUMENT =
+            Pattern.compile("(?<![\\w+/])(eyJ|ewo|PD94|PG5v)[\\w+/%=\\\\-]{100,}(?<!\\\\)");
+
+    private static final Pattern CREDENTIAL = Pattern.compile(
+            "(?i)(?:proxy-)?authorization|cookie|verif-hash|.*(?:token|secret|passw(?:or)?d|api-?key|auth-?key)");
 
     private Masking() {}
 
-    /** JSON, form and XML spellings of a field; the value is group 3. */
-    private static Pattern field(String names) {
-        return Pattern.compile("(?i)(?:([\"&?]|^)(" + names + ")(?:\"\\s*:\\s*\"?|=))([^\"&,}\\s]{1,200})" + "|(<(?:"
-                + names + ")>(?:<!\\[CDATA\\[)?)([^<\\]]{1,200})");
-    }
-
     /** For a page. */
     public static String text(String content) {
-        String dropped = replaced(DROPPED, content, _ -> "•••");
-        String shortened =
-                replaced(SHORTENED, dropped, value -> value.substring(0, Math.min(2, value.length())) + "••••");
-        return cards(shortened);
+        String masked = FieldMasker.mask(content);
+        masked = EMAIL.matcher(masked).replaceAll("••••");
+        masked = AUTHORIZATION.matcher(masked).replaceAll("$1 •••");
+        return cards(ENCODED_DOCUMENT.matcher(masked).replaceAll("$1••••"));
+    }
+
+    /** @param secretHeaders further headers that hold a secret, as the providers' definitions name them */
+    public static String header(String name, String value, Set<String> secretHeaders) {
+        boolean isSecret = secretHeaders.stream().anyMatch(name::equalsIgnoreCase);
+        return isSecret && !CREDENTIAL.matcher(name).matches() ? "•••" : header(name, value);
     }
 
     /** Masks a header value. Of credentials, only the scheme remains. */
@@ -49,15 +52,6 @@ public final class Masking {
     public static String cards(String text) {
         Matcher digits = DIGITS.matcher(text);
         return digits.replaceAll(found -> Matcher.quoteReplacement(card(found.group())));
-    }
-
-    private static String replaced(Pattern pattern, String text, java.util.function.UnaryOperator<String> value) {
-        return pattern.matcher(text).replaceAll(found -> {
-            int group = found.group(3) != null ? 3 : 5;
-            String whole = found.group();
-            String before = whole.substring(0, found.start(group) - found.start());
-            return Matcher.quoteReplacement(before + value.apply(found.group(group)));
-        });
     }
 
     private static String card(String written) {

@@ -6,12 +6,14 @@ import java.time.Duration;
 public interface RetentionStore {
     /** What a pass removes. */
     enum Pass {
-        /** Request and content. The row keeps its keys and amounts. */
+        /** Request and content, with every copy of them. The row keeps its keys and amounts. */
         PAYLOADS,
         /** The whole row, which ends deduplication of its event id. */
         ROWS,
         /** Statement rows. The record of the import remains. */
-        STATEMENTS
+        STATEMENTS,
+        /** The payloads and step responses of finished sagas. */
+        SAGAS
     }
 
     /** The committed result of a step. */

@@ -8,6 +8,10 @@ import com.icegreen.greenmail.junit5.GreenMailExtension;
 import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetupTest;
 import com.sun.net.httpserver.HttpServer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -16,12 +20,14 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.InsideHosts;
 import tallygate.config.text.Language;
@@ -260,5 +267,71 @@ class AlertChannelsTest {
         assertThat(told).isInstanceOf(AlertChannel.Told.Failed.class);
         assertThat(told.toString()).doesNotContain("s3cret");
         assertThat(MAIL.getReceivedMessages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(ChatKind.class)
+    void anOrderNumberNeverBecomesMarkup(ChatKind kind) throws Exception {
+        String order = "<!channel> <at user_id=\"all\"> [open](https://shop.example/x)";
+        var alert = new Alert(
+                "task-failed",
+                order,
+                Alert.Severity.CRITICAL,
+                "Order " + order,
+                Map.of("biz_id", order, "event_id", "evt_1"));
+
+        channel(Optional.of(kind), "").tell(new AlertMessage(List.of(alert), List.of(alert), 0));
+
+        String sent = got.take().body();
+        assertThat(sent).doesNotContain("<", ">").contains("event_id=evt_1");
+        assertThat(sent).contains(kind == ChatKind.SLACK ? "&lt;!channel&gt;" : "［open］(");
+    }
+
+    /** Speaks enough SMTP to reject one recipient, and records the commands. */
+    private static List<String> smtpSession(ServerSocket socket, String capability) throws IOException {
+        List<String> commands = new ArrayList<>();
+        try (Socket client = socket.accept()) {
+            var in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
+            var out = new PrintStream(client.getOutputStream(), true, StandardCharsets.UTF_8);
+            out.print("220 mail\r\n");
+            for (String line = in.readLine(); line != null && !line.equals("STARTTLS"); line = in.readLine()) {
+                commands.add(line);
+                if (line.equals("DATA")) {
+                    out.print("354 go on\r\n");
+                    commands.addAll(
+                            in.lines().takeWhile(text -> !text.equals(".")).toList());
+                }
+                out.print(
+                        line.startsWith("EHLO")
+                                ? "250-mail\r\n250 " + capability + "\r\n"
+                                : line.contains("former@") ? "550 no such mailbox\r\n" : "250 ok\r\n");
+            }
+        }
+        return commands;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8BITMIME, true", "STARTTLS, false"})
+    void mailReachesTheRemainingRecipientsButNeverInPlainTextIfTlsIsOffered(String capability, boolean isSent)
+            throws Exception {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<List<String>> session = threads.submit(() -> smtpSession(socket, capability));
+            var terms = new MailAlertChannel.Terms(
+                    "mail",
+                    Alert.Severity.NOTICE,
+                    URI.create("smtp://127.0.0.1:" + socket.getLocalPort()),
+                    "gateway@shop.example",
+                    List.of("former@shop.example", "oncall@shop.example"));
+
+            var result = new MailAlertChannel(
+                            terms,
+                            new AlertText("node-1", Optional.empty(), Language.ENGLISH),
+                            InstantSource.fixed(NOW))
+                    .tell(MESSAGE);
+
+            assertThat(result instanceof AlertChannel.Told.Delivered).isEqualTo(isSent);
+            assertThat(session.get().contains("DATA")).isEqualTo(isSent);
+        }
     }
 }

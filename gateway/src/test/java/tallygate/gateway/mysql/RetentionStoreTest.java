@@ -157,4 +157,57 @@ class RetentionStoreTest {
         assertThat(rig().number("SELECT status FROM async_task")).isEqualTo(2);
         assertThat(rig().number("SELECT COUNT(*) FROM audit_log")).isZero();
     }
+
+    @Test
+    void copiesOfAPayloadExpireWithIt() {
+        task("old", 2, 100, 100);
+        task("young", 2, 10, 10);
+        rig().execute("DELETE FROM payload_history");
+        rig().execute("INSERT INTO payload_history (task_id, approval_id, content, content_digest)"
+                + " SELECT id, 1, event_id, '' FROM async_task UNION ALL SELECT 5, 1, 'of a deleted task', ''");
+        rig().execute("INSERT INTO callback_conflict (task_id, source, event_id, endpoint, content_digest, request,"
+                + " content, first_seen) SELECT id, source, event_id, '', 'a', 'buyer', 'buyer',"
+                + " next_retry_time FROM async_task UNION ALL SELECT id, source, 'late', '', 'b', 'buyer',"
+                + " 'buyer', UTC_TIMESTAMP(3) FROM async_task WHERE event_id = 'old'");
+
+        runPass(Pass.PAYLOADS, 90);
+
+        assertThat(rig().number("SELECT COUNT(*) FROM payload_history")).isEqualTo(1);
+        assertThat(rig().number("SELECT COUNT(*) FROM payload_history WHERE content = 'young'"))
+                .isEqualTo(1);
+        assertThat(rig().number("SELECT COUNT(*) FROM callback_conflict WHERE request = 'buyer'"))
+                .isEqualTo(2);
+        assertThat(rig().number("SELECT COUNT(*) FROM callback_conflict WHERE event_id = 'old' AND content IS"
+                        + " NULL AND request <> 'buyer'"))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void onlySagasThatNobodyCanContinueLoseTheirPayload() {
+        String[] sagas = {
+            "'completed', 2, 100",
+            "'failed', 5, 100",
+            "'running', 1, 100",
+            "'in-review', 4, 100",
+            "'rolled-back', 4, 100",
+            "'recent', 2, 10"
+        };
+        for (String saga : sagas) {
+            rig().execute("INSERT INTO saga_instance (saga_id, status, version, saga_type, payload) VALUES (" + saga
+                    + ", 'order', '{}')");
+        }
+        rig().execute("UPDATE saga_instance SET created_at = UTC_TIMESTAMP(3) - INTERVAL 200 DAY, ended_at ="
+                + " UTC_TIMESTAMP(3) - INTERVAL version DAY");
+        rig().execute("INSERT INTO saga_log (request_id, saga_id, step_seq, step_name, response) SELECT saga_id,"
+                + " saga_id, 1, 's', '{}' FROM saga_instance");
+        rig().execute("INSERT INTO saga_rollback_review SELECT id FROM saga_instance WHERE saga_id = 'in-review'");
+
+        assertThat(runPass(Pass.SAGAS, 90)).isEqualTo(2);
+
+        assertThat(rig().number("SELECT COUNT(*) FROM saga_instance s JOIN saga_log l USING (saga_id)"
+                        + " WHERE s.payload = '' AND l.response IS NULL AND saga_id IN ('completed', 'rolled-back')"))
+                .isEqualTo(2);
+        assertThat(rig().number("SELECT COUNT(*) FROM saga_log WHERE response IS NOT NULL"))
+                .isEqualTo(4);
+    }
 }

@@ -1,6 +1,9 @@
 package tallygate.gateway.admin.api;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +18,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.privacy.Masking;
+import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.RejectedRequest;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.Reason;
@@ -22,10 +27,13 @@ import tallygate.signature.Reason;
 /** Lists, diagnoses and re-verifies rejected webhooks. */
 public final class RejectedApi {
     private static final int LIMIT_MAX = 1_000;
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final KeyService keyService;
+    private final AdminStore auditLog;
 
-    public RejectedApi(KeyService keyService) {
+    public RejectedApi(KeyService keyService, AdminStore auditLog) {
+        this.auditLog = auditLog;
         this.keyService = keyService;
     }
 
@@ -142,8 +150,29 @@ public final class RejectedApi {
                 .rejected()
                 .find(id)
                 .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-rejected-webhook", id)));
-        return AdminResponse.ok(
-                new Explained(RejectedView.of(kept), keyService.explain(id).orElse("null")));
+        return AdminResponse.ok(new Explained(
+                RejectedView.of(kept),
+                keyService
+                        .explain(id)
+                        .map(report -> disclosed(report, id, call))
+                        .orElse("null")));
+    }
+
+    /** Decrypted content is a payload: it takes that permission, and is masked and audited. */
+    private String disclosed(String report, long id, AdminRequest call) {
+        ObjectNode verdict;
+        try {
+            verdict = JSON.readValue(report, ObjectNode.class);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("the verification report is not valid JSON", e);
+        }
+        if (verdict.hasNonNull("decrypted") && call.caller().may(Permission.PAYLOAD)) {
+            auditLog.audit(call.actor(), "payload-read", "rejected_callback", Long.toString(id), "");
+            verdict.put("decrypted", Masking.text(verdict.path("decrypted").asText()));
+        } else {
+            verdict.putNull("decrypted");
+        }
+        return verdict.toString();
     }
 
     private AdminResponse verify(AdminRequest call) {

@@ -3,6 +3,8 @@ package tallygate.gateway.admin.console;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import tallygate.gateway.admin.console.view.ConfigSummary;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -22,8 +24,10 @@ public final class RejectedPayloadPages {
     private final Views views;
     private final RejectedStore rejected;
     private final AdminStore store;
+    private final Supplier<ConfigSummary> facts;
 
-    public RejectedPayloadPages(Views views, RejectedStore rejected, AdminStore store) {
+    public RejectedPayloadPages(Views views, RejectedStore rejected, AdminStore store, Supplier<ConfigSummary> facts) {
+        this.facts = facts;
         this.views = views;
         this.rejected = rejected;
         this.store = store;
@@ -57,6 +61,7 @@ public final class RejectedPayloadPages {
         int length = Math.min(request.body().length, BODY_BYTES_MAX);
         String body = new String(request.body(), 0, length, StandardCharsets.UTF_8)
                 + (length < request.body().length ? "…" : "");
-        return new RejectedPayload(id, Masking.text(TaskPages.headers(request)), Masking.text(body));
+        return new RejectedPayload(
+                id, Masking.text(TaskPages.headers(request, facts.get().secretHeaders())), Masking.text(body));
     }
 }

@@ -192,7 +192,7 @@ public final class TaskPages {
                 .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-payload")));
         String text = switch (view) {
             case "raw" -> new String(content.request().body(), StandardCharsets.UTF_8);
-            case "headers" -> headers(content.request());
+            case "headers" -> headers(content.request(), facts.get().secretHeaders());
             default -> new String(content.content(), StandardCharsets.UTF_8);
         };
         String shown = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "…" : text;
@@ -209,7 +209,7 @@ public final class TaskPages {
                 call, "payload", Map.of("id", content.task(), "view", content.view(), "text", content.text()));
     }
 
-    static String headers(RawRequest request) {
+    static String headers(RawRequest request, Set<String> secretHeaders) {
         StringBuilder lines = new StringBuilder(request.method())
                 .append(' ')
                 .append(request.target())
@@ -217,7 +217,7 @@ public final class TaskPages {
         request.headers()
                 .forEach(header -> lines.append(header.name())
                         .append(": ")
-                        .append(Masking.header(header.name(), header.value()))
+                        .append(Masking.header(header.name(), header.value(), secretHeaders))
                         .append('\n'));
         return lines.toString();
     }

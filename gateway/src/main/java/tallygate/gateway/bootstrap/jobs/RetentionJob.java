@@ -18,6 +18,7 @@ final class RetentionJob {
     private final RejectedStore rejected;
     private final Supplier<GatewayConfig> config;
     private final Counter emptied;
+    private final Counter sagas;
     private final Counter deleted;
     private final Counter statementRows;
 
@@ -27,6 +28,9 @@ final class RetentionJob {
         this.config = config;
         this.emptied = Counter.builder("tallygate.retention.emptied")
                 .description("Finished tasks whose payload was emptied.")
+                .register(meters);
+        this.sagas = Counter.builder("tallygate.retention.sagas")
+                .description("Finished sagas whose payload was emptied.")
                 .register(meters);
         this.deleted = Counter.builder("tallygate.retention.deleted")
                 .description("Finished tasks deleted after the deduplication period.")
@@ -41,6 +45,7 @@ final class RetentionJob {
         boolean hasMore = step(RetentionStore.Pass.PAYLOADS, current.retention().payloads(), emptied);
         hasMore |= step(RetentionStore.Pass.ROWS, current.dedup().memory(), deleted);
         hasMore |= step(RetentionStore.Pass.STATEMENTS, current.retention().statements(), statementRows);
+        hasMore |= step(RetentionStore.Pass.SAGAS, current.retention().payloads(), sagas);
         hasMore |= rejected.purge(current.retention().chunkRows()) > 0;
         return NextRun.after(hasMore ? current.retention().pause() : INTERVAL);
     }

@@ -18,6 +18,7 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.operations.Approval;
+import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskContent;
@@ -80,6 +81,13 @@ final class ApprovedActionExecutor {
     private static final String ERASE_HISTORY = "DELETE FROM payload_history WHERE task_id = ?";
     private static final String ERASE_RESPONSES =
             "UPDATE task_attempt SET response = NULL, payload_key = 0 WHERE task_id = ?";
+    private static final String ERASE_SAGAS = """
+        UPDATE async_task t
+          JOIN saga_instance s ON s.biz_id = t.biz_id AND s.task_id = t.id
+          LEFT JOIN saga_log l ON l.saga_id = s.saga_id
+           SET s.payload = '', l.response = NULL
+         WHERE t.id = ? AND s.status IN (%d, %d)
+        """.formatted(SagaStatus.COMPLETED.code(), SagaStatus.COMPENSATED.code());
     private static final String ERASE_SENDERS = "UPDATE callback_copy SET last_address = NULL WHERE task_id = ?";
     private static final String EMPTY_CONFLICTS =
             "UPDATE callback_conflict SET request = ?, content = NULL, payload_key = 0 WHERE task_id = ?";
@@ -245,6 +253,7 @@ final class ApprovedActionExecutor {
         RawRequest nothing = new RawRequest("", "", "", "", List.of(), new byte[0], "");
         session.prepare(ERASE_HISTORY).add(id.value()).update();
         session.prepare(ERASE_RESPONSES).add(id.value()).update();
+        session.prepare(ERASE_SAGAS).add(id.value()).update();
         session.prepare(ERASE_SENDERS).add(id.value()).update();
         session.prepare(EMPTY_CONFLICTS)
                 .add(RequestBytes.whole(nothing))

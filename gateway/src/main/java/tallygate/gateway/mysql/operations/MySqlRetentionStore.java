@@ -3,15 +3,21 @@ package tallygate.gateway.mysql.operations;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import tallygate.gateway.mysql.encryption.BatchRequests;
+import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.saga.Step;
 import tallygate.gateway.task.RetentionStore;
+import tallygate.signature.RawRequest;
 
 /** Expires old data from a stored cursor. Each step is a short transaction on finished tasks. */
 public final class MySqlRetentionStore implements RetentionStore {
     private static final Duration BETWEEN_PASSES = Duration.ofDays(1);
+    private static final byte[] NO_REQUEST =
+            RequestBytes.whole(new RawRequest("", "", "", "", List.of(), new byte[0], ""));
 
     private final Transactor transactor;
 
@@ -34,6 +40,9 @@ public final class MySqlRetentionStore implements RetentionStore {
             if (pass == Pass.STATEMENTS) {
                 return statements(session, from, age, new StepLimits(name, rowsMax, pause));
             }
+            if (pass == Pass.SAGAS) {
+                return sagas(session, from, age, new StepLimits(name, rowsMax, pause));
+            }
             long to;
             int seen;
             try (ResultSet window = session.prepare(RetentionSql.WINDOW)
@@ -46,13 +55,23 @@ public final class MySqlRetentionStore implements RetentionStore {
                 seen = window.getInt(2);
             }
             if (seen == 0) {
+                if (pass == Pass.PAYLOADS) {
+                    deleteCopiesWithoutTask(session, from, age);
+                }
                 advanceCursor(session, name, 0, BETWEEN_PASSES);
                 return new Step.PassEnded();
             }
             int changed = switch (pass) {
                 case PAYLOADS -> {
                     updateRange(session, RetentionSql.EMPTY_RESPONSES, from, to, age);
-                    yield updateRange(session, RetentionSql.EMPTY, from, to, age);
+                    int emptied = updateRange(session, RetentionSql.EMPTY, from, to, age);
+                    session.prepare(RetentionSql.EMPTY_CONFLICTS)
+                            .add(NO_REQUEST)
+                            .add(from)
+                            .add(to)
+                            .add(micros(age))
+                            .update();
+                    yield emptied;
                 }
                 case ROWS -> {
                     updateRange(session, RetentionSql.DELETE_ATTEMPTS, from, to, age);
@@ -73,8 +92,9 @@ public final class MySqlRetentionStore implements RetentionStore {
                             .update();
                     yield deleted;
                 }
-                case STATEMENTS -> throw new IllegalStateException("statements expire file by file");
+                case STATEMENTS, SAGAS -> throw new IllegalStateException(pass + " has steps of its own");
             };
+            session.prepare(RetentionSql.DELETE_HISTORY).add(from).add(to).update();
             BatchRequests.deleteUnused(session, from, to);
             advanceCursor(session, name, to, pause);
             return new Step.Done(seen, changed);
@@ -82,6 +102,40 @@ public final class MySqlRetentionStore implements RetentionStore {
     }
 
     private record StepLimits(String name, int rowsMax, Duration pause) {}
+
+    /** Once for each pass. These tables hold operators' edits and a capped number of rejections, so they are small. */
+    private static void deleteCopiesWithoutTask(JdbcSession session, long lastTask, Duration age) throws SQLException {
+        session.prepare(RetentionSql.DELETE_HISTORY)
+                .add(lastTask)
+                .add(Long.MAX_VALUE)
+                .update();
+        session.prepare(RetentionSql.DELETE_EXPIRED_DRAFTS).update();
+        session.prepare(RetentionSql.DELETE_ACCEPTED_REJECTIONS)
+                .add(micros(age))
+                .update();
+    }
+
+    private static Step sagas(JdbcSession session, long from, Duration age, StepLimits limits) throws SQLException {
+        long to;
+        int seen;
+        try (ResultSet window = session.prepare(RetentionSql.SAGA_WINDOW)
+                .add(micros(age))
+                .add(from)
+                .add(limits.rowsMax())
+                .query()) {
+            window.next();
+            to = window.getLong("last_id");
+            seen = window.getInt("old_sagas");
+        }
+        if (seen == 0) {
+            advanceCursor(session, limits.name(), 0, BETWEEN_PASSES);
+            return new Step.PassEnded();
+        }
+        int emptied = updateRange(session, RetentionSql.EMPTY_SAGAS, from, to, age);
+        session.prepare(RetentionSql.EMPTY_SAGA_RESPONSES).add(from).add(to).update();
+        advanceCursor(session, limits.name(), to, limits.pause());
+        return new Step.Done(seen, emptied);
+    }
 
     private static Step statements(JdbcSession session, long from, Duration age, StepLimits limits)
             throws SQLException {

@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.operations;
 
+import tallygate.gateway.saga.SagaStatus;
+
 /** Retention statements. Each step covers a bounded range of the primary key. */
 public final class RetentionSql {
     static final String LOCK_CURSOR = """
@@ -33,6 +35,55 @@ public final class RetentionSql {
 
     static final String EMPTY_RESPONSES = "UPDATE task_attempt a JOIN (SELECT t.id" + ENDED
             + ") ended ON ended.id = a.task_id SET a.response = NULL, a.payload_key = 0 WHERE a.response IS NOT NULL";
+
+    /** A conflict that arrived after its task had ended keeps its request for the same period. */
+    static final String EMPTY_CONFLICTS = """
+        UPDATE callback_conflict c JOIN async_task t ON t.id = c.task_id
+           SET c.request = ?, c.content = NULL, c.payload_key = 0
+         WHERE c.task_id > ? AND c.task_id <= ? AND t.payload IS NULL
+           AND c.first_seen < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+        """;
+
+    /** Runs after tasks are emptied or deleted. */
+    static final String DELETE_HISTORY = """
+        DELETE FROM payload_history
+         WHERE task_id > ? AND task_id <= ?
+           AND NOT EXISTS (SELECT 1 FROM async_task t WHERE t.id = payload_history.task_id AND t.payload IS NOT NULL)
+        """;
+
+    /** Edits that nobody decided on. */
+    static final String DELETE_EXPIRED_DRAFTS = """
+        DELETE d FROM payload_draft d JOIN approval a ON a.id = d.approval_id
+         WHERE a.expires_at < UTC_TIMESTAMP(3)
+        """;
+
+    /** A rejected request that was accepted later is a copy of its task's. */
+    static final String DELETE_ACCEPTED_REJECTIONS = """
+        DELETE FROM rejected_callback
+         WHERE result LIKE 'genuine%' AND verified_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+        """;
+
+    /** Saga ids do not encode their time, so the pass ends at the first window without an old saga. */
+    static final String SAGA_WINDOW = """
+        SELECT COALESCE(MAX(w.id), 0) AS last_id,
+               COALESCE(SUM(w.created_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND), 0) AS old_sagas
+          FROM (SELECT id, created_at FROM saga_instance WHERE id > ? ORDER BY id LIMIT ?) w
+        """;
+
+    /** A rollback that awaits review may still be run again from its payload. */
+    static final String EMPTY_SAGAS = """
+        UPDATE saga_instance
+           SET payload = ''
+         WHERE id > ? AND id <= ? AND status IN (%d, %d) AND LENGTH(payload) > 0
+           AND COALESCE(ended_at, updated_at) < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
+           AND NOT EXISTS (SELECT 1 FROM saga_rollback_review r WHERE r.saga_row = saga_instance.id)
+        """.formatted(SagaStatus.COMPLETED.code(), SagaStatus.COMPENSATED.code());
+
+    static final String EMPTY_SAGA_RESPONSES = """
+        UPDATE saga_instance s JOIN saga_log l ON l.saga_id = s.saga_id
+           SET l.response = NULL
+         WHERE s.id > ? AND s.id <= ? AND LENGTH(s.payload) = 0 AND l.response IS NOT NULL
+        """;
 
     static final String DELETE_ATTEMPTS = "DELETE FROM task_attempt WHERE task_id IN (SELECT t.id" + ENDED + ")";
 

@@ -15,6 +15,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaDefinition;
@@ -97,7 +98,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                             rows.getString(6),
                             rows.getString(7),
                             rows.getString(8),
-                            rows.getString(9)));
+                            Masking.text(rows.getString(9))));
                 }
             }
             return lines;
@@ -329,6 +330,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             SagaSnapshot saga = SagaRows.snapshot(session, row);
             Optional<SagaDefinition> newest = newestDefinition(session, saga.type());
             if (saga.status() != SagaStatus.COMPENSATED
+                    || saga.payload().length == 0 // expired
                     || newest.isEmpty()
                     || lock(session, rerun).isPresent()) {
                 return ActionResult.STALE;
@@ -402,9 +404,13 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                     .add(id.value())
                     .add(IdColumns.column(bizId))
                     .query()) {
-                return rows.next()
-                        && payload.equals(
-                                JsonReader.read(rows.getBytes(1)).members().get("payload"));
+                if (!rows.next()) {
+                    return false;
+                }
+                byte[] stored = rows.getBytes("payload");
+                // An expired payload cannot be compared.
+                return stored.length == 0
+                        || payload.equals(JsonReader.read(stored).members().get("payload"));
             } catch (tallygate.callback.provider.read.UnreadableException e) {
                 throw new IllegalStateException("the stored payload of saga " + id + " is not JSON", e);
             }

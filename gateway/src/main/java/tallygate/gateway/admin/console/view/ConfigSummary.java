@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The effective configuration as pages show it, without secrets.
@@ -19,9 +20,16 @@ public record ConfigSummary(List<EndpointFact> endpoints, List<RouteFact> routes
 
     /** An address that a provider calls. */
     public record EndpointFact(
-            String name, String provider, String account, String route, String path, List<KeyFact> keys) {
+            String name,
+            String provider,
+            String account,
+            String route,
+            String path,
+            List<KeyFact> keys,
+            Set<String> secretHeaders) {
         public EndpointFact {
             keys = List.copyOf(keys);
+            secretHeaders = Set.copyOf(secretHeaders);
         }
     }
 
@@ -44,6 +52,13 @@ public record ConfigSummary(List<EndpointFact> endpoints, List<RouteFact> routes
         public boolean isDefault() {
             return origin.equals("default");
         }
+    }
+
+    /** Of all endpoints, because a request may have been sent to the wrong one. */
+    public Set<String> secretHeaders() {
+        return endpoints.stream()
+                .flatMap(endpoint -> endpoint.secretHeaders().stream())
+                .collect(Collectors.toSet());
     }
 
     /** The accounts whose event ids are searched. */

@@ -1,0 +1,174 @@
+package tallygate.gateway.privacy;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Masks the values of sensitive fields in JSON, forms and XML. It scans instead of parsing, because the text may be cut
+ * off, malformed or one format inside another, and its layout must stay.
+ */
+final class FieldMasker {
+    /** A name with its separator. JSON inside a JSON string has its quotes escaped. */
+    private static final Pattern FIELD =
+            Pattern.compile("(?<quote>\\\\{0,7}\")(?<json>[\\w.\\[\\] -]{1,100})\\k<quote>\\s{0,50}:\\s{0,50}"
+                    + "|(?<=^|[&?\"\\n])(?<form>[\\w.%\\[\\]-]{1,100})="
+                    + "|<(?<xml>[\\w.:-]{1,100})(?: [^<>]{0,200})?(?<!/)>");
+
+    private static final Pattern ENCODED_STRUCTURE = Pattern.compile("(?i)%(?:7B|5B|3C)");
+    private static final Pattern NO_VALUE = Pattern.compile("null|true|false|");
+    private static final Pattern XML_TEXT = Pattern.compile("(?<=<!\\[CDATA\\[)[^\\]]+|(?<=^|>)\\s*+[^<>]++");
+
+    /** Shorter values, such as most Chinese names, keep no characters. */
+    private static final int LENGTH_FOR_HINT = 6;
+
+    private final String text;
+    private final StringBuilder out;
+
+    /** Everything before this position is written. */
+    private int at;
+
+    private FieldMasker(String text) {
+        this.text = text;
+        this.out = new StringBuilder(text.length());
+    }
+
+    static String mask(String text) {
+        return new FieldMasker(text).run();
+    }
+
+    private String run() {
+        Map<String, SensitiveFields.Kind> kinds = new HashMap<>();
+        Matcher field = FIELD.matcher(text);
+        while (at < text.length() && field.find(at)) {
+            copyTo(field.end());
+            if (field.group("json") != null) {
+                json(kinds.computeIfAbsent(field.group("json"), SensitiveFields::of), field.group("quote"));
+            } else if (field.group("form") != null) {
+                form(kinds.computeIfAbsent(field.group("form"), SensitiveFields::of));
+            } else {
+                xml(kinds.computeIfAbsent(field.group("xml"), SensitiveFields::of), field.group("xml"));
+            }
+        }
+        copyTo(text.length());
+        return out.toString();
+    }
+
+    /** Masks a scalar, or every scalar inside an object or array. */
+    private void json(SensitiveFields.Kind kind, String quote) {
+        if (kind == SensitiveFields.Kind.ORDINARY) {
+            return;
+        }
+        int depth = 0;
+        while (at < text.length()) {
+            char next = text.charAt(at);
+            if (text.startsWith(quote, at)) {
+                string(kind, quote, depth > 0);
+            } else if (Character.isLetterOrDigit(next) || next == '-' || next == '+') {
+                int end = indexOfAny(",}]\r\n\\");
+                replaceTo(
+                        end,
+                        NO_VALUE.matcher(text.substring(at, end).strip()).matches()
+                                ? SensitiveFields.Kind.ORDINARY
+                                : kind);
+            } else {
+                depth += next == '{' || next == '[' ? 1 : next == '}' || next == ']' ? -1 : 0;
+                copyTo(Math.min(text.length(), at + (next == '\\' ? 2 : 1)));
+            }
+            if (depth <= 0) {
+                return;
+            }
+        }
+    }
+
+    private void string(SensitiveFields.Kind kind, String quote, boolean mayBeName) {
+        copyTo(at + quote.length());
+        int end = closingQuote(quote);
+        int after = Math.min(text.length(), end + quote.length());
+        int next = after;
+        while (next < text.length() && Character.isWhitespace(text.charAt(next))) {
+            next++;
+        }
+        replaceTo(end, mayBeName && text.startsWith(":", next) ? SensitiveFields.Kind.ORDINARY : kind);
+        copyTo(after);
+    }
+
+    /** Each level of nesting doubles the backslashes, so an escaped backslash takes twice the quote's length. */
+    private int closingQuote(String quote) {
+        int backslashes = 0;
+        for (int i = at; i < text.length(); i++) {
+            if (text.charAt(i) == '"' && backslashes % (2 * quote.length()) == quote.length() - 1) {
+                return i - quote.length() + 1;
+            }
+            backslashes = text.charAt(i) == '\\' ? backslashes + 1 : 0;
+        }
+        return text.length();
+    }
+
+    private void form(SensitiveFields.Kind kind) {
+        if (kind != SensitiveFields.Kind.ORDINARY) {
+            replaceTo(indexOfAny("&\"\r\n"), kind);
+        } else if (ENCODED_STRUCTURE.matcher(text).region(at, text.length()).lookingAt()) {
+            int end = indexOfAny("&\"\r\n");
+            out.append(encodedStructure(text.substring(at, end)));
+            at = end;
+        }
+    }
+
+    /** JSON or XML in a form value is shown decoded if it has anything to mask. */
+    private static String encodedStructure(String value) {
+        String decoded = URLDecoder.decode(value.replaceAll("%(?!\\p{XDigit}{2})", "%25"), StandardCharsets.UTF_8);
+        String masked = mask(decoded);
+        return masked.equals(decoded) ? value : masked;
+    }
+
+    private void xml(SensitiveFields.Kind kind, String name) {
+        if (kind == SensitiveFields.Kind.ORDINARY) {
+            return;
+        }
+        int close = text.indexOf("</" + name + ">", at);
+        // HTML leaves some elements open.
+        int end = close < 0 ? indexOfAny("<") : close;
+        out.append(XML_TEXT.matcher(text.substring(at, end))
+                .replaceAll(found -> Matcher.quoteReplacement(masked(found.group(), kind))));
+        at = end;
+    }
+
+    private int indexOfAny(String characters) {
+        int end = at;
+        while (end < text.length() && characters.indexOf(text.charAt(end)) < 0) {
+            end++;
+        }
+        return end;
+    }
+
+    private void copyTo(int end) {
+        out.append(text, at, end);
+        at = end;
+    }
+
+    private void replaceTo(int end, SensitiveFields.Kind kind) {
+        out.append(masked(text.substring(at, end), kind));
+        at = end;
+    }
+
+    private static String masked(String value, SensitiveFields.Kind kind) {
+        if (value.isEmpty()) {
+            return value;
+        }
+        return switch (kind) {
+            case ORDINARY -> value;
+            case SECRET -> "•••";
+            case PERSONAL -> hint(value) + "••••";
+        };
+    }
+
+    private static String hint(String value) {
+        boolean isPlain = value.length() >= LENGTH_FOR_HINT
+                && value.chars().limit(2).allMatch(c -> c != '\\' && c != '%' && !Character.isSurrogate((char) c));
+        return isPlain ? value.substring(0, 2) : "";
+    }
+}
