@@ -11,7 +11,9 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,6 +31,7 @@ final class ConsoleClient implements AutoCloseable {
 
     private final String base;
     private final HttpClient client = HttpClient.newHttpClient();
+    private final List<String> serverErrors = new ArrayList<>();
     private String cookie = "";
 
     ConsoleClient(RunningGateway gateway) {
@@ -64,6 +67,9 @@ final class ConsoleClient implements AutoCloseable {
         }
         HttpResponse<String> answer =
                 client.send(request.timeout(PAGE_MAX).build(), HttpResponse.BodyHandlers.ofString());
+        if (answer.statusCode() >= 500) {
+            serverErrors.add(answer.statusCode() + " " + answer.uri());
+        }
         answer.headers().allValues("set-cookie").forEach(value -> {
             Matcher own = COOKIE.matcher(value);
             if (own.matches()) {
@@ -71,6 +77,10 @@ final class ConsoleClient implements AutoCloseable {
             }
         });
         return answer;
+    }
+
+    List<String> serverErrors() {
+        return serverErrors;
     }
 
     /** Every page, export and file that links lead to, but for the door and streams; of those that differ by numbers a few. */

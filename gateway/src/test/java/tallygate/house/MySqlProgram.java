@@ -26,6 +26,15 @@ public final class MySqlProgram {
                 .findFirst();
     }
 
+    /** The folder of MySQL's own {@code mysql} and {@code mysqldump}. */
+    public static Optional<Path> clients() {
+        Path installed = Path.of(System.getProperty("user.home"), ".cache/tallygate/mysql-client-" + VERSION, "bin/mysqldump");
+        return Stream.concat(onPath("mysqldump").stream(), Stream.of(installed))
+                .filter(MySqlProgram::isMySql)
+                .map(Path::getParent)
+                .findFirst();
+    }
+
     private static Optional<Path> named() {
         return Optional.ofNullable(System.getProperty("tallygate.test.mysqld")).map(Path::of);
     }

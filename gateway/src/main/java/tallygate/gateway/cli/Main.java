@@ -28,6 +28,7 @@ import tallygate.gateway.cli.drill.DrillCommand;
 import tallygate.gateway.cli.drill.DrillServiceCommand;
 import tallygate.gateway.cli.init.InitCommand;
 import tallygate.gateway.cli.reconcile.ReconcileCommand;
+import tallygate.gateway.cli.restore.RestoreScriptCommand;
 import tallygate.gateway.cli.serve.RecordStartCommand;
 import tallygate.gateway.cli.serve.ServeCommand;
 import tallygate.gateway.cli.support.Exit;
@@ -59,6 +60,7 @@ public final class Main {
             new Entry("import-tasks", ImportTasksCommand::new),
             new Entry("bench", BenchCommand::new),
             new Entry("drill", DrillCommand::new),
+            new Entry("restore-script", RestoreScriptCommand::new),
             new Entry("restore-check", RestoreCheckCommand::new),
             new Entry("drill-service", DrillServiceCommand::new),
             new Entry("checklist", ChecklistCommand::new),

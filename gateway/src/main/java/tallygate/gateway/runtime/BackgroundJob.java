@@ -30,6 +30,7 @@ public final class BackgroundJob {
     private final Thread thread;
     private final Semaphore wakeUps = new Semaphore(0);
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private final AtomicLong successes = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private final AtomicInteger consecutiveFailures = new AtomicInteger();
     private volatile boolean isRunning;
@@ -92,6 +93,10 @@ public final class BackgroundJob {
         return since(lastSuccessNanos);
     }
 
+    long successes() {
+        return successes.get();
+    }
+
     long failures() {
         return failures.get();
     }
@@ -132,6 +137,7 @@ public final class BackgroundJob {
             } else {
                 lastSuccessNanos = nanos.getAsLong();
                 consecutiveFailures.set(0);
+                successes.incrementAndGet();
             }
             return next;
         } catch (Throwable e) {

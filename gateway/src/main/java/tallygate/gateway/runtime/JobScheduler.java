@@ -78,6 +78,10 @@ public final class JobScheduler implements AutoCloseable {
                 .description("Failed runs of the background job.")
                 .tag("name", name)
                 .register(meters);
+        FunctionCounter.builder("tallygate.job.successes", job, BackgroundJob::successes)
+                .description("Successful runs of the background job.")
+                .tag("name", name)
+                .register(meters);
         return job;
     }
 

@@ -40,7 +40,11 @@ public final class TestServers {
     }
 
     private static final class Debian {
-        static final ServerAddress ADDRESS = startDebian();
+        static final ServerAddress ADDRESS = startDebian("debian");
+    }
+
+    private static final class LoggingDebian {
+        static final ServerAddress ADDRESS = startDebian("debian-binlog", "--log-bin=binlog", "--sync-binlog=1");
     }
 
     private static final class MySql {
@@ -57,6 +61,11 @@ public final class TestServers {
         return InstalledPrograms.program(DEBIAN).map(_ -> Debian.ADDRESS);
     }
 
+    /** Another Debian MariaDB, which writes a binary log. */
+    public static Optional<ServerAddress> debianWithBinaryLog() {
+        return InstalledPrograms.program(DEBIAN).map(_ -> LoggingDebian.ADDRESS);
+    }
+
     /** Oracle's MySQL with its own defaults (binary log, TLS, caching_sha2_password), where it is to be had. */
     public static Optional<ServerAddress> mysql() {
         return MySql.ADDRESS;
@@ -70,13 +79,15 @@ public final class TestServers {
                 .address();
     }
 
-    private static ServerAddress startDebian() {
-        Folder folder = Folder.free("debian");
+    private static ServerAddress startDebian(String name, String... options) {
+        Folder folder = Folder.free(name);
         Path data = folder.path.resolve("data");
         if (!Files.isDirectory(data)) {
             run(folder, "mariadb-install-db", "--no-defaults", "--datadir=" + data, "--skip-test-db");
         }
-        return start(folder, DEBIAN, "--skip-name-resolve", "--max-allowed-packet=64M");
+        List<String> settings = new ArrayList<>(List.of("--skip-name-resolve", "--max-allowed-packet=64M"));
+        settings.addAll(List.of(options));
+        return start(folder, DEBIAN, settings.toArray(String[]::new));
     }
 
     private static ServerAddress startMySql(Path program) {

@@ -11,6 +11,8 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 
 /** Finds what would stop a migration halfway, without changing anything: missing privileges, name clashes and edited scripts. */
 final class MigrationChecks {
+    static final String TABLE_NAMES = "table names";
+
     private static final Set<Integer> ACCESS_DENIED = Set.of(1044, 1142, 1143);
 
     /** Unknown table (two codes), read-only server (two codes), or statement logging, which other checks report. */
@@ -94,9 +96,9 @@ final class MigrationChecks {
             }
         }
         return clashes.isEmpty()
-                ? Finding.ok("table names", "no clash")
+                ? Finding.ok(TABLE_NAMES, "no clash")
                 : Finding.fatal(
-                        "table names",
+                        TABLE_NAMES,
                         String.join(", ", clashes),
                         "Tallygate needs these names, but other tables already have them. Rename those, or give"
                                 + " Tallygate a database of its own.");

@@ -1,0 +1,126 @@
+package tallygate.gateway.cli.restore;
+
+import static tallygate.gateway.cli.restore.RestoreException.message;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tallygate.config.Loading;
+import tallygate.config.source.Problems;
+import tallygate.gateway.bootstrap.factory.DatabaseSource;
+import tallygate.gateway.cli.support.ConfigFiles;
+import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.mysql.schema.Finding;
+import tallygate.gateway.mysql.schema.OwnTables;
+import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.task.StoreException;
+
+/** Writes a restore script for the configured database, which it does not change. */
+@Command(name = "restore-script", mixinStandardHelpOptions = true)
+public final class RestoreScriptCommand implements Callable<Integer> {
+    @Option(names = "--config", paramLabel = "FILE")
+    private Path configFile = Path.of("tallygate.yaml");
+
+    @Option(names = "--output", paramLabel = "FILE")
+    private Path output = Path.of("restore.sql");
+
+    @Option(names = "--stop-at", paramLabel = "LOG:POSITION")
+    private Optional<String> stopAt = Optional.empty();
+
+    @Option(names = "--skip-statements")
+    private boolean skipsStatements;
+
+    @Parameters(index = "0", paramLabel = "DUMP", descriptionKey = "DUMP")
+    @SuppressWarnings("NullAway.Init")
+    private Path dump;
+
+    @Parameters(index = "1..*", paramLabel = "LOG", descriptionKey = "LOG")
+    private List<Path> logs = new ArrayList<>();
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        var limits = new BinlogReplay.Limits(
+                stopAt.map(text -> LogPosition.parse(text)
+                        .orElseThrow(() -> new ParameterException(spec.commandLine(), message("usage.stop-at")))),
+                skipsStatements);
+        if (!output.toString().endsWith(".sql")
+                || output.toAbsolutePath().normalize().equals(dump.toAbsolutePath().normalize())) {
+            throw new ParameterException(spec.commandLine(), message("usage.output"));
+        }
+        Loading loading = ConfigFiles.loadWithoutSecrets(configFile, new Problems());
+        if (!(loading instanceof Loading.Loaded loaded)) {
+            return fail(Exit.CONFIG, configFile + ": " + ((Loading.Broken) loading).problems().getFirst());
+        }
+        Optional<DatabaseSettings> settings = DatabaseSource.external(loaded.config());
+        if (settings.isEmpty()) {
+            return fail(Exit.CONFIG, message("database.embedded"));
+        }
+        String database = settings.get().url().replaceFirst("\\?.*", "").replaceFirst(".*/", "");
+        try {
+            requireReplaceable(settings.get());
+            report(new RestoreScript(database, dump, logs, limits).writeTo(output));
+            return Exit.OK;
+        } catch (RestoreException e) {
+            return fail(Exit.DATA, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            return fail(Exit.NO_INPUT, e.toString());
+        } catch (StoreException e) {
+            return fail(Exit.UNAVAILABLE, message("database.unreachable", String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static void requireReplaceable(DatabaseSettings settings) throws RestoreException {
+        try (MySqlStores stores = MySqlStores.open(settings, System::nanoTime)) {
+            for (Finding finding : stores.check(Clock.systemUTC())) {
+                if (OwnTables.isNameClash(finding)) {
+                    throw new RestoreException("database.clash", finding.value());
+                }
+            }
+            List<String> running = runningNodes(stores);
+            if (!running.isEmpty()) {
+                throw new RestoreException("database.in-use", String.join(", ", running));
+            }
+        }
+    }
+
+    private static List<String> runningNodes(MySqlStores stores) {
+        try {
+            return stores.nodes().nodes().stream()
+                    .filter(NodeStore.NodeRow::isAlive)
+                    .map(NodeStore.NodeRow::name)
+                    .toList();
+        } catch (StoreException _) {
+            return List.of(); // the server has just responded, so the table is missing
+        }
+    }
+
+    private void report(BinlogReplay.Result result) {
+        PrintWriter out = spec.commandLine().getOut();
+        result.warnings().forEach(warning -> out.println(message("warning", warning)));
+        result.lastEvent().ifPresent(time -> out.println(message("replayed", result.transactions(), time)));
+        out.println(message("written", output));
+        out.flush();
+    }
+
+    private int fail(int exit, String text) {
+        spec.commandLine().getErr().println("tallygate: " + text);
+        return exit;
+    }
+}

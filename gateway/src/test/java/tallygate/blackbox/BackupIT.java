@@ -1,0 +1,110 @@
+package tallygate.blackbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static tallygate.gateway.mysql.RootSql.execute;
+import static tallygate.gateway.mysql.RootSql.query;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tallygate.blackbox.BackedUpServer.Kind;
+import tallygate.deploy.Deployment.Said;
+import tallygate.gateway.mysql.AgedInstallation;
+import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+
+/** The commands of backup.md beside a shop's tables, and with bad input. */
+class BackupIT {
+    @TempDir
+    private Path folder;
+
+    private BackedUpServer installation(Kind kind) throws Exception {
+        var server = new BackedUpServer(kind, folder);
+        AgedInstallation.build(server.database(), 100);
+        Files.writeString(folder.resolve("tallygate.yaml"), AgedInstallation.configuration(server.database(), "http://orders.invalid/"));
+        return server;
+    }
+
+    private static void assertSucceeds(Said said) {
+        assertThat(said.exit()).as(said.text()).isZero();
+    }
+
+    private static void assertRefused(Said said, String cause) {
+        assertThat(said.text()).contains(cause);
+        assertThat(said.exit()).isEqualTo(65);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void restoresEveryTaskAcrossAnUpgradeAndLeavesTheShopsTablesAlone(Kind kind) throws Exception {
+        try (BackedUpServer server = installation(kind)) {
+            TestDatabase database = server.database();
+            execute(
+                    database,
+                    "CREATE DATABASE shop",
+                    "CREATE TABLE shop.async_task (stock INT) SELECT 100 AS stock",
+                    "CREATE TABLE stock (id INT PRIMARY KEY, n INT) SELECT 1 AS id, 100 AS n",
+                    "CREATE TRIGGER sold AFTER UPDATE ON stock FOR EACH ROW BEGIN"
+                            + " INSERT INTO async_task (route, event_id, payload) VALUES ('mail', CONCAT('sold-', NEW.n), X'00ff0a27');"
+                            + " UPDATE shop.async_task SET stock = stock - 1; END");
+            assertSucceeds(server.backUp());
+            execute(database, "UPDATE stock SET n = n - 1", "FLUSH BINARY LOGS");
+            try (MySqlStores stores = database.open()) {
+                stores.migrate();
+            }
+            execute(
+                    database,
+                    "UPDATE stock SET n = n - 1",
+                    "UPDATE async_task SET status = 4 WHERE status = 3",
+                    "DELETE FROM async_task WHERE source = 'shop' AND event_id LIKE 'evt%'",
+                    "SET SESSION binlog_format = STATEMENT",
+                    "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ",
+                    "UPDATE shop.async_task SET stock = stock - 1");
+            Map<String, String> before = server.checksums();
+            execute(database, "DROP TABLE async_task");
+
+            Said refused = server.restore("");
+            assertRefused(refused, "DROP async_task");
+            Matcher stop = Pattern.compile("--stop-at [^ ,]+").matcher(refused.text());
+            assertThat(stop.find()).isTrue();
+            assertSucceeds(server.restore(stop.group()));
+
+            assertThat(server.checksums()).isEqualTo(before);
+            assertThat(query(database, "SELECT HEX(payload) FROM async_task WHERE event_id LIKE 'sold-%'"))
+                    .containsExactly("00FF0A27", "00FF0A27");
+            assertThat(query(database, "SELECT n FROM stock")).containsExactly("98");
+            assertThat(query(database, "SELECT stock FROM shop.async_task")).containsExactly("97");
+            assertThat(query(database, "SELECT COUNT(*) FROM async_task_view")).containsExactly("92");
+        }
+    }
+
+    @Test
+    void incompleteInputFailsAndChangesNothing() throws Exception {
+        try (BackedUpServer server = installation(Kind.MARIADB)) {
+            TestDatabase database = server.database();
+            execute(database, "REVOKE SHOW VIEW ON tallygate.* FROM backup");
+            assertThat(server.backUp().exit()).isNotZero();
+            assertThat(folder).isDirectoryNotContaining("glob:**.gz");
+            assertRefused(server.shell("root", "root", "mv tallygate-*.sql cut.sql; tallygate restore-script cut.sql"), "Dump completed");
+
+            execute(database, "GRANT SHOW VIEW ON tallygate.* TO backup");
+            assertSucceeds(server.backUp());
+            execute(database, "FLUSH BINARY LOGS", "UPDATE async_task SET attempts = 2", "FLUSH BINARY LOGS");
+            String logs = "cp " + query(database, "SELECT @@log_bin_basename").getFirst() + ".0* . && ";
+            String script = " && tallygate restore-script tallygate-*.sql.gz binlog.*";
+
+            assertRefused(server.shell("root", "root", logs + "rm binlog.000002" + script), "binlog.000002 is missing");
+            assertRefused(server.shell("root", "root", logs + "truncate -s 5000 binlog.000002" + script), "damaged or cut short");
+            assertRefused(
+                    server.shell("root", "root", logs + "printf ruined | dd of=binlog.000002 bs=1 seek=5000 conv=notrunc" + script),
+                    "damaged or cut short");
+            assertThat(folder).isDirectoryNotContaining("glob:**/restore*");
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package tallygate.gateway.mysql.schema;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+
+/** Gives a test database the schema of a release, so that the later migrations can be run over its rows. */
+public final class ReleasedSchema {
+    /** The last migration of version 0.2.0. */
+    public static final int V0_2_0 = 26;
+
+    private ReleasedSchema() {}
+
+    /** Drops whatever the database holds. */
+    public static void recreate(TestDatabase database, int lastMigration) throws SQLException {
+        String name = database.settings().url().replaceFirst(".*/", "");
+        try (Connection connection = database.connectAsRoot();
+                JdbcSession session = new JdbcSession(connection)) {
+            session.execute("DROP DATABASE " + name);
+            session.execute("CREATE DATABASE " + name + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin");
+        }
+        try (Connection connection = database.connect();
+                JdbcSession session = new JdbcSession(connection)) {
+            new Migrations(session)
+                    .apply(MigrationScript.BUNDLED.stream()
+                            .filter(script -> script.versionNumbers()[0] <= lastMigration)
+                            .toList());
+        }
+    }
+}
