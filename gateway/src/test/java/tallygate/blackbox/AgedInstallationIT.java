@@ -55,7 +55,9 @@ class AgedInstallationIT {
                 gateway.startAgain();
                 gateway.awaitReady();
                 send(gateway, StripeCallback.of("evt_after_restore", AgedInstallation.STRIPE_SECRET));
-                await().atMost(PATIENCE).until(() -> receiver.calls().stream().anyMatch(call -> call.event().equals("evt_after_restore")));
+                await().atMost(PATIENCE)
+                        .until(() -> receiver.calls().stream()
+                                .anyMatch(call -> call.event().equals("evt_after_restore")));
             }
         }
     }
@@ -78,10 +80,13 @@ class AgedInstallationIT {
             statement.execute("START TRANSACTION WITH CONSISTENT SNAPSHOT");
             statement.execute("SELECT id FROM async_task LIMIT 1");
             var gateway = new RunningGateway(
-                    folder, AgedInstallation.configuration(server.database(), "http://127.0.0.1:" + receiver.port() + "/"));
+                    folder,
+                    AgedInstallation.configuration(server.database(), "http://127.0.0.1:" + receiver.port() + "/"));
             try {
                 await().atMost(PATIENCE)
-                        .failFast(() -> assertThat(gateway.isAlive()).as(gateway.wholeLog()).isTrue())
+                        .failFast(() -> assertThat(gateway.isAlive())
+                                .as(gateway.wholeLog())
+                                .isTrue())
                         .until(() -> gateway.wholeLog().contains("waits for table async_task"));
                 statement.execute("COMMIT");
                 await().atMost(PATIENCE).until(() -> gateway.wholeLog().contains("schema is up to date"));
@@ -96,20 +101,25 @@ class AgedInstallationIT {
     private static void send(RunningGateway gateway, StripeCallback callback) {
         // Like a provider, it sends again after a 503.
         await().atMost(PATIENCE)
-                .until(() -> gateway.callback("/callbacks/stripe", callback.body(), callback.headers()).statusCode() == 200);
+                .until(() -> gateway.callback("/callbacks/stripe", callback.body(), callback.headers())
+                                .statusCode()
+                        == 200);
     }
 
     /** The refund names no order, so it must find the payment that the previous version stored. */
     private static void refundAnOldPayment(RunningGateway gateway, Receiver receiver) throws Exception {
-        send(gateway, StripeCallback.signed("""
-            {"id":"evt_late_refund","object":"event","livemode":true,"type":"refund.created","created":%d,"data":{"object":{"id":"re_late",\
-            "object":"refund","amount":500,"currency":"usd","status":"succeeded","payment_intent":"pi_000000099","charge":"ch_000000099"}}}\
-            """.formatted(Instant.now().getEpochSecond()), AgedInstallation.STRIPE_SECRET));
+        send(
+                gateway,
+                StripeCallback.signed("""
+                    {"id":"evt_late_refund","object":"event","livemode":true,"type":"refund.created","created":%d,"data":{"object":{"id":"re_late",\
+                    "object":"refund","amount":500,"currency":"usd","status":"succeeded","payment_intent":"pi_000000099","charge":"ch_000000099"}}}\
+                    """.formatted(Instant.now().getEpochSecond()), AgedInstallation.STRIPE_SECRET));
         await().atMost(PATIENCE).until(() -> !receiver.calls().isEmpty());
         assertThat(receiver.calls())
                 .as("nothing old is delivered again")
                 .singleElement()
-                .satisfies(call -> assertThat(call.body()).contains("\"bizId\":\"S-000000099\"", "\"deltaMinor\":-500"));
+                .satisfies(
+                        call -> assertThat(call.body()).contains("\"bizId\":\"S-000000099\"", "\"deltaMinor\":-500"));
     }
 
     private static void openEveryConsolePage(RunningGateway gateway) throws Exception {
@@ -124,11 +134,17 @@ class AgedInstallationIT {
     }
 
     private static void awaitEveryJob(RunningGateway gateway) throws Exception {
-        await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
-            String metrics = gateway.get("/metrics").body();
-            assertThat(metrics).contains("tallygate_job_successes_total{name=\"retention\"}");
-            assertThat(JOB.matcher(metrics).results().map(job -> job.group(1))).as("jobs that have not run").isEmpty();
-        });
-        assertThat(gateway.metric("tallygate_job_failures_total")).as(gateway.wholeLog()).isZero();
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> {
+                    String metrics = gateway.get("/metrics").body();
+                    assertThat(metrics).contains("tallygate_job_successes_total{name=\"retention\"}");
+                    assertThat(JOB.matcher(metrics).results().map(job -> job.group(1)))
+                            .as("jobs that have not run")
+                            .isEmpty();
+                });
+        assertThat(gateway.metric("tallygate_job_failures_total"))
+                .as(gateway.wholeLog())
+                .isZero();
     }
 }

@@ -11,9 +11,9 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.List;
 import tallygate.deploy.Deployment;
 import tallygate.gateway.embedded.TestServers;
 import tallygate.gateway.mysql.TestDatabases;
@@ -41,7 +41,10 @@ final class BackedUpServer implements AutoCloseable {
         this.kind = kind;
         this.folder = folder;
         this.port = (kind == Kind.MYSQL ? TestServers.mysql() : TestServers.debianWithBinaryLog())
-                .orElseGet(() -> abort(kind == Kind.MYSQL ? TestDatabases.NO_MYSQL : "no MariaDB of Debian (/usr/sbin/mariadbd) is installed"))
+                .orElseGet(() -> abort(
+                        kind == Kind.MYSQL
+                                ? TestDatabases.NO_MYSQL
+                                : "no MariaDB of Debian (/usr/sbin/mariadbd) is installed"))
                 .port();
         this.clients = kind == Kind.MYSQL
                 ? MySqlProgram.clients().orElseGet(() -> abort("MySQL's mysqldump is not installed"))
@@ -56,7 +59,11 @@ final class BackedUpServer implements AutoCloseable {
 
     private DatabaseSettings settings(String user, String password) {
         return new DatabaseSettings(
-                "jdbc:mysql://127.0.0.1:" + port + "/tallygate", user, password, DatabaseSettings.Timeouts.within(Duration.ofSeconds(3)), 4);
+                "jdbc:mysql://127.0.0.1:" + port + "/tallygate",
+                user,
+                password,
+                DatabaseSettings.Timeouts.within(Duration.ofSeconds(3)),
+                4);
     }
 
     TestDatabase database() {
@@ -64,14 +71,17 @@ final class BackedUpServer implements AutoCloseable {
     }
 
     Deployment.Said backUp() throws IOException {
-        return shell("backup", PASSWORD, Manual.block("backup.md", "sh", kind == Kind.MYSQL ? "mysqldump" : "mariadb-dump"));
+        return shell(
+                "backup", PASSWORD, Manual.block("backup.md", "sh", kind == Kind.MYSQL ? "mysqldump" : "mariadb-dump"));
     }
 
     /** In place, from the only dump in the folder and the server's own logs. */
     Deployment.Said restore(String options) throws IOException, SQLException {
         String commands = Manual.block("backup.md", "sh", "restore-script")
                 .replace("DUMP.sql.gz", options + " tallygate-*.sql.gz")
-                .replace("/var/lib/mysql/binlog", query(database, "SELECT @@log_bin_basename").getFirst());
+                .replace(
+                        "/var/lib/mysql/binlog",
+                        query(database, "SELECT @@log_bin_basename").getFirst());
         return shell("root", "root", kind == Kind.MYSQL ? commands.replace("mariadb ", "mysql ") : commands);
     }
 
@@ -79,11 +89,20 @@ final class BackedUpServer implements AutoCloseable {
     Deployment.Said shell(String user, String password, String commands) throws IOException {
         Files.writeString(
                 folder.resolve(".my.cnf"),
-                "[client]\nprotocol=tcp\nhost=127.0.0.1\nport=%d\nuser=%s\npassword=%s\n".formatted(port, user, password));
+                "[client]\nprotocol=tcp\nhost=127.0.0.1\nport=%d\nuser=%s\npassword=%s\n"
+                        .formatted(port, user, password));
         String path = RunningGateway.launcher().getParent() + ":" + clients + ":" + System.getenv("PATH");
         return Deployment.run(
                 folder,
-                Map.of("HOME", folder.toString(), "PATH", path, "TALLYGATE_LANG", "en", "JAVA_HOME", System.getProperty("java.home")),
+                Map.of(
+                        "HOME",
+                        folder.toString(),
+                        "PATH",
+                        path,
+                        "TALLYGATE_LANG",
+                        "en",
+                        "JAVA_HOME",
+                        System.getProperty("java.home")),
                 List.of("sh", "-c", commands));
     }
 
@@ -103,7 +122,8 @@ final class BackedUpServer implements AutoCloseable {
     }
 
     private void onServer(String... statements) throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:mysql://127.0.0.1:" + port + "/", "root", "root");
+        try (Connection connection =
+                        DriverManager.getConnection("jdbc:mysql://127.0.0.1:" + port + "/", "root", "root");
                 Statement statement = connection.createStatement()) {
             for (String sql : statements) {
                 statement.execute(sql);

@@ -27,7 +27,9 @@ class BackupIT {
     private BackedUpServer installation(Kind kind) throws Exception {
         var server = new BackedUpServer(kind, folder);
         AgedInstallation.build(server.database(), 100);
-        Files.writeString(folder.resolve("tallygate.yaml"), AgedInstallation.configuration(server.database(), "http://orders.invalid/"));
+        Files.writeString(
+                folder.resolve("tallygate.yaml"),
+                AgedInstallation.configuration(server.database(), "http://orders.invalid/"));
         return server;
     }
 
@@ -50,9 +52,9 @@ class BackupIT {
                     "CREATE DATABASE shop",
                     "CREATE TABLE shop.async_task (stock INT) SELECT 100 AS stock",
                     "CREATE TABLE stock (id INT PRIMARY KEY, n INT) SELECT 1 AS id, 100 AS n",
-                    "CREATE TRIGGER sold AFTER UPDATE ON stock FOR EACH ROW BEGIN"
-                            + " INSERT INTO async_task (route, event_id, payload) VALUES ('mail', CONCAT('sold-', NEW.n), X'00ff0a27');"
-                            + " UPDATE shop.async_task SET stock = stock - 1; END");
+                    "CREATE TRIGGER sold AFTER UPDATE ON stock FOR EACH ROW BEGIN INSERT INTO async_task (route,"
+                            + " event_id, payload) VALUES ('mail', CONCAT('sold-', NEW.n), X'00ff0a27'); UPDATE"
+                            + " shop.async_task SET stock = stock - 1; END");
             assertSucceeds(server.backUp());
             execute(database, "UPDATE stock SET n = n - 1", "FLUSH BINARY LOGS");
             try (MySqlStores stores = database.open()) {
@@ -91,7 +93,9 @@ class BackupIT {
             execute(database, "REVOKE SHOW VIEW ON tallygate.* FROM backup");
             assertThat(server.backUp().exit()).isNotZero();
             assertThat(folder).isDirectoryNotContaining("glob:**.gz");
-            assertRefused(server.shell("root", "root", "mv tallygate-*.sql cut.sql; tallygate restore-script cut.sql"), "Dump completed");
+            assertRefused(
+                    server.shell("root", "root", "mv tallygate-*.sql cut.sql; tallygate restore-script cut.sql"),
+                    "Dump completed");
 
             execute(database, "GRANT SHOW VIEW ON tallygate.* TO backup");
             assertSucceeds(server.backUp());
@@ -100,9 +104,14 @@ class BackupIT {
             String script = " && tallygate restore-script tallygate-*.sql.gz binlog.*";
 
             assertRefused(server.shell("root", "root", logs + "rm binlog.000002" + script), "binlog.000002 is missing");
-            assertRefused(server.shell("root", "root", logs + "truncate -s 5000 binlog.000002" + script), "damaged or cut short");
             assertRefused(
-                    server.shell("root", "root", logs + "printf ruined | dd of=binlog.000002 bs=1 seek=5000 conv=notrunc" + script),
+                    server.shell("root", "root", logs + "truncate -s 5000 binlog.000002" + script),
+                    "damaged or cut short");
+            assertRefused(
+                    server.shell(
+                            "root",
+                            "root",
+                            logs + "printf ruined | dd of=binlog.000002 bs=1 seek=5000 conv=notrunc" + script),
                     "damaged or cut short");
             assertThat(folder).isDirectoryNotContaining("glob:**/restore*");
         }

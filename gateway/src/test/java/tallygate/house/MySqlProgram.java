@@ -28,7 +28,8 @@ public final class MySqlProgram {
 
     /** The folder of MySQL's own {@code mysql} and {@code mysqldump}. */
     public static Optional<Path> clients() {
-        Path installed = Path.of(System.getProperty("user.home"), ".cache/tallygate/mysql-client-" + VERSION, "bin/mysqldump");
+        Path installed =
+                Path.of(System.getProperty("user.home"), ".cache/tallygate/mysql-client-" + VERSION, "bin/mysqldump");
         return Stream.concat(onPath("mysqldump").stream(), Stream.of(installed))
                 .filter(MySqlProgram::isMySql)
                 .map(Path::getParent)

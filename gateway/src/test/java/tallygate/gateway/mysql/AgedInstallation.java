@@ -2,19 +2,19 @@ package tallygate.gateway.mysql;
 
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.Comparator;
-import java.util.stream.Stream;
-import tallygate.gateway.cli.support.Secrets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.schema.ReleasedSchema;
@@ -45,7 +45,15 @@ public final class AgedInstallation {
      * @param ids by which the provider knows the payment; the last is stored as the task's reference on Stripe
      */
     private record Task(
-            String source, String order, String type, String transaction, int amount, String currency, String effect, int flags, String ids) {
+            String source,
+            String order,
+            String type,
+            String transaction,
+            int amount,
+            String currency,
+            String effect,
+            int flags,
+            String ids) {
         String provider() {
             return source.equals("shop") ? "" : source.replaceFirst("@.*", "");
         }
@@ -63,14 +71,42 @@ public final class AgedInstallation {
     private static final int BOOKED_ON_ADDITIONAL_ROUTE = 13;
 
     private static final List<Task> ROUND = List.of(
-            new Task("stripe", "S-#", "payment_intent.succeeded", "pi_#", 1099, "USD", "paid", BOOKED | LIVE, "pi_# ch_#"),
-            new Task("stripe", "S-#", "charge.succeeded", "ch_#", 1099, "USD", "", BOOKED | LIVE | SIBLING, "ch_# pi_#"),
-            new Task("stripe", "S-#", "checkout.session.completed", "cs_#", 1099, "USD", "", BOOKED | LIVE | SIBLING, "pi_#"),
+            new Task(
+                    "stripe",
+                    "S-#",
+                    "payment_intent.succeeded",
+                    "pi_#",
+                    1099,
+                    "USD",
+                    "paid",
+                    BOOKED | LIVE,
+                    "pi_# ch_#"),
+            new Task(
+                    "stripe", "S-#", "charge.succeeded", "ch_#", 1099, "USD", "", BOOKED | LIVE | SIBLING, "ch_# pi_#"),
+            new Task(
+                    "stripe",
+                    "S-#",
+                    "checkout.session.completed",
+                    "cs_#",
+                    1099,
+                    "USD",
+                    "",
+                    BOOKED | LIVE | SIBLING,
+                    "pi_#"),
             new Task("stripe", "S-#", "refund.created", "re_#", 274, "USD", "refunded", BOOKED | LIVE, "ch_# pi_#"),
             new Task("stripe", "S-#", "charge.refunded", "ch_#", 274, "USD", "", BOOKED | LIVE, "ch_# pi_#"),
             new Task("wechatpay-v3", "W-#", "TRANSACTION.SUCCESS", "4200#", 1099, "CNY", "paid", BOOKED, "4200#"),
             new Task("alipay", "A-#", "trade_status_sync", "2026#", 1099, "CNY", "paid", BOOKED, "2026#"),
-            new Task("alipay@fulfil", "A-#", "trade_status_sync", "2026#", 1099, "CNY", "paid", BOOKED_ON_ADDITIONAL_ROUTE, "2026#"),
+            new Task(
+                    "alipay@fulfil",
+                    "A-#",
+                    "trade_status_sync",
+                    "2026#",
+                    1099,
+                    "CNY",
+                    "paid",
+                    BOOKED_ON_ADDITIONAL_ROUTE,
+                    "2026#"),
             new Task("adyen", "D-#", "AUTHORISATION", "8815#", 1099, "EUR", "paid", BOOKED | LIVE, "8815#"),
             new Task("shop", "S-#", "", "", 0, "", "", 0, ""));
 
@@ -89,32 +125,27 @@ public final class AgedInstallation {
          ORDER BY 1
         """.formatted(SIBLING, "(source = 'adyen' AND seq MOD 100 = 0)");
 
-    private static final List<String> DEPENDENT_ROWS = List.of(
-            """
-            INSERT INTO payment_reference (task_id, reference) SELECT first_id + 3, CONCAT('ch_', n) FROM %s rounds
-            """,
-            """
-            INSERT INTO task_attempt (task_id, lease_epoch, outcome, last_outcome, error, ended_at)
-            SELECT first_id + 8, 1, 'failed', 1, 'HTTP 400', at FROM %s rounds WHERE seq MOD 100 = 0
-            """,
-            """
-            INSERT INTO saga_instance (id, saga_id, saga_type, version, task_id, biz_id, status, current_step, payload, attempts,
-                   next_retry_time, created_at, updated_at, ended_at)
-            SELECT seq + 1, CONCAT('sg', n), 'order-create', 1, first_id + 7, CONCAT('A-', n), 2, 1,
-                   CONCAT('{"event":{"bizId":"A-', n, '"}}'), 1, at, at, at, at
-              FROM %s rounds
-            """,
-            """
-            INSERT INTO saga_log (request_id, saga_id, step_seq, step_name, action_status, tries, response, created_at, updated_at)
-            SELECT CONCAT('sg', n, ':s1'), CONCAT('sg', n), 1, 'stock', 1, 1, '{}', at, at FROM %s rounds
-            """,
-            """
-            INSERT INTO statement_row (file_id, line, source, bill_day, row_key, kind, txn, order_no, effects, gross_minor, currency,
-                   fee, fee_currency, word, occurred_at, verdict, task_id)
-            SELECT TO_DAYS(at + INTERVAL 8 HOUR), seq, 'wechatpay-v3', DATE(at + INTERVAL 8 HOUR), UNHEX(SHA2(n, 256)), 0,
-                   CONCAT('4200', n), CONCAT('W-', n), CONCAT('paid:4200', n), 1099, 'CNY', 0.07, 'CNY', 'SUCCESS', at, '', first_id + 5
-              FROM %s rounds
-            """);
+    private static final List<String> DEPENDENT_ROWS = List.of("""
+        INSERT INTO payment_reference (task_id, reference) SELECT first_id + 3, CONCAT('ch_', n) FROM %s rounds
+        """, """
+        INSERT INTO task_attempt (task_id, lease_epoch, outcome, last_outcome, error, ended_at)
+        SELECT first_id + 8, 1, 'failed', 1, 'HTTP 400', at FROM %s rounds WHERE seq MOD 100 = 0
+        """, """
+        INSERT INTO saga_instance (id, saga_id, saga_type, version, task_id, biz_id, status, current_step, payload, attempts,
+               next_retry_time, created_at, updated_at, ended_at)
+        SELECT seq + 1, CONCAT('sg', n), 'order-create', 1, first_id + 7, CONCAT('A-', n), 2, 1,
+               CONCAT('{"event":{"bizId":"A-', n, '"}}'), 1, at, at, at, at
+          FROM %s rounds
+        """, """
+        INSERT INTO saga_log (request_id, saga_id, step_seq, step_name, action_status, tries, response, created_at, updated_at)
+        SELECT CONCAT('sg', n, ':s1'), CONCAT('sg', n), 1, 'stock', 1, 1, '{}', at, at FROM %s rounds
+        """, """
+        INSERT INTO statement_row (file_id, line, source, bill_day, row_key, kind, txn, order_no, effects, gross_minor, currency,
+               fee, fee_currency, word, occurred_at, verdict, task_id)
+        SELECT TO_DAYS(at + INTERVAL 8 HOUR), seq, 'wechatpay-v3', DATE(at + INTERVAL 8 HOUR), UNHEX(SHA2(n, 256)), 0,
+               CONCAT('4200', n), CONCAT('W-', n), CONCAT('paid:4200', n), 1099, 'CNY', 0.07, 'CNY', 'SUCCESS', at, '', first_id + 5
+          FROM %s rounds
+        """);
 
     private static final List<String> SUMMARIES = List.of(
             """
@@ -124,7 +155,8 @@ public final class AgedInstallation {
               FROM statement_row GROUP BY file_id, source, bill_day
             """,
             "INSERT INTO live_account (source) VALUES ('stripe'), ('adyen')",
-            "ANALYZE TABLE async_task, payment_reference, task_attempt, saga_instance, saga_log, statement_row, statement_file");
+            "ANALYZE TABLE async_task, payment_reference, task_attempt, saga_instance, saga_log, statement_row,"
+                    + " statement_file");
 
     private AgedInstallation() {}
 
@@ -138,7 +170,8 @@ public final class AgedInstallation {
                 Statement sql = connection.createStatement()) {
             connection.setNetworkTimeout(Runnable::run, 0);
             for (String route : ROUTES) {
-                sql.execute("INSERT INTO lane (lane, route) VALUES (%d, '%s')".formatted(ROUTES.indexOf(route) + 1, route));
+                sql.execute(
+                        "INSERT INTO lane (lane, route) VALUES (%d, '%s')".formatted(ROUTES.indexOf(route) + 1, route));
             }
             for (int first = 0; first < rounds; first += ROUNDS_PER_STATEMENT) {
                 int last = Math.min(rounds, first + ROUNDS_PER_STATEMENT) - 1;
@@ -178,16 +211,16 @@ public final class AgedInstallation {
             statements:
               wechatpay-v3: { format: wechat }
             """.formatted(
-                        database.settings().url(),
-                        database.settings().username(),
-                        database.settings().password(),
-                        base64(NEW_KEY),
-                        base64(OLD_KEY),
-                        STRIPE_SECRET,
-                        receiverUrl,
-                        "5A".repeat(32),
-                        "0123456789abcdef".repeat(2),
-                        Secrets.keyPair(new SecureRandom(), "RSA", 2048).publicKey().replace("\n", "\\n"));
+                database.settings().url(),
+                database.settings().username(),
+                database.settings().password(),
+                base64(NEW_KEY),
+                base64(OLD_KEY),
+                STRIPE_SECRET,
+                receiverUrl,
+                "5A".repeat(32),
+                "0123456789abcdef".repeat(2),
+                Secrets.keyPair(new SecureRandom(), "RSA", 2048).publicKey().replace("\n", "\\n"));
     }
 
     private static String base64(String key) {
@@ -215,21 +248,25 @@ public final class AgedInstallation {
             SELECT %d AS slot, '%s' AS source, '%s' AS provider, '%s' AS route, %d AS lane, '%s' AS biz_type, '%s' AS biz_id, '%s' AS type,
                    '%s' AS txn, %d AS amount, '%s' AS currency, '%s' AS effect, %d AS flags, '%s' AS facts, '%s' AS ref\
             """.formatted(
-                slot,
-                task.source(),
-                task.provider(),
-                task.route(),
-                ROUTES.indexOf(task.route()) + 1,
-                task.provider().isEmpty() ? "mail" : task.type().contains("refund") ? "refund" : "payment",
-                task.order(),
-                task.type(),
-                task.transaction(),
-                task.amount(),
-                task.currency(),
-                task.effect().isEmpty() ? "" : task.source() + ":" + task.effect() + ":" + task.transaction(),
-                task.flags(),
-                Stream.of(task.ids().split(" ")).filter(id -> !id.isEmpty()).sorted(Comparator.reverseOrder()).map(id -> "id: " + id + "\n").collect(Collectors.joining()),
-                task.source().equals("stripe") ? task.ids().replaceFirst(".* ", "") : "");
+                        slot,
+                        task.source(),
+                        task.provider(),
+                        task.route(),
+                        ROUTES.indexOf(task.route()) + 1,
+                        task.provider().isEmpty() ? "mail" : task.type().contains("refund") ? "refund" : "payment",
+                        task.order(),
+                        task.type(),
+                        task.transaction(),
+                        task.amount(),
+                        task.currency(),
+                        task.effect().isEmpty() ? "" : task.source() + ":" + task.effect() + ":" + task.transaction(),
+                        task.flags(),
+                        Stream.of(task.ids().split(" "))
+                                .filter(id -> !id.isEmpty())
+                                .sorted(Comparator.reverseOrder())
+                                .map(id -> "id: " + id + "\n")
+                                .collect(Collectors.joining()),
+                        task.source().equals("stripe") ? task.ids().replaceFirst(".* ", "") : "");
     }
 
     private static void addMonthlyKeys(TestDatabase database, Statement sql) throws SQLException {

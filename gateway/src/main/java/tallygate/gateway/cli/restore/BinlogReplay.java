@@ -18,11 +18,10 @@ import tallygate.gateway.cli.restore.BinlogEvent.Qualified;
 /** Writes the committed changes that binary logs hold for some tables, as SQL. Changes to other tables are left out. */
 final class BinlogReplay {
     /** The verb of a statement that changes something, and its first table, view or database. */
-    private static final Pattern CHANGE = Pattern.compile(
-            "(?is)(?:\\s++|/\\*.*?\\*/|(?:--|#)[^\\n]*+)*+(CREATE|ALTER|DROP|TRUNCATE|RENAME|INSERT|REPLACE|UPDATE|DELETE)\\s++"
-                    + "(?:(?:OR|REPLACE|LOW_PRIORITY|HIGH_PRIORITY|DELAYED|QUICK|IGNORE|ONLINE|UNIQUE|INTO|FROM|TABLES?|VIEW|IF|NOT"
-                    + "|EXISTS|ALGORITHM=\\w+|DEFINER=\\S+|SQL SECURITY \\w+|INDEX \\S+ ON|(DATABASE|SCHEMA))\\s++)*+"
-                    + "(?:`?([\\w$-]+)`?\\.)?`?([\\w$-]+)");
+    private static final Pattern CHANGE = Pattern.compile("(?is)(?:\\s++|/\\*.*?\\*/|(?:--|#)[^\\n"
+        + "]*+)*+(CREATE|ALTER|DROP|TRUNCATE|RENAME|INSERT|REPLACE|UPDATE|DELETE)\\s++"
+        + "(?:(?:OR|REPLACE|LOW_PRIORITY|HIGH_PRIORITY|DELAYED|QUICK|IGNORE|ONLINE|UNIQUE|INTO|FROM|TABLES?|VIEW|IF|NOT|EXISTS|ALGORITHM=\\w+|DEFINER=\\S+|SQL"
+        + " SECURITY \\w+|INDEX \\S+ ON|(DATABASE|SCHEMA))\\s++)*+(?:`?([\\w$-]+)`?\\.)?`?([\\w$-]+)");
 
     private final String database;
     private final Set<String> tables;
@@ -116,7 +115,8 @@ final class BinlogReplay {
         if (log.isCutShort() || (!isLast && lastType != BinlogEvent.ROTATE && lastType != BinlogEvent.STOP)) {
             warnings.add(RestoreException.message("log.not-closed", log.position()));
         } else if (isLast && lastType == BinlogEvent.ROTATE) {
-            warnings.add(RestoreException.message("log.continues", from.nextFile().file()));
+            warnings.add(
+                    RestoreException.message("log.continues", from.nextFile().file()));
         }
         end("ROLLBACK"); // the server crashed before the commit
         return false;

@@ -26,7 +26,8 @@ final class DumpFilter {
     private static final Pattern HOST = Pattern.compile("-- Host: .*? +Database: (.*)");
     private static final Pattern DATABASE = Pattern.compile("-- Current Database: `(.*)`");
     private static final Pattern SECTION = Pattern.compile(
-            "-- (?:(?:Table|Temporary table|Temporary view|Final view) structure|Dumping \\w+) for (\\w+) [`'](.*)[`']");
+            "-- (?:(?:Table|Temporary table|Temporary view|Final view) structure|Dumping \\w+) for (\\w+)"
+                    + " [`'](.*)[`']");
     private static final Pattern POSITION =
             Pattern.compile("(?:-- )?CHANGE [A-Z ]+ TO \\w+_LOG_FILE='([^']+)', \\w+_LOG_POS=(\\d+);");
 

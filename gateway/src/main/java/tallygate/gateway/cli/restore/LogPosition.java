@@ -20,7 +20,8 @@ record LogPosition(String file, long offset) {
         int digits = file.lastIndexOf('.') + 1;
         String number = Long.toString(Long.parseLong(file.substring(digits)) + 1);
         return new LogPosition(
-                file.substring(0, digits) + "0".repeat(Math.max(0, file.length() - digits - number.length())) + number, 0);
+                file.substring(0, digits) + "0".repeat(Math.max(0, file.length() - digits - number.length())) + number,
+                0);
     }
 
     /** Whether the other file belongs to the same log and is this one or a later one. */

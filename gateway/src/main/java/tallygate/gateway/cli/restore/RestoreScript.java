@@ -35,10 +35,12 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
 
     private BinlogReplay.Result write(Writer out) throws IOException {
         Set<String> tables = OwnTables.names();
-        // Tables of later migrations must not keep rows that the dump's tasks know nothing of. The dump replaces the history
+        // Tables of later migrations must not keep rows that the dump's tasks know nothing of. The dump replaces the
+        // history
         // itself; until then it shows whose tables these are.
         String dropped = tables.stream()
-                .filter(name -> !name.equals(OwnTables.HISTORY) && !OwnTables.views().contains(name))
+                .filter(name ->
+                        !name.equals(OwnTables.HISTORY) && !OwnTables.views().contains(name))
                 .collect(Collectors.joining("`, `", "`", "`"));
         out.write("USE `%s`;\nSET foreign_key_checks = 0;\nDROP VIEW IF EXISTS %s;\nDROP TABLE IF EXISTS %s;\n"
                 .formatted(database, String.join(", ", OwnTables.views()), dropped));

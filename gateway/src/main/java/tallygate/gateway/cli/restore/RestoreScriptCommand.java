@@ -61,12 +61,16 @@ public final class RestoreScriptCommand implements Callable<Integer> {
                         .orElseThrow(() -> new ParameterException(spec.commandLine(), message("usage.stop-at")))),
                 skipsStatements);
         if (!output.toString().endsWith(".sql")
-                || output.toAbsolutePath().normalize().equals(dump.toAbsolutePath().normalize())) {
+                || output.toAbsolutePath()
+                        .normalize()
+                        .equals(dump.toAbsolutePath().normalize())) {
             throw new ParameterException(spec.commandLine(), message("usage.output"));
         }
         Loading loading = ConfigFiles.loadWithoutSecrets(configFile, new Problems());
         if (!(loading instanceof Loading.Loaded loaded)) {
-            return fail(Exit.CONFIG, configFile + ": " + ((Loading.Broken) loading).problems().getFirst());
+            return fail(
+                    Exit.CONFIG,
+                    configFile + ": " + ((Loading.Broken) loading).problems().getFirst());
         }
         Optional<DatabaseSettings> settings = DatabaseSource.external(loaded.config());
         if (settings.isEmpty()) {

@@ -24,6 +24,9 @@ public final class PlanChecks {
     /** An optimizer rightly takes another index if that leads to fewer rows than this. */
     private static final long FEW_ROWS = 1_000;
 
+    /** The class of SQLStates. */
+    private static final String CONNECTION_ERROR = "08";
+
     private static final String ENGINES = """
         SELECT table_name, engine
           FROM information_schema.tables
@@ -160,7 +163,9 @@ public final class PlanChecks {
                             .contains(query.index());
             uses |= isFoundAlready || List.of(key.split("[,|]")).contains(query.index());
             isFullScan |= type.equalsIgnoreCase("ALL") || type.equals("index");
-            rowsExamined = Math.max(rowsExamined, row.getLong("rows"));
+            // With a rowid filter, MariaDB appends its selectivity: "12 (3%)".
+            String estimate = Objects.requireNonNullElse(row.getString("rows"), "0");
+            rowsExamined = Math.max(rowsExamined, Long.parseLong(estimate.replaceFirst(" .*", "")));
             sorts |= extra.contains("filesort");
         }
     }
@@ -172,8 +177,12 @@ public final class PlanChecks {
                 plan.add(rows);
             }
         } catch (SQLException e) {
-            if (!SqlErrorClassifier.isIndexMissing(e)) {
+            if (String.valueOf(e.getSQLState()).startsWith(CONNECTION_ERROR)) {
                 throw e;
+            }
+            if (!SqlErrorClassifier.isIndexMissing(e)) {
+                return Finding.warning(
+                        "plan of " + query.name(), "unknown", "EXPLAIN failed with error " + e.getErrorCode() + ".");
             }
         }
         String what = "plan of " + query.name();
