@@ -1,6 +1,7 @@
 package tallygate.callback.provider;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,9 +10,10 @@ import java.util.Optional;
  * @param endpoint its name in the URL
  * @param publicUrl the URL registered with the provider, if a proxy rewrites it
  * @param merchantId the only accepted merchant, if the payload names one
- * @param appId the only accepted application, if the payload names one
+ * @param appId the first accepted application, for API calls and test callbacks
  * @param tolerance overrides the provider's maximum timestamp age
  * @param environment the provider environment that calls this endpoint
+ * @param appIds the accepted applications, if the payload names one; empty accepts any
  */
 public record EndpointOptions(
         String endpoint,
@@ -19,7 +21,8 @@ public record EndpointOptions(
         Optional<String> merchantId,
         Optional<String> appId,
         Optional<Duration> tolerance,
-        Environment environment) {
+        Environment environment,
+        List<String> appIds) {
     /** Less would not cover clock skew and latency; more than the maximum would not prevent replays. */
     public static final Duration TOLERANCE_MIN = Duration.ofSeconds(1);
 
@@ -39,6 +42,25 @@ public record EndpointOptions(
 
     public EndpointOptions {
         tolerance.ifPresent(EndpointOptions::checkTolerance);
+        appIds = List.copyOf(appIds);
+    }
+
+    /** Options with at most one application. */
+    public EndpointOptions(
+            String endpoint,
+            Optional<String> publicUrl,
+            Optional<String> merchantId,
+            Optional<String> appId,
+            Optional<Duration> tolerance,
+            Environment environment) {
+        this(
+                endpoint,
+                publicUrl,
+                merchantId,
+                appId,
+                tolerance,
+                environment,
+                appId.stream().toList());
     }
 
     private static void checkTolerance(Duration wanted) {

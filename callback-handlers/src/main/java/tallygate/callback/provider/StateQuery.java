@@ -105,4 +105,9 @@ public interface StateQuery {
     default boolean completes(PaymentEvent signed) {
         return false;
     }
+
+    /** Reads a notification that the provider sends unsigned although it signs its others. The query must confirm it. */
+    default Optional<PaymentEvent> unsignedClaim(RawRequest request) {
+        return Optional.empty();
+    }
 }

@@ -35,6 +35,40 @@ final class BookingSettings {
                     "an ISO 4217 code such as USD",
                     "events that name no currency cannot be booked"));
 
+    /** An optional key without which one provider's events are booked wrongly or not at all. */
+    private record NeededKey(String provider, List<String> anyOf, String consequence) {}
+
+    private static final List<NeededKey> NEEDED = List.of(
+            new NeededKey(
+                    "gocardless",
+                    List.of("access-token"),
+                    "; GoCardless events have no amount and cannot be booked without it"),
+            new NeededKey(
+                    "revolut",
+                    List.of("api-key"),
+                    ", so Revolut events have no amount and a completed refund looks like a payment"),
+            new NeededKey(
+                    "mercadopago",
+                    List.of("access-token"),
+                    "; Mercado Pago events have no amount and cannot be booked without it"),
+            new NeededKey(
+                    "authorizenet",
+                    List.of("api-login-id"),
+                    ", so a refund is not linked to its payment and a voided refund stays booked"),
+            new NeededKey(
+                    "payu-india",
+                    List.of("confirm-refunds"),
+                    ", so refund callbacks wait and raise an alert instead of being booked"),
+            new NeededKey(
+                    "paypal-ipn",
+                    List.of("merchant-id"),
+                    ", so no notification can be confirmed or delivered; set it to your receiver_id"),
+            new NeededKey(
+                    "alipay",
+                    List.of("app-id", "merchant-id"),
+                    ", nor is merchant-id, so a payment to another application that shares Alipay's key would be"
+                            + " booked"));
+
     private BookingSettings() {}
 
     /** @return the warnings */
@@ -52,12 +86,11 @@ final class BookingSettings {
                 warnings.add(setting.key() + " is not set, so " + setting.whenUnset());
             }
         }
-        if (definition.name().equals("gocardless") && !credentials.names().contains("access-token")) {
-            warnings.add("access-token is not set; GoCardless events have no amount and cannot be booked without it");
-        }
-        if (definition.name().equals("revolut") && !credentials.names().contains("api-key")) {
-            warnings.add(
-                    "api-key is not set, so Revolut events have no amount and a completed refund looks like a payment");
+        for (NeededKey needed : NEEDED) {
+            if (needed.provider().equals(definition.name())
+                    && needed.anyOf().stream().noneMatch(credentials.names()::contains)) {
+                warnings.add(needed.anyOf().getFirst() + " is not set" + needed.consequence());
+            }
         }
         return warnings;
     }

@@ -30,7 +30,8 @@ final class CommonKeys {
                     Kind.PLAIN,
                     "live or test; a live endpoint stores test events but does not deliver them"),
             CredentialKey.optional("merchant-id", Kind.PLAIN, "reject events that name another merchant"),
-            CredentialKey.optional("app-id", Kind.PLAIN, "reject events that name another application"),
+            CredentialKey.optional(
+                    "app-id", Kind.PLAIN, "reject events that name another application; one id or a list"),
             CredentialKey.optional(
                     "public-url", Kind.PLAIN, "the URL registered with the provider, if a proxy rewrites it"),
             CredentialKey.optional(
@@ -53,13 +54,19 @@ final class CommonKeys {
 
     /** Reads an endpoint's options. Invalid values are skipped and added to the problems. */
     static EndpointOptions options(String endpoint, Credentials credentials, List<Problem> problems) {
+        List<String> appIds =
+                credentials.texts("app-id").stream().map(String::strip).toList();
+        if (appIds.contains("")) {
+            problems.add(new Problem("app-id", "must be a non-empty string or a list of them"));
+        }
         return new EndpointOptions(
                 endpoint,
                 publicUrl(credentials, problems),
                 word("merchant-id", credentials, problems),
-                word("app-id", credentials, problems),
+                appIds.stream().findFirst(),
                 tolerance(credentials, problems),
-                environment(credentials, problems));
+                environment(credentials, problems),
+                appIds);
     }
 
     private static Optional<String> word(String key, Credentials credentials, List<Problem> problems) {

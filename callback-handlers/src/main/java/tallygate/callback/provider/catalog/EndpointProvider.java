@@ -32,6 +32,7 @@ import tallygate.signature.Reason;
  * valid key matches.
  */
 final class EndpointProvider implements BoundProvider {
+    private static final int ACCEPTED = 200;
     private static final int REFUSED = 401;
 
     private final BoundProvider provider;
@@ -74,8 +75,16 @@ final class EndpointProvider implements BoundProvider {
                 && result instanceof Judgement.Genuine genuine
                 && genuine.events().size() == 1
                 && queries.state().get().completes(genuine.events().getFirst())) {
+            // The result may be built from the webhook, so only its own redeliveries can share an inquiry.
             return new Judgement.NeedsConfirmation(
-                    genuine.events().getFirst().providerTxnId(), genuine.events(), genuine.success());
+                    genuine.events().getFirst().eventId(), genuine.events(), genuine.success());
+        }
+        if (result instanceof Judgement.Refused refused && refused.reason() == Reason.SIGNATURE_MISSING) {
+            Optional<PaymentEvent> claim = queries.state().flatMap(query -> query.unsignedClaim(request));
+            if (claim.isPresent()) {
+                return new Judgement.NeedsConfirmation(
+                        claim.get().providerTxnId(), List.of(claim.get()), Answer.empty(ACCEPTED));
+            }
         }
         return rules.events().apply(result);
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
@@ -28,6 +29,9 @@ final class AlipayEvents {
             .appendPattern("uuuu-MM-dd HH:mm:ss")
             .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
             .toFormatter(Locale.ROOT);
+
+    /** The console's signed test of the application gateway. */
+    private static final String GATEWAY_CHECK = "alipay.service.check";
 
     private AlipayEvents() {}
 
@@ -65,7 +69,11 @@ final class AlipayEvents {
         } else if (status.equals("TRADE_SUCCESS") || status.equals("TRADE_FINISHED")) {
             draft.effect(EffectKind.PAID, trade);
         } else if (trade.isEmpty() && status.isEmpty()) {
-            draft.bizType("notice");
+            draft.bizType("notice").hold(fields.text("service").equals(GATEWAY_CHECK) ? Judgement.Genuine.PROBE : "");
+        } else {
+            // A trade that closes after it was paid has been refunded in full.
+            draft.mayMoveMoneyIf(
+                    status.equals("TRADE_CLOSED") && !fields.text("gmt_payment").isEmpty());
         }
         return draft.build(content);
     }
@@ -95,7 +103,9 @@ final class AlipayEvents {
     /** Messages to the application gateway carry their fields as JSON in {@code biz_content}. */
     private static void message(EventDraft draft, FormFields fields) {
         String method = fields.text("msg_method");
+        // This one only says that an earlier refund has reached the buyer's card.
         draft.type(method)
+                .movesNoMoneyIf(method.equals("alipay.trade.refund.depositback.completed"))
                 .bizType(
                         method.startsWith("alipay.fund.trans.")
                                 ? "transfer"

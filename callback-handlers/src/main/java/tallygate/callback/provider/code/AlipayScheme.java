@@ -47,7 +47,7 @@ final class AlipayScheme implements Scheme {
         KnownKey key = verifySignature(raw);
         FormFields fields = readable(request.body(), raw);
         Require.identity("seller_id", options.merchantId(), fields.text("seller_id"));
-        Require.identity("app_id", options.appId(), fields.text("app_id"));
+        Require.identity("app_id", options.appIds(), fields.text("app_id"));
         byte[] content = isUtf8(raw)
                 ? request.body()
                 : TestRequests.formText(TestRequests.ordered(fields), StandardCharsets.UTF_8)

@@ -23,6 +23,8 @@ final class AntomEvents {
     private static final Set<String> TIMES = Set.of("paymentTime", "paymentCreateTime", "refundTime", "captureTime");
     private static final String PAYMENT_RESULT = "PAYMENT_RESULT";
 
+    private static final Set<String> OPEN_DISPUTE = Set.of("DISPUTE_CREATED", "DEFENSE_SUPPLIED", "DEFENSE_DUE_ALERT");
+
     private AntomEvents() {}
 
     /** @param booksCaptures whether a successful payment result is only an authorisation */
@@ -47,7 +49,7 @@ final class AntomEvents {
                     .ifPresent(order -> draft.fixDigest().order(order).inheritsOrder(false));
             boolean isRefunded =
                     isSuccess && !notification.scalarAt("/refundStatus").equals("FAIL");
-            return (isRefunded ? draft.effect("refunded", refund) : draft).build(body);
+            return (isRefunded ? draft.effect("refunded", refund) : draft.movesNoMoneyIf(true)).build(body);
         }
         boolean isResult = type.equals(PAYMENT_RESULT);
         EventDraft draft = draft(id(payment, type, notification), type, notification, body)
@@ -59,6 +61,9 @@ final class AntomEvents {
                 .occurredAt(Moments.iso(notification.scalarAt("/paymentTime"))
                         .or(() -> Moments.iso(notification.scalarAt("/paymentCreateTime"))));
         draft.fixDigest().payment(payment);
+        if (!notification.scalarAt("/disputeId").isEmpty()) {
+            return dispute(draft, notification).build(body);
+        }
         if (type.equals("CAPTURE_RESULT")) {
             draft.amount(
                     notification.scalarAt("/captureAmount/value"),
@@ -80,6 +85,33 @@ final class AntomEvents {
                                 payment)
                         : draft)
                 .build(body);
+    }
+
+    /** A dispute is booked when the merchant loses or accepts it. */
+    private static EventDraft dispute(EventDraft draft, JsonValue notification) {
+        String id = notification.scalarAt("/disputeId");
+        String step = notification.scalarAt("/disputeNotificationType");
+        String result = notification.scalarAt("/disputeJudgedResult");
+        String amount = notification.scalarAt("/disputeJudgedAmount/value").isEmpty()
+                ? "/disputeAmount"
+                : "/disputeJudgedAmount";
+        draft.replaceId(String.join(":", id, step, result))
+                .type(step)
+                .bizType("dispute")
+                .transaction(id)
+                .status(result)
+                .amount(notification.scalarAt(amount + "/value"), AMOUNTS, notification.scalarAt(amount + "/currency"))
+                .occurredAt(Moments.iso(
+                        JsonFields.first(notification, "/disputeJudgedTime", "/disputeAcceptTime", "/disputeTime")));
+        if (notification.scalarAt("/disputeType").equals("RETRIEVAL_REQUEST")) {
+            return draft.movesNoMoneyIf(true);
+        }
+        if (step.equals("DISPUTE_ACCEPTED") || result.equals("ACCEPT_BY_MERCHANT")) {
+            return draft.effect(EffectKind.CHARGED_BACK, id);
+        }
+        return step.equals("DISPUTE_CANCELLED") || result.equals("ACCEPT_BY_CUSTOMER")
+                ? draft.effect(EffectKind.CHARGEBACK_REVERSED, id).reverses(EffectKind.CHARGED_BACK, id)
+                : draft.movesNoMoneyIf(OPEN_DISPUTE.contains(step));
     }
 
     private static boolean isCard(JsonValue notification) {

@@ -22,6 +22,14 @@ final class BraintreeEvents {
     private static final Set<String> DEBITED =
             Set.of("dispute_opened", "dispute_lost", "dispute_accepted", "dispute_auto_accepted", "dispute_expired");
 
+    private static final Set<String> UNPAID = Set.of(
+            "processor_declined",
+            "gateway_rejected",
+            "failed",
+            "voided",
+            "settlement_declined",
+            "authorization_expired");
+
     private BraintreeEvents() {}
 
     static PaymentEvent read(XmlElement notification, byte[] content) {
@@ -74,6 +82,10 @@ final class BraintreeEvents {
     }
 
     private static void settled(EventDraft draft, XmlElement transaction) {
+        // A subscription lists its newest transaction first, even if that one failed.
+        if (UNPAID.contains(transaction.textAt("status"))) {
+            return;
+        }
         String id = transaction.textAt("id");
         if (isCredit(transaction)) {
             draft.bizType("refund")
@@ -107,7 +119,9 @@ final class BraintreeEvents {
                         isWon && !won.matches("[0.]*") ? won : first(dispute, "amount-disputed", "amount"),
                         AMOUNTS,
                         dispute.textAt("currency-iso-code"));
+        draft.movesNoMoneyIf(kind.equals("dispute_disputed") || kind.equals("dispute_under_review"));
         if (dispute.textAt("kind").equalsIgnoreCase("retrieval")) {
+            draft.movesNoMoneyIf(true);
             return;
         }
         if (isWon) {

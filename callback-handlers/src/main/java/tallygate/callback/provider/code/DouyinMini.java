@@ -87,7 +87,7 @@ final class DouyinMini implements Scheme {
             ReplayWindow.inclusive(options.tolerance().get()).check(signedAt, at);
         }
         JsonValue content = JsonReader.read(message);
-        Require.identity("appid", options.appId(), content.scalarAt("/appid"));
+        Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
         Require.identity("seller_uid", options.merchantId(), content.scalarAt("/seller_uid"));
         PaymentEvent event = event(outer.scalarAt("/type"), content, message.getBytes(StandardCharsets.UTF_8));
         return new Judgement.Genuine(List.of(event), "", KeyReader.secretId(token), ANSWERS.success());

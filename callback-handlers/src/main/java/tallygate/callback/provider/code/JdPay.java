@@ -166,7 +166,7 @@ final class JdPay implements Scheme {
         if (status.equals(isRefund ? "1" : "2")) {
             draft.effect(isRefund ? "refunded" : "paid", trade);
         }
-        return draft.build(content);
+        return draft.movesNoMoneyIf(status.equals("0") || status.equals("2")).build(content);
     }
 
     private static RawRequest generate(

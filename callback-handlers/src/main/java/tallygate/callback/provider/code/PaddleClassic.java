@@ -97,7 +97,7 @@ final class PaddleClassic implements Scheme {
         out.append("s:").append(bytes).append(":\"").append(text).append("\";");
     }
 
-    private static PaymentEvent event(FormFields fields, byte[] body) {
+    static PaymentEvent event(FormFields fields, byte[] body) {
         String type = fields.text("alert_name");
         String order = fields.text("order_id");
         String passthrough = fields.text("passthrough");

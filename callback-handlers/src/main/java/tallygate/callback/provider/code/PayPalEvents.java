@@ -24,6 +24,9 @@ final class PayPalEvents {
     private static final Set<String> SELLER_WON =
             Set.of("RESOLVED_SELLER_FAVOUR", "RESOLVED_SELLER_FAVOR", "CANCELED_BY_BUYER");
 
+    /** The rank of PayPal's own order id, after the shop's references. */
+    private static final int PAYPAL_ORDER_RANK = 5;
+
     private PayPalEvents() {}
 
     static PaymentEvent read(JsonValue event, byte[] body, boolean isSimulated, EndpointOptions options)
@@ -34,16 +37,7 @@ final class PayPalEvents {
         EventDraft draft = new EventDraft(EventIds.orDigest(event.scalarAt("/id"), body))
                 .type(type)
                 .bizType(bizType(type))
-                .order(JsonFields.first(
-                        event,
-                        "/resource/custom_id",
-                        "/resource/custom",
-                        "/resource/invoice_id",
-                        "/resource/invoice_number",
-                        "/resource/supplementary_data/related_ids/order_id",
-                        "/resource/purchase_units/0/custom_id",
-                        "/resource/purchase_units/0/invoice_id",
-                        "/resource/purchase_units/0/reference_id"))
+                .firstOrder(PayPalLinks.orderReferences(JsonFields.member(event, "resource")))
                 .transaction(transaction)
                 .status(JsonFields.first(event, "/resource/status", "/resource/state"))
                 .amount(
@@ -84,7 +78,7 @@ final class PayPalEvents {
                             "/purchase_units/0/invoice_id",
                             "/purchase_units/0/reference_id")
                     .equals("default")) {
-                draft.order(id);
+                draft.order(id, PAYPAL_ORDER_RANK);
             }
             draft.payment(resource.scalarAt("/purchase_units/0/payments/captures/0/id"));
         } else if (type.startsWith("PAYMENT.")) {
@@ -106,6 +100,7 @@ final class PayPalEvents {
     private static void effect(EventDraft draft, String type, String id, JsonValue resource) {
         String status = JsonFields.first(resource, "/status", "/state").toLowerCase(Locale.ROOT);
         String ifCompleted = COMPLETED.contains(status) ? id : "";
+        draft.movesNoMoneyIf(status.equals("cancelled"));
         switch (type) {
             case "PAYMENT.CAPTURE.COMPLETED", "PAYMENT.SALE.COMPLETED" -> draft.effect(EffectKind.PAID, ifCompleted);
             case "PAYMENT.CAPTURE.REFUNDED", "PAYMENT.SALE.REFUNDED", "PAYMENT.REFUND.COMPLETED" ->
@@ -115,12 +110,17 @@ final class PayPalEvents {
             case "PAYMENT.CAPTURE.REVERSED", "PAYMENT.SALE.REVERSED" ->
                 draft.effect(EffectKind.CHARGED_BACK, status.equals("reversed") ? id : ifCompleted);
             case "CUSTOMER.DISPUTE.RESOLVED" -> {
-                if (SELLER_WON.contains(resource.scalarAt("/dispute_outcome/outcome_code"))) {
+                String outcome = resource.scalarAt("/dispute_outcome/outcome_code");
+                // What the buyer gets is reported as a refund or reversal. A payout does not say who was paid.
+                draft.movesNoMoneyIf(!outcome.equals("RESOLVED_WITH_PAYOUT"));
+                if (SELLER_WON.contains(outcome)) {
                     // The dispute does not name the reversal that took the money, and often there was none.
                     draft.effect(EffectKind.CHARGEBACK_REVERSED, id).reverses(EffectKind.CHARGED_BACK, "*");
                 }
             }
-            default -> {}
+            default ->
+                draft.movesNoMoneyIf(
+                        type.contains(".DISPUTE.") || type.startsWith("CHECKOUT.") || type.startsWith("INVOICING."));
         }
     }
 

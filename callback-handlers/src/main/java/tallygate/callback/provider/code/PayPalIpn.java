@@ -8,6 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
@@ -28,6 +29,9 @@ final class PayPalIpn implements Scheme {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss MMM d, uuuu", Locale.ENGLISH);
     private static final int ZONE_LETTERS = 3;
+
+    /** These are {@code Completed} once they are captured, and the capture has a notification of its own. */
+    private static final Set<String> NOT_PAYMENTS = Set.of("auth", "order");
 
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "paypal-ipn",
@@ -70,16 +74,39 @@ final class PayPalIpn implements Scheme {
                 .counting("receiver_email", fields.text("receiver_email"))
                 .counting("parent_txn_id", fields.text("parent_txn_id"))
                 .occurredAt(time(fields.text("payment_date")));
-        draft.payment(status.equals("Completed") ? transaction : Forms.first(fields, "parent_txn_id", "txn_id"))
+        boolean isAdjustment = fields.text("txn_type").equals("adjustment")
+                && !fields.text("parent_txn_id").isEmpty();
+        draft.fixDigest()
+                .firstOrder(invoice, fields.text("custom"), fields.text("rp_invoice_id"))
+                .payment(
+                        status.equals("Completed") && !isAdjustment
+                                ? transaction
+                                : Forms.first(fields, "parent_txn_id", "txn_id"))
                 .test(fields.text("test_ipn").equals("1"));
         switch (status) {
-            case "Completed" -> draft.effect(EffectKind.PAID, transaction);
+            case "Completed" -> {
+                if (isAdjustment) {
+                    adjustment(draft, transaction, fields.text("mc_gross").startsWith("-"));
+                } else if (!NOT_PAYMENTS.contains(fields.text("transaction_entity"))) {
+                    draft.effect(EffectKind.PAID, transaction);
+                }
+            }
             case "Refunded" -> draft.effect(EffectKind.REFUNDED, transaction);
             case "Reversed" -> draft.bizType("dispute").effect(EffectKind.CHARGED_BACK, transaction);
             case "Canceled_Reversal" -> draft.bizType("dispute").effect(EffectKind.CHARGEBACK_REVERSED, transaction);
             default -> {}
         }
         return draft.build(content);
+    }
+
+    /** The settlement of a dispute. Its sign tells who won. */
+    private static void adjustment(EventDraft draft, String transaction, boolean isDebit) {
+        draft.bizType("dispute");
+        if (isDebit) {
+            draft.effect(EffectKind.CHARGED_BACK, transaction);
+        } else {
+            draft.effect(EffectKind.CHARGEBACK_REVERSED, transaction).formerEffectKey("paid:" + transaction);
+        }
     }
 
     /** {@code 20:12:59 Jan 13, 2009 PST}: always PayPal's own time, winter or summer. */

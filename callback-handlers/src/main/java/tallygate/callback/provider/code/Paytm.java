@@ -176,7 +176,8 @@ final class Paytm implements Scheme {
             // The Success Refund webhook has no status. Nor has the ARN notification, which would share its id.
             draft.replaceId(refund + ":credited").effect("refunded", refund);
         }
-        return draft.build(body);
+        // The other refund notifications report its acceptance, its failure or its bank reference.
+        return draft.movesNoMoneyIf(true).build(body);
     }
 
     private static RawRequest generate(

@@ -32,6 +32,7 @@ final class PhonePeEvents {
                 .status(state)
                 .amount(notification.scalarAt("/payload/amount"), AMOUNTS, "INR")
                 .payment(order)
+                .movesNoMoneyIf(!state.equals("COMPLETED") && !refund.isEmpty())
                 .effect(
                         refund.isEmpty() ? EffectKind.PAID : EffectKind.REFUNDED,
                         isTrusted && isCompleted ? subject : "")

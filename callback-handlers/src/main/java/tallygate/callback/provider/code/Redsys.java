@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import tallygate.callback.EffectKind;
@@ -36,26 +37,47 @@ import tallygate.signature.Reason;
 import tallygate.signature.UnusableKeyException;
 import tallygate.signature.WireText;
 
-/** Redsys (Spain): base64 of JSON, signed with a key that triple DES derives from the order number. */
+/** Redsys (Spain): base64 of JSON, signed with a key that is derived from the order number. */
 final class Redsys implements Scheme {
     private static final Responses ANSWERS = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final ZoneId SPAIN = ZoneId.of("Europe/Madrid");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm", Locale.ROOT);
     private static final String VERSION = "HMAC_SHA256_V1";
+
+    /** The two differ only in the padding of their base64. */
+    private static final Set<String> SHA512_VERSIONS = Set.of("HMAC_SHA512_V1", "HMAC_SHA512_V2");
+
+    /** A payment, and one made through a PayGold link. */
+    private static final Set<String> PAYMENTS = Set.of("0", "38");
+
+    /** Confirmed authentication, refund without an original, prize, cancelled refund, cancelled confirmation, and partial confirmation. */
+    private static final Set<String> UNBOOKED = Set.of("8", "34", "37", "46", "47", "48");
+
+    private static final int AES_BYTES = 16;
     private static final int BLOCK_BYTES = 8;
     private static final int KEY_BYTES = 24;
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "redsys",
             "Redsys",
-            List.of(CredentialKey.required("secrets", Kind.SECRETS, "the SHA-256 key of the terminal (base64)")),
+            List.of(CredentialKey.required("secrets", Kind.SECRETS, "the signature key of the terminal")),
             Redsys::bindKeys);
 
-    private record Key(String id, BlockCipher cipher) {
+    private record Key(String id, BlockCipher cipher, BlockCipher aes) {
         static Key of(String secret) {
             byte[] bytes = WireText.BASE64.decode(secret).orElseThrow(() -> new UnusableKeyException("must be base64"));
-            return new Key(KeyReader.secretId(secret), BlockCipher.tripleDesCbcZeroIv(bytes));
+            return new Key(
+                    KeyReader.secretId(secret),
+                    BlockCipher.tripleDesCbcZeroIv(bytes),
+                    BlockCipher.aesCbc(
+                            Arrays.copyOf(secret.getBytes(StandardCharsets.US_ASCII), AES_BYTES), new byte[AES_BYTES]));
+        }
+
+        /** The HMAC key is the base64 text of the encrypted order, not its bytes. */
+        Hmac sha512ForOrder(String order) {
+            String derived = WireText.BASE64.encode(aes.encrypt(order.getBytes(StandardCharsets.UTF_8)));
+            return Hmac.Hash.SHA512.keyed(derived.getBytes(StandardCharsets.US_ASCII));
         }
 
         Hmac forOrder(String order) {
@@ -80,10 +102,8 @@ final class Redsys implements Scheme {
         return () -> {
             CallbackMaker maker = new CallbackGenerator<>(
                     keys.getFirst(),
-                    () -> new Key(
-                            "",
-                            BlockCipher.tripleDesCbcZeroIv(
-                                    Forger.secret("x".repeat(KEY_BYTES)).getBytes(StandardCharsets.US_ASCII))),
+                    () -> Key.of(WireText.BASE64.encode(
+                            Forger.secret("x".repeat(KEY_BYTES)).getBytes(StandardCharsets.US_ASCII))),
                     false,
                     (event, url, at, key) -> generate(options, event, url, at, key));
             return CodedProvider.of(new Redsys(keys, options), ANSWERS, reader, Optional.of(maker))
@@ -97,10 +117,12 @@ final class Redsys implements Scheme {
         FormFields fields = anyCase(Forms.parseUnique(request));
         String signature = Forms.signature(fields, "ds_signature");
         String version = fields.text("ds_signatureversion");
-        if (!version.equals(VERSION)) {
+        boolean isSha512 = SHA512_VERSIONS.contains(version);
+        if (!isSha512 && !version.equals(VERSION)) {
             throw new VerificationException(
                     Reason.ALGORITHM_NOT_ALLOWED,
-                    "the signature version is '" + Require.sanitized(version) + "', " + VERSION + " is required");
+                    "the signature version is '" + Require.sanitized(version) + "', " + VERSION
+                            + " or HMAC_SHA512_V2 is required");
         }
         byte[] given = Require.decoded(WireText.BASE64URL, urlSafe(signature), "field Ds_Signature");
         String parameters = fields.text("ds_merchantparameters");
@@ -115,7 +137,7 @@ final class Redsys implements Scheme {
         }
         byte[] signed = parameters.getBytes(StandardCharsets.US_ASCII);
         Key key = keys.stream()
-                .filter(k -> k.forOrder(order).matches(given, signed))
+                .filter(k -> (isSha512 ? k.sha512ForOrder(order) : k.forOrder(order)).matches(given, signed))
                 .findFirst()
                 .orElseThrow(() -> new VerificationException(
                         Reason.SIGNATURE_MISMATCH,
@@ -174,12 +196,23 @@ final class Redsys implements Scheme {
                 .occurredAt(Times.local(
                         values.getOrDefault("ds_date", "") + " " + values.getOrDefault("ds_hour", ""), TIME, SPAIN));
         draft.payment(order);
-        if (type.equals("2") && response.matches("0?900")) {
+        if (!response.matches("00[0-9]{2}|0?[49]00")) {
+            draft.movesNoMoneyIf(true);
+        } else if (type.equals("2") && response.endsWith("900")) {
             draft.effect(EffectKind.CAPTURED, order);
-        } else if (type.equals("0") && response.matches("00[0-9]{2}")) {
-            draft.effect("paid", order);
-        } else if (isRefund && response.matches("0?900")) {
-            draft.effect("refunded", order + ":" + authorisation);
+        } else if (PAYMENTS.contains(type) && response.matches("00[0-9]{2}")) {
+            draft.effect(EffectKind.PAID, order);
+        } else if (isRefund && response.endsWith("900")) {
+            // A refund has no id and repeats the payment's authorisation code, so time and amount tell refunds apart.
+            String refund =
+                    (values.getOrDefault("ds_date", "") + values.getOrDefault("ds_hour", "")).replaceAll("\\D", "")
+                            + ":" + values.getOrDefault("ds_amount", "");
+            draft.replaceId(String.join(":", order, type, response, authorisation, refund))
+                    .effect(EffectKind.REFUNDED, order + ":" + authorisation + ":" + refund);
+        } else if (type.equals("45")) {
+            draft.effect(EffectKind.PAYMENT_REVERSED, order).reverses(EffectKind.PAID, order);
+        } else {
+            draft.mayMoveMoneyIf(UNBOOKED.contains(type));
         }
         return draft.build(content);
     }

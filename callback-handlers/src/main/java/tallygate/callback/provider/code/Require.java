@@ -78,7 +78,11 @@ final class Require {
      * the account.
      */
     static void identity(String field, Optional<String> due, String found) throws VerificationException {
-        if (due.isPresent() && !found.isEmpty() && !due.get().equals(found)) {
+        identity(field, due.stream().toList(), found);
+    }
+
+    static void identity(String field, List<String> accepted, String found) throws VerificationException {
+        if (!accepted.isEmpty() && !found.isEmpty() && !accepted.contains(found)) {
             throw new VerificationException(
                     Reason.MERCHANT_MISMATCH,
                     field + " is '" + sanitized(found) + "', which differs from the configured value");

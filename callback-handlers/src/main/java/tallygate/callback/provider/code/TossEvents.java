@@ -45,6 +45,7 @@ final class TossEvents {
                 .order(order.isEmpty() ? notification.scalarAt("/data/orderId") : order)
                 .transaction(transaction)
                 .status(status.isEmpty() ? notification.scalarAt("/data/status") : status)
+                .mayMoveMoneyIf(status.equals("WAITING_FOR_DEPOSIT"))
                 .counting("notice", notification)
                 .build(body);
     }

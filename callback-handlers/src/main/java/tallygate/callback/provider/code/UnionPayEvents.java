@@ -62,6 +62,9 @@ final class UnionPayEvents {
         if (status.equals(DONE) && EFFECTS.containsKey(type)) {
             draft.effect(EFFECTS.get(type), id);
         }
-        return draft.build(content);
+        // A6 is a success with a defect, which needs a query. Any other code is a failure.
+        return draft.mayMoveMoneyIf(status.equals("A6"))
+                .movesNoMoneyIf(!status.equals(DONE))
+                .build(content);
     }
 }

@@ -183,8 +183,8 @@ final class WechatPayV2 implements Scheme {
 
     private void identify(XmlElement notification) throws VerificationException {
         Require.identity("combine_mch_id", options.merchantId(), notification.textAt("combine_mch_id"));
-        Require.identity("combine_appid", options.appId(), notification.textAt("combine_appid"));
+        Require.identity("combine_appid", options.appIds(), notification.textAt("combine_appid"));
         Require.identity("mch_id", options.merchantId(), notification.textAt("mch_id"));
-        Require.identity("appid", options.appId(), notification.textAt("appid"));
+        Require.identity("appid", options.appIds(), notification.textAt("appid"));
     }
 }

@@ -112,6 +112,7 @@ final class WechatPayV2Events {
                 .transaction(id)
                 .status(status)
                 .amount(refund.textAt("refund_fee"), AMOUNTS, "CNY")
+                .movesNoMoneyIf(status.equals("REFUNDCLOSE"))
                 .counting("out_refund_no", refund.textAt("out_refund_no"))
                 .counting("total_fee", refund.textAt("total_fee"))
                 .occurredAt(Times.local(refund.textAt("success_time"), Times.DASHED, Times.CHINA));

@@ -63,11 +63,11 @@ final class WechatPayV3Events {
 
     private static void checkIdentity(JsonValue content, EndpointOptions options) throws VerificationException {
         Require.identity("combine_mchid", options.merchantId(), content.scalarAt("/combine_mchid"));
-        Require.identity("combine_appid", options.appId(), content.scalarAt("/combine_appid"));
+        Require.identity("combine_appid", options.appIds(), content.scalarAt("/combine_appid"));
         Require.identity("mchid", options.merchantId(), content.scalarAt("/mchid"));
         Require.identity("sp_mchid", options.merchantId(), content.scalarAt("/sp_mchid"));
-        Require.identity("appid", options.appId(), content.scalarAt("/appid"));
-        Require.identity("sp_appid", options.appId(), content.scalarAt("/sp_appid"));
+        Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
+        Require.identity("sp_appid", options.appIds(), content.scalarAt("/sp_appid"));
     }
 
     private static EventDraft event(String id, String type, JsonValue notification, JsonValue content) {
@@ -146,7 +146,8 @@ final class WechatPayV3Events {
                 .transaction(refund)
                 .status(state)
                 .amount(content.scalarAt("/amount/refund"), AMOUNTS, currency(content));
-        draft.payment(content.scalarAt("/transaction_id"));
+        // An ABNORMAL refund has left the merchant's account without reaching the buyer, so it is reported.
+        draft.payment(content.scalarAt("/transaction_id")).movesNoMoneyIf(state.startsWith("CLOSE"));
         boolean isDone = type.equals("REFUND.SUCCESS") && state.equals(SUCCESS);
         return isDone ? draft.effect("refunded", refund) : draft;
     }

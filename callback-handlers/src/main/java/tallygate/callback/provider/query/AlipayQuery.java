@@ -59,11 +59,12 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
         if (!keys.has(KEY)) {
             return Queries.NONE;
         }
-        if (keys.text("app-id").isEmpty()) {
+        if (keys.options().appId().isEmpty()) {
             keys.problem("app-id", "is missing: required for Alipay API calls");
             return Queries.NONE;
         }
-        Map<String, String> common = new HashMap<>(Map.of("app_id", keys.text("app-id")));
+        Map<String, String> common =
+                new HashMap<>(Map.of("app_id", keys.options().appId().orElseThrow()));
         if (!keys.text("app-certificate").isEmpty()) {
             keys.read("app-certificate", () -> AlipayApi.number(ProviderCertificate.read(keys.text("app-certificate"))))
                     .ifPresent(number -> common.put("app_cert_sn", number));

@@ -16,6 +16,9 @@ public final class ApiQueries {
                     MollieQuery.DEFINITION_SIGNED,
                     TossQuery.DEFINITION,
                     RevolutQuery.DEFINITION,
+                    MercadoPagoQuery.DEFINITION,
+                    AuthorizeNetQuery.DEFINITION,
+                    PayuIndiaQuery.DEFINITION,
                     LinePayQuery.DEFINITION,
                     GmoQuery.DEFINITION,
                     PayPalIpnQuery.DEFINITION,
@@ -50,8 +53,13 @@ public final class ApiQueries {
         return queries;
     }
 
-    /** Whether some signed events of this provider are completed by a query before they are delivered. */
+    /** Whether some notifications of this signing provider are completed or confirmed by a query before they are delivered. */
     public static boolean completesSignedEvents(String provider) {
-        return provider.equals(RevolutQuery.DEFINITION.provider());
+        return Stream.of(
+                        RevolutQuery.DEFINITION,
+                        MercadoPagoQuery.DEFINITION,
+                        AuthorizeNetQuery.DEFINITION,
+                        PayuIndiaQuery.DEFINITION)
+                .anyMatch(definition -> definition.provider().equals(provider));
     }
 }

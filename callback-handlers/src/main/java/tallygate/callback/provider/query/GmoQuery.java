@@ -128,6 +128,8 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
         } else if (isBack) {
             // Cancelling a mere authorisation has the same status.
             draft.effect(EffectKind.REFUNDED, reference).reverses(EffectKind.PAID, reference);
+        } else if (status.equals("CANCEL")) {
+            draft.effect(EffectKind.PAYMENT_REVERSED, reference).reverses(EffectKind.PAID, reference);
         }
         // Remove the passwords that GMO includes.
         String content = trade.fields().stream()

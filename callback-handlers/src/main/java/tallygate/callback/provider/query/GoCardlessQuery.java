@@ -121,6 +121,7 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
                 .amount(refund.scalarAt("/amount"), AMOUNTS, refund.scalarAt("/currency"))
                 .occurredAt(Moments.iso(refund.scalarAt("/created_at")))
                 .effect(EffectKind.REFUNDED, isPaid ? id : "")
+                .movesNoMoneyIf(!status.equals("funds_returned"))
                 .build(response.body());
         return new Found.Known(isPaid ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }

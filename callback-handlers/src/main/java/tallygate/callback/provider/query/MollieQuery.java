@@ -207,7 +207,7 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         return switch (status) {
             case "refunded" -> draft.effect(EffectKind.REFUNDED, id);
             case "failed" -> draft.effect(EffectKind.REFUND_REVERSED, id).reverses(EffectKind.REFUNDED, id);
-            default -> draft;
+            default -> draft.movesNoMoneyIf(status.equals("canceled"));
         };
     }
 

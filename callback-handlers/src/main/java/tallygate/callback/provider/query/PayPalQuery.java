@@ -160,7 +160,8 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
                 .type("refund." + status)
                 .bizType("refund")
                 .payment(PayPalLinks.paymentId(refund));
-        PaymentEvent event = (isDone ? draft.effect("refunded", id) : draft).build(response.body());
+        PaymentEvent event =
+                (isDone ? draft.effect("refunded", id) : draft.movesNoMoneyIf(true)).build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }
 

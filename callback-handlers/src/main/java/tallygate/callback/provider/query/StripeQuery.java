@@ -156,7 +156,8 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                 .type("refund." + status)
                 .bizType("refund")
                 .amount(refund.scalarAt("/amount"), AMOUNTS, refund.scalarAt("/currency"));
-        PaymentEvent event = (isDone ? draft.effect("refunded", id) : draft).build(response.body());
+        PaymentEvent event =
+                (isDone ? draft.effect("refunded", id) : draft.movesNoMoneyIf(true)).build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }
 

@@ -11,6 +11,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
@@ -25,6 +26,7 @@ record TossQuery(Api api, String authorization) implements StateQuery {
     private static final Set<String> CANCELED = Set.of("CANCELED", "PARTIAL_CANCELED");
     private static final Set<String> ENDED = Set.of("ABORTED", "EXPIRED");
     private static final String DONE = "DONE";
+    private static final String WAITING = "WAITING_FOR_DEPOSIT";
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "toss",
@@ -74,7 +76,24 @@ record TossQuery(Api api, String authorization) implements StateQuery {
         if (!response.isFound() || key.isEmpty() || isAnother) {
             return Found.Failed.later("Toss Payments returned HTTP " + response.status() + " without the payment");
         }
-        return new Found.Known(standing(payment), events(payment, key, response.body()));
+        List<PaymentEvent> events = events(payment, key, response.body());
+        if (payment.scalarAt("/status").equals(WAITING) && claimsUndoneDeposit(subject)) {
+            // The buyer's next deposit has the id of the first, so a reversal here could never be undone.
+            events.add(draft(payment, key + ":deposit-undone")
+                    .type("payment.DEPOSIT_UNDONE")
+                    .transaction(key)
+                    .status(WAITING)
+                    .amount(payment.scalarAt("/totalAmount"), AMOUNTS, currency(payment))
+                    .mayMoveMoneyIf(true)
+                    .build(response.body()));
+        }
+        return new Found.Known(standing(payment), events);
+    }
+
+    /** A deposit callback has this status when the bank takes a deposit back. */
+    private static boolean claimsUndoneDeposit(Subject subject) throws UnreadableException {
+        return !subject.claimed().isEmpty()
+                && JsonReader.read(subject.request().body()).scalarAt("/status").equals(WAITING);
     }
 
     private static List<PaymentEvent> events(JsonValue payment, String key, byte[] body) {
@@ -115,7 +134,7 @@ record TossQuery(Api api, String authorization) implements StateQuery {
                 .counting("payment", key)
                 .occurredAt(Moments.iso(cancel.scalarAt("/canceledAt")));
         boolean wasPaid = !payment.scalarAt("/approvedAt").isEmpty();
-        return (status.equals(DONE) && wasPaid ? draft.effect("refunded", id) : draft).build(body);
+        return (status.equals(DONE) && wasPaid ? draft.effect("refunded", id) : draft.movesNoMoneyIf(true)).build(body);
     }
 
     private static EventDraft draft(JsonValue payment, String eventId) {

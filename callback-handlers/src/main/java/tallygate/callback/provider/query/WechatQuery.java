@@ -211,7 +211,9 @@ record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersT
                 ? new Found.Known(
                         Standing.PAID_THEN_REFUNDED,
                         List.of(draft.effect(EffectKind.REFUNDED, id).build(response.body())))
-                : new Found.Known(Standing.IN_PROGRESS, List.of(draft.build(response.body())));
+                : new Found.Known(
+                        Standing.IN_PROGRESS,
+                        List.of(draft.movesNoMoneyIf(status.equals("CLOSED")).build(response.body())));
     }
 
     private List<String> resources(Subject subject) {

@@ -37,6 +37,8 @@ public final class EventDraft {
     private PaymentFacts.Mode mode = PaymentFacts.Mode.UNKNOWN;
     private String formerEventId = "";
     private String formerEffectKey = "";
+    private boolean movesNoMoney;
+    private boolean mayMoveMoney;
 
     /** @param eventId the provider's name for the event, or the composite that replaces it */
     public EventDraft(String eventId) {
@@ -108,6 +110,18 @@ public final class EventDraft {
 
     public EventDraft effect(EffectKind kind, String reference) {
         return effect(kind.code(), reference);
+    }
+
+    /** Declares that the event needs no report if it has no effect: it is pending or informational, or another event books it. */
+    public EventDraft movesNoMoneyIf(boolean condition) {
+        movesNoMoney |= condition;
+        return this;
+    }
+
+    /** Declares that the event must be reported if it has no effect, although it does not look like a refund or dispute. */
+    public EventDraft mayMoveMoneyIf(boolean condition) {
+        mayMoveMoney |= condition;
+        return this;
     }
 
     /** Makes the effect count only if the effect with this key is reported too. */
@@ -225,6 +239,10 @@ public final class EventDraft {
         boolean isOutgoing = kind.filter(known -> known.sign() < 0).isPresent();
         // Some providers write outgoing money as negative. A negative payment is not a payment.
         boolean isNegative = amountMinor.orElse(0) < 0;
+        Optional<PaymentEvent.Effect> booked = isNegative && !isOutgoing ? Optional.empty() : effect;
+        boolean isUnbooked = booked.isEmpty()
+                && (mayMoveMoney
+                        || (!movesNoMoney && UnbookedMovements.mayHaveMovedMoney(bizType, type, status, isNegative)));
         return new PaymentEvent(
                 eventId,
                 type,
@@ -236,14 +254,14 @@ public final class EventDraft {
                 currency,
                 status,
                 occurredAt,
-                isNegative && !isOutgoing ? Optional.empty() : effect,
+                booked,
                 digest.bytes(),
                 content,
                 hold,
-                facts(kind));
+                facts(kind, isUnbooked));
     }
 
-    private PaymentFacts facts(Optional<EffectKind> kind) {
+    private PaymentFacts facts(Optional<EffectKind> kind, boolean isUnbooked) {
         boolean collects =
                 kind.filter(known -> known.sign() >= 0 && !known.isReversal()).isPresent();
         String paymentId = payment.isEmpty() && collects ? effect.orElseThrow().reference() : payment;
@@ -261,7 +279,7 @@ public final class EventDraft {
                 formerEventId,
                 formerEffectKey,
                 orderRank,
-                false);
+                isUnbooked);
     }
 
     /** Replaces NUL and lone surrogates. The database rejects them, so a valid event would fail on every retry. */

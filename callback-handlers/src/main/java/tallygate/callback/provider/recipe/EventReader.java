@@ -216,7 +216,12 @@ final class EventReader {
     private void effect(Scope scope, EventDraft draft, Optional<Amounts> unit) throws UnreadableException {
         for (EventRule.EffectChoice choice : rule.effects()) {
             if (choice.when().matches(scope)) {
-                draft.effect(choice.kind(), choice.reference().text(scope))
+                String reference = choice.reference().text(scope);
+                if (reference.isEmpty()) {
+                    // Money moved, but there is no id to book it under.
+                    draft.mayMoveMoneyIf(!anyMatches(rule.noMovement(), scope)).movesNoMoneyIf(true);
+                }
+                draft.effect(choice.kind(), reference)
                         .basis(choice.basis())
                         .reverses(choice.reverses().text(scope))
                         .formerEffectKey(choice.formerKey().text(scope));
@@ -231,6 +236,7 @@ final class EventReader {
                 return;
             }
         }
+        draft.movesNoMoneyIf(anyMatches(rule.noMovement(), scope)).mayMoveMoneyIf(anyMatches(rule.unbooked(), scope));
     }
 
     private static boolean anyMatches(List<Condition> marks, Scope scope) throws UnreadableException {

@@ -14,6 +14,8 @@ import tallygate.callback.provider.read.Amounts;
  * @param digest additional values for the content digest
  * @param test conditions of which any marks a test event
  * @param ping conditions of which any marks a signed URL test
+ * @param noMovement conditions of which any marks an event that needs no report although it has no effect
+ * @param unbooked conditions of which any marks an event that must be reported if it has no effect
  */
 record EventRule(
         Optional<Batch> each,
@@ -28,7 +30,9 @@ record EventRule(
         BodyForm body,
         Links links,
         Overrides overrides,
-        List<Condition> ping) {
+        List<Condition> ping,
+        List<Condition> noMovement,
+        List<Condition> unbooked) {
     EventRule {
         amounts = List.copyOf(amounts);
         times = List.copyOf(times);
@@ -36,6 +40,8 @@ record EventRule(
         effects = List.copyOf(effects);
         test = List.copyOf(test);
         ping = List.copyOf(ping);
+        noMovement = List.copyOf(noMovement);
+        unbooked = List.copyOf(unbooked);
     }
 
     /** What the body is expected to be. */

@@ -42,7 +42,9 @@ final class EventRuleReader {
                         Expressions.choice(section, "references"),
                         Expressions.conditions(section, "inherits-order")),
                 section.section("overrides").map(EventRuleReader::overrides).orElse(EventRule.Overrides.NONE),
-                Expressions.conditions(section, "ping"));
+                Expressions.conditions(section, "ping"),
+                Expressions.conditions(section, "no-movement"),
+                Expressions.conditions(section, "unbooked"));
         section.rejectUnknownKeys();
         return rule;
     }

@@ -27,20 +27,24 @@ record IdentityCheck(EventRule rule) {
     }
 
     private Optional<String> mismatch(Scope scope, EndpointOptions options) throws UnreadableException {
-        Optional<String> merchant = other("merchant", rule.identity().merchant(), options.merchantId(), scope);
+        Optional<String> merchant = other(
+                "merchant",
+                rule.identity().merchant(),
+                options.merchantId().stream().toList(),
+                scope);
         return merchant.isPresent()
                 ? merchant
-                : other("application", rule.identity().app(), options.appId(), scope);
+                : other("application", rule.identity().app(), options.appIds(), scope);
     }
 
-    private static Optional<String> other(String what, List<Template> values, Optional<String> due, Scope scope)
+    private static Optional<String> other(String what, List<Template> values, List<String> accepted, Scope scope)
             throws UnreadableException {
-        if (due.isEmpty()) {
+        if (accepted.isEmpty()) {
             return Optional.empty();
         }
         for (Template value : values) {
             String named = value.text(scope);
-            if (!named.isEmpty() && !named.equals(due.get())) {
+            if (!named.isEmpty() && !accepted.contains(named)) {
                 return Optional.of("validly signed, but for a different " + what + " than the endpoint's own");
             }
         }

@@ -1,8 +1,10 @@
 page:
   support: payment-only
+  refunds: reported
+  chargebacks: reported
   order: "REFNOEXT"
-  booking-en: "`COMPLETE` is `paid`. Refunds are not booked."
-  booking-zh: "`COMPLETE` 记为 `paid`。退款不入账。"
+  booking-en: "`COMPLETE` is `paid`. Refunds and chargebacks are reported."
+  booking-zh: "`COMPLETE` 记为 `paid`。退款与拒付只报告。"
   dashboard-en: "2Checkout (Verifone) control panel › Integrations › Webhooks and API: the IPN address and the secret key; switch on SHA-2 or SHA-3."
   dashboard-zh: "2Checkout（Verifone）控制台 › Integrations › Webhooks and API：IPN 地址与密钥；启用 SHA-2 或 SHA-3。"
   checked-en: "HMAC over the lengths in bytes and the values of all fields in the order received: SHA3-256, else SHA-256, else MD5; the strongest one present is checked."

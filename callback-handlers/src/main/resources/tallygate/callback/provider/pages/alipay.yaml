@@ -1,5 +1,7 @@
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: not-sent
   order: "out_trade_no"
   booking-en: "`TRADE_SUCCESS` and `TRADE_FINISHED` are `paid`. A notification with `refund_fee` is `refunded`; that field is a running total, and only its increase is booked. A freeze is `authorised`. In the sandbox, set `environment: test`: its certificates do not chain to `alipayRootCert.crt`."
   booking-zh: "`TRADE_SUCCESS` 与 `TRADE_FINISHED` 记为 `paid`。带 `refund_fee` 的通知记为 `refunded`；该字段是累计值，只按增量入账。资金冻结记为 `authorised`。沙箱证书不由 `alipayRootCert.crt` 签发，请设置 `environment: test`。"
@@ -21,5 +23,7 @@ page:
   key-root-certificate-zh: "支付宝根证书（alipayRootCert.crt），用于校验前者"
   key-sign-content-version-zh: "V1：sign_type 不参与签名（常用）；V2：参与（应用网关类消息）"
   key-test-private-key-zh: "只用于生成测试回调的私钥；绝不要填平台自己的或商户正式的私钥"
+  reconciliation-only-en: "Alipay sends no notification for the full refund of a web or QR code payment, so only reconciliation finds it."
+  reconciliation-only-zh: "网页支付或扫码支付全额退款时，支付宝不发送通知，只有对账才能发现。"
 sources:
   - "signature: alipay-sdk-java AlipaySignature; charset: yansongda/pay issues 14, 58; retries: docs.open.alipay.com/270/105902"

@@ -1,5 +1,7 @@
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: not-sent
   order: "cp_orderno"
   booking-en: "With status `SUCCESS`, type `payment` is `paid` and type `refund` is `refunded`."
   booking-zh: "状态为 `SUCCESS` 时，`payment` 记为 `paid`，`refund` 记为 `refunded`。"

@@ -1,5 +1,7 @@
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: not-sent
   order: "out_trade_no"
   booking-en: "`TRANSACTION.SUCCESS` is `paid` and `REFUND.SUCCESS` is `refunded`."
   booking-zh: "`TRANSACTION.SUCCESS` 记为 `paid`，`REFUND.SUCCESS` 记为 `refunded`。"

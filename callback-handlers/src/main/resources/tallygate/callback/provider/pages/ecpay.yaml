@@ -1,8 +1,12 @@
 page:
   support: lifecycle
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   order: "MerchantTradeNo"
-  booking-en: "`RtnCode` 1 is `paid`, also for each recurring payment (set `PeriodReturnURL` too). Simulated payments are acknowledged and not stored. Refunds have no notification here and are not booked."
-  booking-zh: "`RtnCode` 1 记为 `paid`，定期定额的每一期也是如此（请同时设置 `PeriodReturnURL`）。模拟付款只应答，不存储。退款没有通知，不入账。"
+  booking-en: "`RtnCode` 1 is `paid`, also for each recurring payment (set `PeriodReturnURL` too). Simulated payments are acknowledged and not stored."
+  booking-zh: "`RtnCode` 1 记为 `paid`，定期定额的每一期也是如此（请同时设置 `PeriodReturnURL`）。模拟付款只应答，不存储。"
   dashboard-en: "ECPay merchant back end › system settings: HashKey and HashIV. Pass the URL as ReturnURL with each order; ports 80 and 443 only."
   dashboard-zh: "綠界商家后台 › 系統介接設定：HashKey 与 HashIV。回调地址由每次下单的 ReturnURL 给出；仅限 80、443 端口。"
   checked-en: "forms: CheckMacValue, SHA-256 (or MD5 for logistics) over all fields, sorted, in .NET's URL encoding, between HashKey and HashIV; empty values are included. JSON (ECPG): Data must decrypt with AES-128-CBC; there is no MAC."

@@ -1,5 +1,7 @@
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   booking-en: "A payment with status 2 is `paid`. A refund (`tradeType` 1) with status 1 is `refunded`; 2 means that it failed. The refund status codes have not been checked against JD's documentation."
   booking-zh: "状态为 2 的支付记为 `paid`。退款（`tradeType` 为 1）状态为 1 时记为 `refunded`，2 表示失败。退款状态码未与京东文档核对。"
   order: "oTradeNum, tradeNum"

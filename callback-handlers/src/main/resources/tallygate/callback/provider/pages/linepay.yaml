@@ -1,5 +1,10 @@
 page:
   support: payment-only
+  needs-api: yes
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   order: "orderId"
   booking-en: "A captured payment is `paid`. Refunds are `refunded` when a query finds them."
   booking-zh: "已请款的支付记为 `paid`；查询到的退款记为 `refunded`。"

@@ -1,5 +1,8 @@
 page:
   support: lifecycle
+  needs-api: yes
+  refunds: booked
+  chargebacks: booked
   order: "metadata.order_id, orderNumber, orderId"
   booking-en: "The payment (`tr_`) or order (`ord_`) is queried. A paid payment is `paid`, a completed refund `refunded` and a chargeback `charged-back`; failed refunds and reversed chargebacks are reversed. For the Orders API, set the webhook URL on the order only."
   booking-zh: "网关查询支付（`tr_`）或订单（`ord_`）：已支付记为 `paid`，已完成的退款记为 `refunded`，拒付记为 `charged-back`；退款失败或拒付撤回时冲正。使用 Orders API 时只在订单上设置 webhook URL。"

@@ -1,8 +1,12 @@
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   order: "MerchantOrderNo"
-  booking-en: "`SUCCESS` with a `PayTime` is `paid`. An issued account number or payment code has no effect. Refunds are not booked."
-  booking-zh: "带 `PayTime` 的 `SUCCESS` 记为 `paid`。取号通知没有效果。退款不入账。"
+  booking-en: "`SUCCESS` with a `PayTime` is `paid`. An issued account number or payment code has no effect."
+  booking-zh: "带 `PayTime` 的 `SUCCESS` 记为 `paid`。取号通知没有效果。"
   dashboard-en: "NewebPay (藍新) back end: HashKey and HashIV of the shop. Pass the URL as NotifyURL with each order."
   dashboard-zh: "藍新金流后台：商店的 HashKey 与 HashIV。回调地址由每次下单的 NotifyURL 给出。"
   checked-en: "TradeSha: SHA-256 over the received TradeInfo between HashKey and HashIV; then AES-256-CBC. Outer fields are not signed and are ignored."

@@ -1,5 +1,7 @@
 page:
   support: signature-only
+  refunds: not-sent
+  chargebacks: not-sent
   order: "VendorTxCode"
   booking-en: "Notifications have no amount."
   booking-zh: "通知不含金额。"

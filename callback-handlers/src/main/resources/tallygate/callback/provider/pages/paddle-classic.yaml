@@ -1,5 +1,7 @@
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: reported
   subscribe: "payment_succeeded, payment_refunded, subscription_payment_succeeded, subscription_payment_refunded"
   order: "passthrough"
   booking-en: "Successful payments are `paid` and refunds are `refunded`."

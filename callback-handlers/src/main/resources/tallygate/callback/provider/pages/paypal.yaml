@@ -1,9 +1,11 @@
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   subscribe: "PAYMENT.CAPTURE.COMPLETED, PAYMENT.CAPTURE.PENDING, PAYMENT.CAPTURE.REFUNDED, PAYMENT.CAPTURE.REVERSED, PAYMENT.REFUND.FAILED, PAYMENT.SALE.COMPLETED, PAYMENT.SALE.REFUNDED, PAYMENT.SALE.REVERSED, CUSTOMER.DISPUTE.RESOLVED"
   order: "custom_id, custom, invoice_id, invoice_number, related_ids.order_id"
-  booking-en: "For captures and sales, `COMPLETED` is `paid` unless the resource is still pending, `REFUNDED` is `refunded`, and `REVERSED` is `charged-back`. `PAYMENT.REFUND.FAILED` reverses a booked refund. A dispute resolved for the seller reverses a booked chargeback. `RESOLVED_WITH_PAYOUT` does not say who was paid and books nothing. Temporary holds during a dispute are not booked."
-  booking-zh: "capture 与 sale 的 `COMPLETED` 记为 `paid`（资源仍为 pending 时除外），`REFUNDED` 记为 `refunded`，`REVERSED` 记为 `charged-back`。`PAYMENT.REFUND.FAILED` 冲正已入账的退款；卖家胜诉时冲正已入账的拒付。`RESOLVED_WITH_PAYOUT` 未说明赔付给哪一方，不入账。争议期间的临时冻结不入账。"
+  booking-en: "For captures and sales, `COMPLETED` is `paid` unless the resource is still pending, `REFUNDED` is `refunded`, and `REVERSED` is `charged-back`. `PAYMENT.REFUND.FAILED` reverses a booked refund. A dispute resolved for the seller reverses a booked chargeback. `RESOLVED_WITH_PAYOUT` does not say who was paid and is reported. Temporary holds during a dispute are not booked."
+  booking-zh: "capture 与 sale 的 `COMPLETED` 记为 `paid`（资源仍为 pending 时除外），`REFUNDED` 记为 `refunded`，`REVERSED` 记为 `charged-back`。`PAYMENT.REFUND.FAILED` 冲正已入账的退款；卖家胜诉时冲正已入账的拒付。`RESOLVED_WITH_PAYOUT` 未说明赔付给哪一方，只报告。争议期间的临时冻结不入账。"
   dashboard-en: "PayPal developer dashboard › the app › Webhooks: add the URL (https, port 443) and take the webhook id. Fetch the certificate behind PAYPAL-CERT-URL of a first delivery, with its intermediates, and put it under certificate."
   dashboard-zh: "PayPal 开发者后台 › 应用 › Webhooks：添加地址（https，443 端口），取得 webhook id。取首次投递中 PAYPAL-CERT-URL 指向的证书（含中间证书），填入 certificate。"
   checked-en: "RSA with SHA-256 over transmission id, transmission time, webhook id and the unsigned decimal CRC-32 of the raw body. The certificate must be valid, named messageverificationcerts….paypal.com, chain to an authority, and PAYPAL-CERT-URL must be one of PayPal's own hosts. SHA-1 is rejected. The timestamp is not checked unless `tolerance` is set."

@@ -1,5 +1,7 @@
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   booking-en: "`TXN_SUCCESS` is `paid`, or `refunded` if it has a `refId`. The Success Refund webhook is `refunded` too; Accept Refund and ARN notifications are not booked."
   booking-zh: "`TXN_SUCCESS` 记为 `paid`，带 `refId` 时记为 `refunded`。Success Refund 通知也记为 `refunded`；Accept Refund 与 ARN 通知不入账。"
   order: "orderId, ORDERID"

@@ -1,5 +1,7 @@
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   subscribe: "checkout.order.completed, pg.refund.completed"
   order: "merchantOrderId, originalMerchantOrderId, merchantTransactionId"
   booking-en: "Completed orders are `paid` and completed refunds `refunded`. The older, signed callbacks need no opt-in: `PAYMENT_SUCCESS` is `paid`, so do not send their refund callbacks here."

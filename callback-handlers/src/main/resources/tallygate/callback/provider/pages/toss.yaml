@@ -1,9 +1,12 @@
 page:
   support: payment-only
+  needs-api: yes
+  refunds: booked
+  chargebacks: not-sent
   subscribe: "PAYMENT_STATUS_CHANGED, DEPOSIT_CALLBACK"
   order: "orderId"
-  booking-en: "The payment is queried. `DONE` is `paid`, and each completed cancellation is `refunded`. A virtual account that returns from `DONE` to `WAITING_FOR_DEPOSIT` is not reversed; ask Toss to delay deposit notifications."
-  booking-zh: "网关查询支付：`DONE` 记为 `paid`，每笔已完成的取消记为 `refunded`。虚拟账户从 `DONE` 退回 `WAITING_FOR_DEPOSIT` 时不会冲正，请向 Toss 申请延迟入金通知。"
+  booking-en: "The payment is queried. `DONE` is `paid`, and each completed cancellation is `refunded`. A virtual account that returns from `DONE` to `WAITING_FOR_DEPOSIT` is reported, not reversed, because the buyer may deposit again; ask Toss to delay deposit notifications."
+  booking-zh: "网关会查询支付。`DONE` 记为 `paid`，每笔已完成的取消记为 `refunded`。虚拟账户从 `DONE` 退回 `WAITING_FOR_DEPOSIT` 时只报告、不冲销，因为买家可能再次入金；可请 Toss 延迟入金通知。"
   dashboard-en: "Toss Payments developer centre › Webhooks: address and events; the security key for payouts and sellers is under API keys."
   dashboard-zh: "Toss Payments 开发者中心 › Webhooks：地址与事件；代付与卖家的安全密钥见 API 密钥页。"
   checked-en: "payout.changed and seller.changed: HMAC-SHA256 over body and transmission time, any of the listed signatures. DEPOSIT_CALLBACK: its secret must be the payment's. Everything else is unsigned: the payment is queried before anything is delivered."

@@ -1,5 +1,7 @@
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   order: "tr_crc"
   booking-en: "`TRUE` is `paid`, with the amount in `tr_paid`. `CHARGEBACK`, a full refund, is `refunded`."
   booking-zh: "`TRUE` 记为 `paid`，金额取 `tr_paid`；`CHARGEBACK`（全额退款）记为 `refunded`。"

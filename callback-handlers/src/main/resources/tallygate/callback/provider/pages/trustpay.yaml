@@ -1,5 +1,7 @@
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: booked
   booking-en: "A `Paid` credit is `paid`. A debit (`DBIT`) is `refunded` if `Paid` or `Refunded`, and `charged-back` if `Chargebacked`. A refund has its own `MerchantReference`, which is not used as the order. If you pass the order number there, set `order-field: MerchantReference`."
   booking-zh: "贷记的 `Paid` 记为 `paid`。借记（`DBIT`）的 `Paid` 或 `Refunded` 记为 `refunded`，`Chargebacked` 记为 `charged-back`。退款有自己的 `MerchantReference`，默认不作为订单号；若在其中传订单号，请设置 `order-field: MerchantReference`。"
   order: "MerchantReference, EndToEndId"

@@ -1,8 +1,10 @@
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: not-sent
   order: "orderId"
-  booking-en: "With `respCode` 00, `txnType` 01, 03 and 11 are `paid`, 02 is `authorised`, 04 and 31 are `refunded`, and 33 is `payment-reversed`. A transaction with `origQryId` takes the order of the original. `A6` is not booked: query UnionPay yourself."
-  booking-zh: "`respCode` 为 00 时，`txnType` 01、03、11 记为 `paid`，02 记为 `authorised`，04、31 记为 `refunded`，33 记为 `payment-reversed`。带 `origQryId` 的交易沿用原交易的订单号。`A6` 不入账，请自行向银联查询。"
+  booking-en: "With `respCode` 00, `txnType` 01, 03 and 11 are `paid`, 02 is `authorised`, 04 and 31 are `refunded`, and 33 is `payment-reversed`. A transaction with `origQryId` takes the order of the original. `A6` is reported: query UnionPay yourself."
+  booking-zh: "`respCode` 为 00 时，`txnType` 01、03、11 记为 `paid`，02 记为 `authorised`，04、31 记为 `refunded`，33 记为 `payment-reversed`。带 `origQryId` 的交易沿用原交易的订单号。`A6` 只报告，请自行向银联查询。"
   dashboard-en: "Pass the URL as backUrl with each order. Roots and intermediates come from open.unionpay.com (acp_prod_root.cer, acp_prod_middle.cer); test ones are others."
   dashboard-zh: "回调地址由每次下单的 backUrl 给出。根证书与中级证书取自 open.unionpay.com（acp_prod_root.cer、acp_prod_middle.cer）；测试环境使用另一套。"
   checked-en: "RSA with SHA-256 over the hexadecimal SHA-256 of all fields but `signature`, sorted, with the certificate that the message carries: it must be valid, chain to the configured root, and belong to 中国银联股份有限公司. With `secure-key` also signMethod 11 and 12. SHA-1 (version 5.0.0) is rejected. The timestamp is not checked. `merchant-id` is compared with merId."

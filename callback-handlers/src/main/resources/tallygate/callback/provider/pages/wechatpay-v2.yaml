@@ -1,5 +1,7 @@
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: not-sent
   order: "out_trade_no"
   booking-en: "A successful payment is `paid` if `trade_state` is `SUCCESS` or absent. `refund_status: SUCCESS` is `refunded`. A combined payment gives one event per sub-order. Contracts are not booked."
   booking-zh: "支付成功且 `trade_state` 为 `SUCCESS` 或不存在时记为 `paid`；`refund_status: SUCCESS` 记为 `refunded`。合单支付的每个子单各为一个事件。签约通知不入账。"

@@ -1,5 +1,7 @@
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: not-sent
   order: "out_trade_no, out_order_no"
   booking-en: "`trade_state: SUCCESS` and `PAYSCORE.USER_PAID` are `paid`; `REFUND.SUCCESS` is `refunded`. This includes partner and cross-border payments. A combined payment gives one event per sub-order. Profit sharing and transfers are not booked."
   booking-zh: "`trade_state: SUCCESS` 与 `PAYSCORE.USER_PAID` 记为 `paid`，`REFUND.SUCCESS` 记为 `refunded`，含服务商与跨境支付。合单支付的每个子单各为一个事件。分账与转账不入账。"

@@ -50,6 +50,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: not-sent
+  chargebacks: not-sent
   key-secrets-zh: "webhook 的 HMAC 密钥，64 位十六进制；新密钥生效期间请保留旧密钥"
   retries-for: 30d
   dashboard-en: Customer Area › Developers › Webhooks, the configuration or transfer webhook; generate the HMAC key there.

@@ -68,6 +68,10 @@ events:
       - { when: { "key:book-recaptures": "true", "event:type": "CAPTURE", "event:status": "true", "item:/reason": ["Transaction Recaptured", "Transaction Auto-recaptured"] }, value: "{event:id}:recaptured" }
       # Report file names repeat across merchant accounts.
       - { when: { "event:type": REPORT_AVAILABLE, "item:/pspReference": "*.*" }, value: "{event:id}:{item:/merchantAccountCode}" }
+  no-movement:
+    - { "event:status": ["false"] }
+    - { "event:type": ["NOTIFICATION_OF_CHARGEBACK", "REQUEST_FOR_INFORMATION", "DISPUTE*", "PREARBITRATION*"] }
+    - { "event:type": CANCEL_OR_REFUND, "item:/additionalData/modification.action": cancel }
 
 answers:
   # The classic contract is this literal; newer set-ups take any 2xx.
@@ -81,6 +85,8 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   subscribe: "AUTHORISATION, CAPTURE, CAPTURE_FAILED, CANCELLATION, TECHNICAL_CANCEL, CANCEL_OR_REFUND, REFUND, REFUND_WITH_DATA, REFUND_FAILED, REFUNDED_REVERSED, CHARGEBACK, CHARGEBACK_REVERSED, SECOND_CHARGEBACK, REPORT_AVAILABLE"
   booking-en: "Set `capture` to match the account. With automatic capture Adyen normally sends no `CAPTURE`, so orders stay unpaid unless you set `capture: automatic`. Do not change the setting while authorisations await capture. `modification.action` is not signed. Adyen retries a capture that failed for a technical reason. `book-recaptures: true` books one retry per capture, up to the amount that `CAPTURE_FAILED` reversed. Set it only if your receiver books reversals, and restrict `allow-from`, because `reason` is not signed."
   booking-zh: "请按账户设置 `capture`。自动请款时 Adyen 通常不发送 `CAPTURE`，不设置 `capture: automatic` 订单就不会入账。尚有授权等待请款时不要更改此设置。`modification.action` 不在签名范围内。Adyen 会重试因技术原因失败的请款。设置 `book-recaptures: true` 后每笔请款可入账一次重试，金额不超过 `CAPTURE_FAILED` 冲正的部分。仅当接收方处理冲正时才设置；`reason` 未签名，请同时限定 `allow-from`。"

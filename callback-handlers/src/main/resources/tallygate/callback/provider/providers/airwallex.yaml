@@ -32,12 +32,22 @@ events:
     - { when: { "json:/name": payment_intent.succeeded }, kind: paid, reference: "json:/data/object/id" }
     - { when: { "event:type": ["refund.succeeded", "refund.settled"] }, kind: refunded, reference: "event:transaction" }
     - { when: { "event:type": "refund.failed" }, kind: refund-reversed, reference: "event:transaction", reverses: "refunded:{event:transaction}" }
+    # The amount is withdrawn when the dispute reaches the chargeback stage.
+    - { when: { "event:type": ["*dispute.won", "*dispute.reversed"] }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
+    - { when: { "event:type": ["payment_dispute.*", "dispute.*"], "json:/data/object/stage": [CHARGEBACK, PRE_ARBITRATION, ARBITRATION] }, kind: charged-back, reference: "event:transaction" }
   merchant: json:/account_id
   payment: ["json:/data/object/payment_intent_id", "event:transaction"]
   inherits-order: [{ "json:/data/object/payment_intent_id": "*", "json:/data/object/merchant_order_id": "" }]
   overrides:
+    # Older API versions prefix the fields of a dispute.
+    transaction: ["event:transaction", "json:/data/object/dispute_id"]
     amount:
+      - { when: { "json:/data/object/dispute_amount": "*" }, value: "json:/data/object/dispute_amount", currency: "json:/data/object/dispute_currency", unit: major }
       - { when: { "event:type": "payment_intent.succeeded", "json:/data/object/captured_amount": "*" }, value: "json:/data/object/captured_amount", currency: "json:/data/object/currency", unit: major }
+  no-movement:
+    - { "event:type": ["refund.received", "refund.accepted", "refund.created"] }
+    # An accepted request for information becomes a refund.
+    - { "json:/data/object/stage": RFI }
 
 answers:
   # Only 200 counts as a success (airwallex.com/docs, webhooks overview).
@@ -50,8 +60,10 @@ samples:
     body: '{"id":"${event}","name":"${type}","account_id":"acct_shop","created_at":"${day}T00:00:00+0000","data":{"object":{"id":"${transaction}","merchant_order_id":"${order}","amount":${amount},"currency":"${currency}","status":"SUCCEEDED"}}}'
 
 page:
-  support: payment-only
-  subscribe: "payment_intent.succeeded, refund.succeeded, refund.settled, refund.failed"
+  support: lifecycle
+  refunds: booked
+  chargebacks: booked
+  subscribe: "payment_intent.succeeded, refund.succeeded, refund.settled, refund.failed, payment_dispute.requires_response, payment_dispute.accepted, payment_dispute.expired, payment_dispute.lost, payment_dispute.won, payment_dispute.reversed"
   key-secrets-zh: "webhook 订阅的密钥，见 Developer › Webhooks"
   retries-for: 7d
   dashboard-en: Developer › Webhooks › Add webhook; copy the secret key shown for it.
@@ -60,6 +72,8 @@ page:
   retries-zh: 持续数天（未见详细文档）
   proven-en: not tested against an SDK; implemented as public integrations use it
   proven-zh: 仅按公开集成使用的公式
+  booking-en: "A dispute is booked from the `CHARGEBACK` stage on. One at the `PRE_CHARGEBACK` stage is reported."
+  booking-zh: "争议自 `CHARGEBACK` 阶段起入账；`PRE_CHARGEBACK` 阶段的争议只报告。"
 sources:
   - "signature: juspay/hyperswitch airwallex.rs"
   - "event id, answer: airwallex.com/docs/developer-tools/webhooks"

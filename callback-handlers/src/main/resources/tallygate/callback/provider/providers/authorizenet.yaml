@@ -43,6 +43,9 @@ events:
   overrides:
     amount:
       - { when: { "json:/payload/currencyCode": "" }, value: "json:/payload/authAmount", currency: "key:currency", unit: major }
+  no-movement:
+    # Declined, failed or held for review.
+    - { "event:status": ["2", "3", "4"] }
 
 samples:
   - defaults: { type: net.authorize.payment.authcapture.created, currency: USD }
@@ -51,9 +54,12 @@ samples:
     body: '{"notificationId":"${event}","eventType":"${type}","eventDate":"${day}T00:00:00.0000000Z","webhookId":"7be120d3-2247-4706-b9b1-98931fdfdcce","payload":{"responseCode":1,"merchantReferenceId":"${order}","authCode":"LZ6I19","avsResponse":"Y","authAmount":${amount},"entityName":"transaction","id":"${transaction}"}}'
 
 page:
-  support: payment-only
-  booking-en: "Fraud events do not say whether the held transaction is a sale or only an authorisation, so `fraud.approved` is booked only with `capture: automatic`."
-  booking-zh: "风控事件不说明被挂起的交易是消费还是仅授权，因此只有设置 `capture: automatic` 时 `fraud.approved` 才入账。"
+  support: lifecycle
+  needs-api: yes
+  refunds: booked
+  chargebacks: not-sent
+  booking-en: "Set `api-login-id` and `transaction-key`, and enable the Transaction Details API: only a query links a refund to its payment and tells a voided refund from a voided payment. Fraud events do not say whether the held transaction is a sale or only an authorisation, so `fraud.approved` is booked only with `capture: automatic`."
+  booking-zh: "请设置 `api-login-id` 与 `transaction-key` 并启用 Transaction Details API：只有查询才能把退款关联到原支付，并区分撤销的是退款还是支付。风控事件不说明被拦截的交易是销售还是仅授权，因此只有设置 `capture: automatic` 时 `fraud.approved` 才入账。"
   subscribe: "net.authorize.payment.authcapture.created, net.authorize.payment.refund.created, net.authorize.payment.priorAuthCapture.created, net.authorize.payment.capture.created, net.authorize.payment.void.created, net.authorize.payment.fraud.approved"
   key-capture-zh: "从不单独授权时设为 automatic，风控审核通过的支付即入账；否则为 manual 或 mixed"
   key-secrets-zh: "后台显示的签名密钥，128 个字符，按文本使用，不解码"
@@ -64,6 +70,8 @@ page:
   retries-zh: 共十次：三次间隔 3 分钟，三次 8 小时，四次 48 小时，之后 webhook 失效（未经核实）
   proven-en: published sample with its expected signature; not part of the test suite
   proven-zh: 公开样例及其已知结果；本构建的测试未运行
+  key-api-login-id-zh: "API login id，用于查询退款与撤销"
+  key-transaction-key-zh: "该 login 的 transaction key"
 sources:
   - "signature: stymiee/authnetjson src/Authnetjson/AuthnetWebhook.php and tests"
   - "fraud review: recorded fraud.held webhooks and public integrations"

@@ -50,10 +50,12 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: reported
   subscribe: "CHARGE, RECURRING, REFUND, CANCELLATION_REFUND"
   key-secrets-zh: "IPN 配置中的安全头密钥"
-  booking-en: "A refund books `reversalAmount` once per `reversalRefNum`. Chargebacks are not booked."
-  booking-zh: "退款按 `reversalAmount` 入账，每个 `reversalRefNum` 一次。拒付不入账。"
+  booking-en: "A refund books `reversalAmount` once per `reversalRefNum`. Chargebacks are reported."
+  booking-zh: "退款按 `reversalAmount` 入账，每个 `reversalRefNum` 一次。拒付只报告。"
   dashboard-en: Settings › IPN Settings; set the URL and switch the security header on.
   dashboard-zh: 在 Settings › IPN Settings 中填写 URL 并启用安全头。
   retries-en: not documented

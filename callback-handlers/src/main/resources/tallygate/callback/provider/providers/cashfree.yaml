@@ -40,12 +40,20 @@ events:
     - { when: { "json:/data/refund/refund_status": SUCCESS }, kind: refunded, reference: "json:/data/refund/cf_refund_id" }
     # Cashfree also returns money for payments that it never reported as successful.
     - { when: { "json:/data/auto_refund/refund_status": SUCCESS }, kind: refunded, reference: "json:/data/auto_refund/cf_refund_id", reverses: "paid:{event:payment}" }
+    - { when: { "event:type": "DISPUTE_*", "json:/data/dispute/dispute_type": "!RETRIEVAL", "event:status": ["*_MERCHANT_LOST", "*_MERCHANT_ACCEPTED"] }, kind: charged-back, reference: "event:transaction" }
+    - { when: { "event:type": "DISPUTE_*", "event:status": "*_MERCHANT_WON" }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
   payment: ["json:/data/auto_refund/cf_payment_id", "json:/data/payment/cf_payment_id", "json:/data/refund/cf_payment_id", "json:/data/order_details/cf_payment_id"]
   overrides:
     # The same id can succeed later.
     id: { when: { "json:/data/payment/cf_payment_id": "*", "event:type": "!PAYMENT_SUCCESS_WEBHOOK" }, value: "{event:id}:{event:type}" }
     order: ["json:/data/order_details/order_id", "json:/data/auto_refund/order_id"]
-    amount: { when: { "json:/data/auto_refund/cf_refund_id": "*" }, value: "json:/data/auto_refund/refund_amount", currency: ["json:/data/auto_refund/refund_currency", "text:INR"], unit: major }
+    transaction: json:/data/dispute/dispute_id
+    status: ["json:/data/dispute/dispute_status", "json:/data/auto_refund/refund_status"]
+    amount:
+      - { when: { "json:/data/dispute/dispute_id": "*" }, value: "json:/data/dispute/dispute_amount", currency: ["json:/data/dispute/dispute_amount_currency", "text:INR"], unit: major }
+      - { when: { "json:/data/auto_refund/cf_refund_id": "*" }, value: "json:/data/auto_refund/refund_amount", currency: ["json:/data/auto_refund/refund_currency", "text:INR"], unit: major }
+  no-movement:
+    - { "event:status": ["CANCELLED", "ONHOLD", "RETRIEVAL_*", "*_CREATED", "*_DOCS_RECEIVED", "*_UNDER_REVIEW"] }
 
 samples:
   - defaults: { type: PAYMENT_SUCCESS_WEBHOOK, currency: INR }
@@ -54,7 +62,9 @@ samples:
     body: '{"data":{"order":{"order_id":"${order}","order_amount":${amount},"order_currency":"${currency}","order_tags":null},"payment":{"cf_payment_id":"${transaction}","payment_status":"SUCCESS","payment_amount":${amount},"payment_currency":"${currency}","payment_message":"${event}","payment_group":"upi"}},"event_time":"${day}T00:00:00+05:30","type":"${type}"}'
 
 page:
-  support: payment-only
+  support: lifecycle
+  refunds: booked
+  chargebacks: booked
   key-secrets-zh: "发送通知时有效的 API client secret；更换后请保留前一把"
   retries-for: 1h
   dashboard-en: Developers › Webhooks › Add webhook; the secret is the API client secret under API Keys.
@@ -63,6 +73,8 @@ page:
   retries-zh: 默认在 2、10、30 分钟后重试，可在后台另行选择
   proven-en: follows the algorithm of the official cashfree_pg library; not part of the test suite
   proven-zh: 官方 cashfree_pg 库 的公式；本构建的测试未运行该库
+  booking-en: "Also subscribe to the dispute webhooks. A dispute is booked when it is lost or accepted."
+  booking-zh: "请同时订阅争议 webhook。争议在败诉或被接受时入账。"
 sources:
   - "signature: com.cashfree.pg.java:cashfree_pg Cashfree.PGVerifyWebhookSignature"
   - "ids, retries: cashfree.com/docs/payments/online/webhooks"

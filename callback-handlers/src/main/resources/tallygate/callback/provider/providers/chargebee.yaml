@@ -40,6 +40,9 @@ events:
     - { when: { "key:trust-unsigned-fields": "true", "event:type": "payment_succeeded", "event:status": "success" }, kind: paid, reference: "event:transaction" }
     - { when: { "key:trust-unsigned-fields": "true", "event:type": "payment_refunded", "event:status": "success" }, kind: refunded, reference: "event:transaction" }
   payment: ["json:/content/transaction/refunded_txn_id", "json:/content/transaction/id"]
+  no-movement:
+    # A credit note or invoice changes together with the transaction that moves the money.
+    - { "event:type": ["credit_note_*", "invoice_*", "subscription_*"] }
 
 samples:
   - defaults: { type: payment_succeeded, currency: USD }
@@ -48,6 +51,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   subscribe: "payment_succeeded, payment_refunded"
   key-username-zh: "webhook 基本认证的用户名"
   key-password-zh: "其密码；这是唯一的证明，报文体不签名"

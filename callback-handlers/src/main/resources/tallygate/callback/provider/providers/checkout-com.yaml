@@ -37,6 +37,8 @@ events:
   payment: ["json:/data/payment_id", "json:/data/id"]
   overrides:
     order: json:/data/payment_reference
+  no-movement:
+    - { "event:type": ["dispute_evidence_*", "dispute_arbitration_lost", "dispute_arbitration_sent_to_scheme"] }
 
 samples:
   - defaults: { type: payment_captured, currency: USD }
@@ -45,6 +47,8 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   subscribe: "payment_approved, payment_captured, payment_refunded, payment_returned, dispute_received, dispute_evidence_required, dispute_lost, dispute_accepted, dispute_expired, dispute_won, dispute_canceled, dispute_resolved, dispute_arbitration_won"
   booking-en: "An order is paid by `payment_captured`, which is also sent for automatic captures."
   booking-zh: "订单按 `payment_captured` 入账，自动请款也会发送该事件。"

@@ -24,6 +24,8 @@ events:
   time: { value: "json:/event/created_at", unit: iso }
   effects:
     - { when: { "json:/event/type": "charge:confirmed" }, kind: paid, reference: "json:/event/data/code" }
+  unbooked:
+    - { "event:type": ["charge:delayed", "charge:resolved"] }
 
 samples:
   - defaults: { type: "charge:confirmed", currency: USD }
@@ -33,11 +35,15 @@ samples:
 
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   subscribe: "charge:confirmed"
   key-secrets-zh: "webhook 共享密钥，见 Settings › Notifications"
   retries-for: 3d
-  booking-en: "The price of the charge is booked. `charge:delayed` and `charge:resolved` are not booked, because the amount received may differ. Refunds are not booked."
-  booking-zh: "按 charge 的标价入账。`charge:delayed` 与 `charge:resolved` 的实收金额可能不同，因此不入账。退款不入账。"
+  booking-en: "The price of the charge is booked. `charge:delayed` and `charge:resolved` are reported instead of booked, because the amount received may differ."
+  booking-zh: "按 charge 的标价入账。`charge:delayed` 与 `charge:resolved` 的实收金额可能不同，因此只报告。"
   dashboard-en: Settings › Notifications › Add an endpoint; show the shared secret.
   dashboard-zh: 在 Settings › Notifications 中添加端点并查看共享密钥。
   retries-en: up to 3 days, at most an hour apart

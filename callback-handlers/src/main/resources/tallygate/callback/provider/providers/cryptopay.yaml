@@ -28,6 +28,11 @@ events:
   time: { value: "json:/data/created_at", unit: iso }
   effects:
     - { when: { "json:/type": Invoice, "json:/data/status": completed }, kind: paid, reference: "json:/data/id" }
+  no-movement:
+    # Only an invoice that was never completed can be refunded.
+    - { "json:/type": Invoice }
+  unbooked:
+    - { "json:/type": ChannelPayment, "event:status": completed }
 
 samples:
   - defaults: { type: status_changed, currency: EUR }
@@ -37,9 +42,11 @@ samples:
 
 page:
   support: payment-only
+  refunds: not-sent
+  chargebacks: not-sent
   key-secrets-zh: "API 项目的回调密钥"
-  booking-en: "A completed invoice books its `price_amount`. An `unresolved` invoice books nothing until it is completed, and a `refunded` one was never booked. Channel payments are not booked."
-  booking-zh: "已完成的账单按 `price_amount` 入账。`unresolved` 的账单完成后才入账，`refunded` 的账单从未入账。Channel 收款不入账。"
+  booking-en: "A completed invoice books its `price_amount`. An `unresolved` invoice books nothing until it is completed, and a `refunded` one was never booked. Channel payments are reported."
+  booking-zh: "已完成的账单按 `price_amount` 入账。`unresolved` 的账单完成后才入账，`refunded` 的账单从未入账。Channel 收款只报告。"
   dashboard-en: Settings › API › the project's callback URL and callback secret.
   dashboard-zh: 在 Settings › API 的项目中填写回调 URL，并查看回调密钥。
   retries-en: not documented

@@ -48,6 +48,10 @@ events:
     - { when: { "json:/status": PAID, "json:/payment_id": "" }, kind: paid, reference: "json:/id" }
     - { when: { "json:/id": "REF*", "json:/payment_id": "*", "event:status": "SUCCESS" }, kind: refunded, reference: "event:transaction" }
   payment: ["json:/payment_id", "json:/id"]
+  no-movement:
+    - { "event:status": ["CANCELLED"] }
+  unbooked:
+    - { "json:/id": "CHAR*" }
 
 samples:
   - mode: payins
@@ -62,6 +66,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: reported
   key-x-login-zh: "商户账户的 X-Login（dLocal Go 为 API key）"
   key-secrets-zh: "账户的密钥"
   retries-for: 5d

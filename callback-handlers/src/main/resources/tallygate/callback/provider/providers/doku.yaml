@@ -48,6 +48,10 @@ samples:
 
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   key-client-id-zh: "企业账户的 Client ID"
   key-secrets-zh: "企业账户的密钥"
   retries-for: 12h

@@ -40,6 +40,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: reported
   key-secrets-zh: "webhook 的签名密钥"
   dashboard-en: Developers › Webhooks › Create; copy the signing key.
   dashboard-zh: 在 Developers › Webhooks 中创建并复制签名密钥。

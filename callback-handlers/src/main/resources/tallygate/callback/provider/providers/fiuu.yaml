@@ -48,6 +48,8 @@ events:
     id: { when: { "field:status": "11" }, value: "{event:id}:{event:status}" }
     amount:
       - { when: { "field:currency": "RM" }, value: "field:amount", currency: "text:MYR", unit: major }
+  no-movement:
+    - { "field:RefundID": "*", "field:Status": ["11", "22"] }
 
 answers:
   # The callback URL (nbcb=1) waits for this token (from memory); the notification URL reads nothing.
@@ -64,6 +66,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   key-secrets-zh: "商户资料中的 secret key（不是 verify key）"
   dashboard-en: Transaction › Settings, the notification and callback URLs; the secret key is under Profile.
   dashboard-zh: 在商户后台 Settings 中填写 Notification URL 与 Callback URL；secret key 位于 Profile。

@@ -28,6 +28,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: not-sent
+  chargebacks: not-sent
   key-secrets-zh: "webhook 的密钥"
   dashboard-en: repository or organisation › Settings › Webhooks, content type application/json.
   dashboard-zh: 在仓库或组织的 Settings › Webhooks 中添加，内容类型选 application/json。

@@ -48,6 +48,8 @@ events:
     - { when: { "event:type": "refunds.paid" }, kind: refunded, reference: "event:transaction" }
     - { when: { "event:type": "refunds.failed" }, kind: refund-reversed, reference: "event:transaction", reverses: "refunded:{event:transaction}" }
   payment: item:/links/payment
+  no-movement:
+    - { "event:type": ["refunds.created", "refunds.cancelled", "refunds.refund_settled", "payments.chargeback_settled"] }
 
 answers:
   success: { status: 204 }
@@ -61,6 +63,9 @@ samples:
 
 page:
   support: lifecycle
+  needs-api: yes
+  refunds: booked
+  chargebacks: booked
   booking-en: "Events have no amount, so booking requires `access-token`. A payment can fail after confirmation and be confirmed again; the latest event counts."
   booking-zh: "事件不含金额，入账需要 `access-token`。支付确认后仍可能失败并再次确认，以最新事件为准。"
   key-secrets-zh: "webhook 端点的密钥"

@@ -51,6 +51,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   key-secrets-zh: "salt，见 Settings › Payment Gateway › API Keys"
   subscribe: "charge.created, charge.updated"
   booking-en: "Refunds are booked from the `refunded_amount` of `charge.updated`. Disputes are not booked."

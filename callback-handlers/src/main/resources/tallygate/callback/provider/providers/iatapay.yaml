@@ -27,6 +27,8 @@ events:
     - { when: { "json:/iataRefundId": "*", "event:status": "SETTLED" }, kind: refunded, reference: "event:transaction" }
   payment: "json:/iataPaymentId"
   inherits-order: [{ "json:/iataRefundId": "*", "json:/iataPaymentId": "*", "json:/merchantPaymentId": "" }]
+  no-movement:
+    - { "event:status": ["CREATED", "AUTHORIZED", "LOCKED", "CLEARED"] }
 
 samples:
   - defaults: { type: SETTLED, currency: EUR }
@@ -36,6 +38,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   key-secrets-zh: "用于签名 webhook 的 client secret"
   dashboard-en: the webhook URL of each payment request.
   dashboard-zh: 在每笔付款请求中填写 webhook URL。

@@ -52,6 +52,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: reported
+  chargebacks: not-sent
   booking-en: "Events have no amount, so they are delivered with `effectKey` but without `effect`. Fetch the amount from the provider's API in your receiver and book it once per `effectKey`."
   booking-zh: "事件不含金额，因此投递时带 `effectKey` 而不带 `effect`。请在接收方通过渠道 API 查询金额，每个 `effectKey` 只入账一次。"
   key-secrets-zh: "商户账户的密钥"

@@ -45,6 +45,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: reported
+  chargebacks: reported
   key-secrets-zh: "webhook 的签名密钥，逐一尝试"
   key-secrets-by-id-zh: "签名密钥，按 Klarna-Signing-Key-Id 所指编号"
   dashboard-en: Klarna Portal or API - create a signing key first, then the webhook with its id; the URL's port must be 443 or 8443.

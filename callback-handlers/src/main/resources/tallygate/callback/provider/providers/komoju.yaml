@@ -44,6 +44,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   subscribe: "payment.captured, payment.refunded, payment.refund.created"
   key-secrets-zh: "webhook 的密钥 token"
   dashboard-en: Webhooks › New webhook; set a secret token of your own. A ping comes at once.

@@ -39,6 +39,9 @@ events:
   overrides:
     amount:
       - { when: { "event:type": ["order_refunded", "subscription_payment_refunded"], "json:/data/attributes/refunded_amount": "*" }, value: "json:/data/attributes/refunded_amount", currency: "json:/data/attributes/currency", unit: minor }
+  no-movement:
+    # The first invoice of a subscription is refunded as an order.
+    - { "json:/data/attributes/billing_reason": initial }
 
 answers:
   # Exactly 200 (docs.lemonsqueezy.com, webhook requests).
@@ -51,6 +54,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   subscribe: "order_created, subscription_payment_success, order_refunded, subscription_payment_refunded"
   key-secrets-zh: "webhook 的签名密钥"
   retries-for: 1h

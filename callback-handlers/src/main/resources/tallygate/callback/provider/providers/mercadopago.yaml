@@ -27,7 +27,7 @@ events:
   biz-type:
     - { when: { "json:/type": ["chargebacks", "topic_chargebacks_wh"] }, value: text:dispute }
     - { when: { "json:/type": ["subscription*"] }, value: text:subscription }
-  # No amount in the notification: GET /v1/payments/{id}. Nothing of the body is signed, so the event has no effect.
+  # The notification has no amount and its body is not signed, so effects come from a query.
   time: { value: "json:/date_created", unit: iso }
   digest: ["json:/type", "query:data.id"]
   test: [{ "json:/live_mode": "false" }]
@@ -42,9 +42,12 @@ samples:
     body: '{"id":"${event}","live_mode":true,"type":"payment","date_created":"${day}T00:00:00.000-03:00","user_id":"${order}","api_version":"v1","action":"${type}","data":{"id":"${transaction}"},"sample_amount":${amount}}'
 
 page:
-  support: signature-only
-  booking-en: "Events have no amount. Fetch the payment from the provider's API in your receiver."
-  booking-zh: "事件不含金额，请在接收方通过渠道 API 查询支付。"
+  support: lifecycle
+  needs-api: yes
+  refunds: booked
+  chargebacks: booked
+  booking-en: "Set `access-token`. The webhook carries only an id, so the gateway stores it, queries the payment and delivers that instead. An approved payment is `paid` with its `transaction_amount`, and each approved refund is `refunded`. The status `charged_back` takes back the rest, and `reimbursed` returns it. A chargeback of another amount is reported. These webhooks count towards the rate limit for unsigned notifications. Without `access-token`, and for the Orders API, events are delivered without `effect`."
+  booking-zh: "请设置 `access-token`。webhook 只含 ID，网关先存储，再查询支付并投递查询结果。已批准的支付按 `transaction_amount` 记为 `paid`，每笔已批准的退款记为 `refunded`。状态 `charged_back` 扣回剩余金额，`reimbursed` 则返还。金额不符的拒付只报告。这些 webhook 计入未签名通知的限流。未设置 `access-token` 时，以及 Orders API 的事件，投递时不带 `effect`。"
   key-secrets-zh: "应用 webhook 的签名密钥（secret signature）"
   retries-for: 7d
   dashboard-en: Your integrations › the application › Webhooks › Configure notifications; reveal the secret signature. A URL given with a payment overrides it.
@@ -53,5 +56,9 @@ page:
   retries-zh: 15 分钟、30 分钟、6、48、96 小时后（另一页面说法不同）
   proven-en: tested against the official sdk-java, which accepts the generated requests; ids in upper case not tested against an SDK
   proven-zh: 与官方 sdk-java 对照：它验过此处生成的回调；大写编号仅按公式
+  order: "external_reference, metadata.order_id"
+  subscribe: "payment, topic_chargebacks_wh"
+  key-access-token-zh: "应用的 access token，用于查询支付"
 sources:
   - "signature: mercadopago/sdk-java WebhookSignatureValidator.java; mercadopago/sdk-nodejs src/utils/webhook; sdk-java issue 420"
+  - "payments, refunds, chargebacks: mercadopago/sdk-nodejs src/clients"

@@ -120,6 +120,8 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   booking-en: "SNAP notifications are fully signed; SNAP refunds are booked only if they carry `additionalInfo.totalRefundAmount`. A classic refund is booked at its first notification; the bank's confirmation is a sibling event."
   booking-zh: "SNAP 通知整体签名；SNAP 退款仅在带有 `additionalInfo.totalRefundAmount` 时入账。经典通知的退款在首次通知时入账，银行确认通知是同一效果的关联事件。"
   key-secrets-zh: "server key（代付通知用 merchant key）"

@@ -48,6 +48,8 @@ events:
     amount: { when: { "event:type": payment.paid, "json:/_embedded/entity/amountCaptured/value": "*", "json:/_embedded/entity/captureMode": manual }, value: "json:/_embedded/entity/amountCaptured/value", currency: "json:/_embedded/entity/amountCaptured/currency", unit: major }
   test: [{ "json:/_embedded/entity/mode": test }]
   ping: [{ "event:type": hook.ping }]
+  no-movement:
+    - { "event:type": ["refund.canceled", "balance-transaction.*"] }
 
 answers:
   success: { status: 200 }
@@ -60,6 +62,8 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   subscribe: "payment.paid, refund.refunded, refund.failed, chargeback.received, chargeback.reversed"
   booking-en: "Choose the snapshot payload. The simple payload has no amount, and only payments can be completed by a query (`api-key`)."
   booking-zh: "请选择快照（snapshot）载荷。简单载荷不含金额，且只有支付能通过查询（`api-key`）补全。"

@@ -46,6 +46,10 @@ samples:
 
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   key-access-key-zh: "access key；参与签名，且不在通知中"
   key-secrets-zh: "密钥"
   dashboard-en: the ipnUrl of each payment request; keys are in the M4B portal.

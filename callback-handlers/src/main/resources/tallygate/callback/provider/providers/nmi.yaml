@@ -36,6 +36,10 @@ events:
   overrides:
     # A return takes back the whole debit.
     amount: { when: { "event:type": [transaction.check.status.return, transaction.check.status.latereturn] }, value: "json:/event_body/requested_amount", currency: "json:/event_body/currency", unit: major }
+  unbooked:
+    - { "event:type": transaction.credit.success }
+  no-movement:
+    - { "event:type": ["transaction.*.unknown"] }
 
 answers:
   success: { status: 200 }
@@ -48,8 +52,10 @@ samples:
 
 page:
   support: payment-only
-  booking-en: "A sale is booked when it is approved, before settlement; this includes ACH debits. A void or an ACH return reverses it. Voided refunds and chargebacks are not booked."
-  booking-zh: "销售（含 ACH 扣款）在批准时即入账，不等待结算；撤销或 ACH 退票时冲正。撤销退款和拒付不入账。"
+  refunds: booked
+  chargebacks: reported
+  booking-en: "A sale is booked when it is approved, before settlement; this includes ACH debits. A void or an ACH return reverses it. Chargebacks are reported. A voided refund stays booked."
+  booking-zh: "销售（含 ACH 扣款）在批准时即入账，不等待结算；撤销或 ACH 退票时冲正。拒付只报告。退款被撤销后不会冲回。"
   subscribe: "transaction.sale.success, transaction.capture.success, transaction.refund.success, transaction.void.success, transaction.check.status.return, transaction.check.status.latereturn"
   key-secrets-zh: "webhook 的签名密钥"
   retries-for: 3d

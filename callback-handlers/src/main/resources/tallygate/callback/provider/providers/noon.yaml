@@ -30,6 +30,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: reported
+  chargebacks: not-sent
   booking-en: "Events have no amount. Fetch the payment from the provider's API in your receiver."
   booking-zh: "事件不含金额，请在接收方通过渠道 API 查询支付。"
   key-secrets-zh: "webhook 签名密钥"

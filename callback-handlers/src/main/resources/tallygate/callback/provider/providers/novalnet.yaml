@@ -44,6 +44,10 @@ events:
     id: { when: { "event:type": TRANSACTION_UPDATE }, value: "{event:id}:{event:status}[[:{event:amount}]]" }
     amount:
       - { when: { "event:type": "TRANSACTION_REFUND", "json:/transaction/refund/amount": "*" }, value: "json:/transaction/refund/amount", currency: "json:/transaction/currency", unit: minor }
+  no-movement:
+    - { "json:/result/status": FAILURE }
+  unbooked:
+    - { "json:/result/status": SUCCESS, "event:type": [CREDIT, INSTALMENT] }
 
 samples:
   - defaults: { type: PAYMENT, currency: EUR }
@@ -52,8 +56,10 @@ samples:
 
 page:
   support: payment-only
-  booking-en: "Invoices, prepayments, cash payments and Multibanco are booked by their `CREDIT` events. Other credits and `INSTALMENT` events are not booked."
-  booking-zh: "账单、预付、现金与 Multibanco 支付按其 `CREDIT` 事件入账。其他贷记及 `INSTALMENT` 事件不入账。"
+  refunds: booked
+  chargebacks: booked
+  booking-en: "Invoices, prepayments, cash payments and Multibanco are booked by their `CREDIT` events. Other credits and `INSTALMENT` events are reported."
+  booking-zh: "账单、预付、现金与 Multibanco 支付按其 `CREDIT` 事件入账。其他贷记及 `INSTALMENT` 事件只报告。"
   key-secrets-zh: "支付接入密钥（payment access key）"
   dashboard-en: Projects › the project › API credentials and Notification / Webhook URL.
   dashboard-zh: 在 Projects 的项目中填写 Notification / Webhook URL，并查看 API 凭据。

@@ -80,6 +80,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: reported
   key-secrets-zh: "商户 secret key"
   key-hash-zh: "sha256（常用）或 md5，与账户设置一致"
   dashboard-en: Settings › My Integration Settings › DMN URLs; the secret key is under the same menu.

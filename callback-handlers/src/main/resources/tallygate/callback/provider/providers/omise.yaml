@@ -48,6 +48,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: reported
   key-secrets-zh: "后台显示的 webhook 密钥（Base64 文本，使用前解码）"
   dashboard-en: Settings › Webhooks; set the HTTPS URL, then show the webhook secret.
   dashboard-zh: 在 Settings › Webhooks 中填写 HTTPS URL，并查看 webhook secret。

@@ -40,7 +40,14 @@ events:
   payment:
     - json:/data/transaction_id
     - { when: { "event:type": "transaction.*" }, value: "json:/data/id" }
+  overrides:
+    # The total includes what the customer's credit balance pays, and is negative for a downgrade.
+    amount: { when: { "event:type": "transaction.*", "json:/data/details/totals/grand_total": "*" }, value: "json:/data/details/totals/grand_total", currency: ["json:/data/currency_code", "json:/data/details/totals/currency_code"], unit: minor }
   test: [{ "json:/event_id": "ntfsimevt_*" }]
+  no-movement:
+    # A reversal is an adjustment of its own.
+    - { "event:status": ["pending_approval", "rejected", "reversed"] }
+    - { "json:/data/action": [credit, credit_reverse] }
 
 samples:
   - defaults: { type: transaction.completed, currency: USD }
@@ -49,9 +56,11 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   subscribe: "transaction.paid, transaction.completed, adjustment.created, adjustment.updated"
-  booking-en: "The booked amount is the total with tax, before any customer credit is applied. Credit adjustments move no money."
-  booking-zh: "入账金额为抵扣客户余额之前的含税总额。credit 类调整不产生资金变动。"
+  booking-en: "The booked amount is `grand_total`: what the customer paid, with tax and after any credit balance. Credit adjustments move no money."
+  booking-zh: "入账金额为 `grand_total`，即客户实付的含税金额，已扣除信用余额。credit 类调整不产生资金变动。"
   key-secrets-zh: "通知目的地的密钥（pdl_ntfset_…，整段文本）"
   retries-for: 3d
   dashboard-en: Developer Tools › Notifications › New destination; copy its secret key.

@@ -42,9 +42,13 @@ samples:
 
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   key-secrets-zh: "账户的 passphrase；留空表示未设置，此时签名不能证明任何事"
-  booking-en: "`amount_gross` is booked in rand, and only if the account has a passphrase. Refunds are not booked."
-  booking-zh: "仅在账户设置了 passphrase 时按 `amount_gross`（兰特）入账。退款不入账。"
+  booking-en: "`amount_gross` is booked in rand, and only if the account has a passphrase."
+  booking-zh: "仅在账户设置了 passphrase 时按 `amount_gross`（兰特）入账。"
   dashboard-en: Settings › Developer Settings › Notify URL and passphrase; set a passphrase, without one anybody can sign.
   dashboard-zh: 在 Settings › Developer Settings 中填写 Notify URL 与 passphrase；未设置 passphrase 时任何人都能签名。
   retries-en: not documented

@@ -37,6 +37,9 @@ events:
     - { when: { "key:trust-unsigned-fields": "true", "event:type": ["charge.succeeded", "charge.captured"], "json:/data/captured": "true" }, kind: paid, reference: "event:transaction", uncaptured: "json:/data/amount_refunded" }
     - { when: { "key:trust-unsigned-fields": "true", "event:type": "charge.refunded", "json:/data/captured": "true" }, kind: refunded, reference: "{event:transaction}:total[[:{event:amount}]]", basis: "running-total" }
   payment: "event:transaction"
+  no-movement:
+    # The release of an authorisation.
+    - { "event:type": charge.refunded, "json:/data/captured": "false" }
 
 samples:
   - defaults: { type: charge.captured, currency: JPY }
@@ -45,6 +48,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   booking-en: "PAY.JP counts the uncaptured rest of a partial capture in `amount_refunded`. It is subtracted from the payment and from later refunds. If a refund arrives before the capture, both include it; the net amount is the same."
   booking-zh: "部分请款时，PAY.JP 把未请款余额计入 `amount_refunded`，入账时会从支付及之后的退款中扣除。若退款先于请款到达，两者都包含该余额，净额不变。"
   key-secrets-zh: "账户的 webhook token；这是唯一的证明，报文体不签名"

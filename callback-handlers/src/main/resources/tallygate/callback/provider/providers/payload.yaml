@@ -34,6 +34,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: reported
+  chargebacks: reported
   key-secrets-zh: "webhook 的密钥"
   dashboard-en: Developers › Webhooks; set the URL and a secret.
   dashboard-zh: 在 Developers › Webhooks 中填写 URL 与密钥。

@@ -55,6 +55,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   subscribe: "payment.paid, payment.refunded, payment.refund.updated"
   key-secrets-zh: "webhook 的密钥（whsk_…）"
   retries-for: 3h

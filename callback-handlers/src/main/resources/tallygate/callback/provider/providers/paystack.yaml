@@ -42,6 +42,8 @@ events:
     order: json:/data/transaction/reference
     transaction: ["json:/data/id", "json:/data/refund_reference"]
     amount: { when: { "event:type": "charge.dispute.*" }, value: ["json:/data/refund_amount", "json:/data/transaction/amount"], currency: ["json:/data/currency", "json:/data/transaction/currency"], unit: hundredths }
+  no-movement:
+    - { "event:type": ["charge.dispute.remind", "refund.needs-attention"] }
 
 answers:
   success: { status: 200 }
@@ -53,8 +55,10 @@ samples:
 
 page:
   support: lifecycle
-  booking-en: "Disputes are delivered with their order but not booked, because an accepted dispute may also be reported as a refund."
-  booking-zh: "争议事件带订单号投递但不入账，因为接受争议后可能另有退款通知。"
+  refunds: booked
+  chargebacks: reported
+  booking-en: "Disputes are reported instead of booked, because an accepted dispute may also be reported as a refund."
+  booking-zh: "争议事件只报告、不入账，因为接受争议后可能另有退款通知。"
   key-secrets-zh: "API 密钥本身（sk_live_…）；没有单独的 webhook 密钥，轮换期间请保留旧密钥"
   retries-for: 72h
   dashboard-en: Settings › API Keys & Webhooks › Webhook URL.

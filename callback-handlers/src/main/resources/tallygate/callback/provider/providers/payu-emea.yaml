@@ -35,6 +35,8 @@ events:
     - { when: { "json:/refund/status": FINALIZED }, kind: refunded, reference: "json:/refund/refundId" }
   merchant: json:/order/merchantPosId
   payment: ["json:/order/orderId", "json:/orderId"]
+  no-movement:
+    - { "event:status": ["CANCELED"] }
 
 answers:
   success: { status: 200 }
@@ -46,6 +48,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   key-secrets-zh: "销售点的第二密钥（MD5）"
   retries-for: 6d
   booking-en: "`WAITING_FOR_CONFIRMATION` awaits your capture and is not booked. `COMPLETED` books the order's `totalAmount`."

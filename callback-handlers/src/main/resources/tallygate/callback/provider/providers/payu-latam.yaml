@@ -67,6 +67,10 @@ samples:
 
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   key-api-key-zh: "API key；参与签名"
   key-secrets-zh: "商户后台选择 HMAC-SHA256 时的附加密钥；设置后不再接受普通摘要"
   dashboard-en: Settings › Technical configuration › Confirmation URL and signature algorithm.

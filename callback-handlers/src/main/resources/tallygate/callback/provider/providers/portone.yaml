@@ -35,6 +35,8 @@ events:
     - { when: { "json:/type": [Transaction.Cancelled, Transaction.PartialCancelled] }, kind: refunded, reference: "json:/data/cancellationId" }
   merchant: json:/data/storeId
   payment: "json:/data/transactionId"
+  no-movement:
+    - { "event:type": ["Transaction.CancelPending"] }
 
 samples:
   - defaults: { type: Transaction.Paid }
@@ -43,6 +45,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: key-only
+  chargebacks: not-sent
   booking-en: "Events have no amount, so they are delivered with `effectKey` but without `effect`. Fetch the amount from the provider's API in your receiver and book it once per `effectKey`."
   booking-zh: "事件不含金额，因此投递时带 `effectKey` 而不带 `effect`。请在接收方通过渠道 API 查询金额，每个 `effectKey` 只入账一次。"
   key-secrets-zh: "webhook 密钥（whsec_ 加 Base64）"

@@ -35,6 +35,9 @@ events:
     - { when: { "event:type": refund, "event:status": "0" }, kind: refunded, reference: "{json:/orderId}:{json:/refundsUuid}" }
   payment: json:/orderId
   merchant: ["json:/merchantId"]
+  no-movement:
+    # 1 is a rejected refund.
+    - { "event:type": refund, "event:status": "1" }
 
 answers:
   success: { status: 200 }
@@ -47,6 +50,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   booking-en: "Your receiver must still call `transaction/verify`. To book a refund, pass this endpoint as its `urlStatus`, with a new `refundsUuid`."
   booking-zh: "接收方仍须调用 `transaction/verify`。退款要入账，请把此端点作为退款的 `urlStatus`，并使用新的 `refundsUuid`。"
   key-secrets-zh: "账户的 CRC 密钥"

@@ -35,6 +35,9 @@ events:
   overrides:
     # The same id can succeed later.
     id: { when: { "json:/operations/-/pending": "true" }, value: "{event:id}:pending" }
+  no-movement:
+    - { "json:/operations/-/pending": "true" }
+    - { "event:status": ["3*", "4*", "5*"] }
 
 samples:
   - defaults: { type: capture, currency: DKK }
@@ -43,6 +46,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: not-sent
   key-secrets-zh: "商户的 private key（不是 API key）"
   dashboard-en: Settings › Integration; the callback URL and the private key.
   dashboard-zh: 在 Settings › Integration 中填写回调 URL 并查看 private key。

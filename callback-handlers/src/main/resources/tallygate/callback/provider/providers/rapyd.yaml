@@ -52,6 +52,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: booked
+  chargebacks: reported
   subscribe: "PAYMENT_COMPLETED, REFUND_COMPLETED"
   key-access-key-zh: "access key；参与签名"
   key-secrets-zh: "密钥"

@@ -56,6 +56,10 @@ events:
   overrides:
     status: json:/payload/dispute/entity/status
     amount: { when: { "event:type": "payment.dispute.*" }, value: "json:/payload/dispute/entity/amount", currency: "json:/payload/dispute/entity/currency", unit: minor }
+  no-movement:
+    # The amount is deducted only when a dispute is lost.
+    - { "event:type": ["refund.created", "refund.speed_changed", "payment.dispute.created", "payment.dispute.under_review", "payment.dispute.action_required", "payment.dispute.closed"] }
+    - { "event:type": refund.processed, "json:/payload/payment/entity/captured": "false" }
 
 samples:
   - defaults: { type: payment.captured, currency: INR }
@@ -64,6 +68,8 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   booking-en: "To book under your receipt number instead of Razorpay's order id, set `order-field: order.entity.receipt`. The automatic refund of a payment that was never captured is not booked."
   booking-zh: "如需按商户的 receipt 而非 Razorpay 订单号入账，请设置 `order-field: order.entity.receipt`。从未请款的支付被自动退款时不入账。"
   subscribe: "payment.captured, order.paid, refund.processed, refund.failed, payment.dispute.lost, payment.dispute.won"

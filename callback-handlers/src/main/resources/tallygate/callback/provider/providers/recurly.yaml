@@ -48,6 +48,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: reported
+  chargebacks: not-sent
   booking-en: "Recurly's JSON webhooks carry only ids, and its XML webhooks are not signed. Fetch the transaction by its `uuid` in your receiver."
   booking-zh: "Recurly 的 JSON webhook 只含编号，XML webhook 则没有签名。请在接收方按 `uuid` 查询交易。"
   key-secrets-zh: "webhook 端点的密钥；轮换期间 24 小时内会带两个签名"

@@ -28,6 +28,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: not-sent
+  chargebacks: not-sent
   key-secrets-zh: "店铺的认证 token"
   dashboard-en: Settings › the decision notification URL.
   dashboard-zh: 在 Settings 中填写 decision notification URL。

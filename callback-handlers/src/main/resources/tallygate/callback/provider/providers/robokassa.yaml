@@ -42,6 +42,10 @@ samples:
 
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   key-secrets-zh: "商店的 password #2"
   key-hash-zh: "md5（常用）、sha1、sha256、sha384 或 sha512，与商店设置一致"
   dashboard-en: "the shop › Technical settings › Result URL (POST), hash algorithm and password #2."

@@ -15,7 +15,7 @@ verify:
     algorithm: hmac-sha256
 
 events:
-  # Stable over the retries of one delivery. The topic is in a header that is not signed: the event has no effect.
+  # Stable over the retries of one delivery.
   id: header:X-Shopify-Webhook-Id
   type: header:X-Shopify-Topic
   order:
@@ -34,6 +34,20 @@ events:
   digest: ["json:"]
   merchant: header:X-Shopify-Shop-Domain
   test: [{ "header:X-Shopify-Test": "true" }, { "json:/test": "true" }]
+  # The topic is not signed, so each rule also tests the body.
+  effects:
+    - { when: { "event:type": order_transactions/create, "json:/kind": [sale, capture], "json:/status": success }, kind: paid, reference: "event:transaction" }
+    - { when: { "event:type": order_transactions/create, "json:/kind": [refund, change], "json:/status": success }, kind: refunded, reference: "event:transaction" }
+    - { when: { "event:type": "disputes/*", "json:/type": chargeback, "json:/status": [needs_response, under_review, accepted, lost] }, kind: charged-back, reference: "event:transaction" }
+    - { when: { "event:type": "disputes/*", "json:/type": chargeback, "json:/status": won }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
+  payment:
+    - "order-{json:/order_id}"
+    - { when: { "event:type": "orders/*" }, value: "order-{json:/id}" }
+  no-movement:
+    # Their transactions are booked.
+    - { "event:type": ["orders/*", "tender_transactions/*"] }
+    - { "event:type": refunds/create, "json:/transactions/0/id": "" }
+    - { "event:type": "disputes/*", "json:/type": inquiry }
 
 answers:
   success: { status: 200 }
@@ -51,7 +65,12 @@ samples:
     body: '{"id":${transaction},"name":"${order}","currency":"${currency}","total_price":"${amount}","financial_status":"paid","test":false}'
 
 page:
-  support: signature-only
+  support: lifecycle
+  booking-zh: "按 `order_transactions/create` 入账，币种为顾客支付的币种。交易只含订单 ID；同时订阅 `orders/create` 后，按订单的 `name` 入账。只有 Shopify Payments 才有争议事件。"
+  booking-en: "Money is booked from `order_transactions/create`, in the customer's currency. Transactions name their order by id only; with `orders/create`, they are booked on the order's `name`. Disputes exist for Shopify Payments only."
+  subscribe: "orders/create, order_transactions/create, disputes/create, disputes/update"
+  refunds: booked
+  chargebacks: booked
   key-secrets-zh: "应用的 client secret；轮换后请保留旧密钥一小时"
   retries-for: 4h
   dashboard-en: the app's webhook subscriptions (API or configuration file). Webhooks made under Settings › Notifications are signed with another secret.

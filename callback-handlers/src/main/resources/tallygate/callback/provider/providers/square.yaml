@@ -53,6 +53,10 @@ events:
     # The tip is collected too, and can be refunded.
     amount: { when: { "json:/data/object/payment/total_money/amount": "*" }, value: "json:/data/object/payment/total_money/amount", currency: "json:/data/object/payment/total_money/currency", unit: minor }
   ping: [{ "event:type": webhooks.test_notification }]
+  no-movement:
+    - { "event:type": "dispute.evidence*" }
+    - { "event:status": ["INQUIRY_*"] }
+    - { "event:type": ["invoice.refunded", "terminal.refund.*"] }
 
 samples:
   - defaults: { type: payment.updated, currency: USD }
@@ -61,6 +65,8 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   subscribe: "payment.created, payment.updated, refund.created, refund.updated, dispute.created, dispute.state.updated"
   booking-en: "The booked amount includes the tip. A refund takes the order of its payment."
   booking-zh: "入账金额含小费。退款沿用原支付的订单号。"

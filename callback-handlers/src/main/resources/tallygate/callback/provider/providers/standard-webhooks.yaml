@@ -50,6 +50,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: reported
+  chargebacks: reported
   key-secrets-zh: "密钥（whsec_ 加 Base64，使用前解码）与公钥（whpk_ 加 Base64）"
   key-test-private-key-zh: "自备的 Ed25519 密钥，仅用于生成 v1a 测试回调"
   retries-for: 4d

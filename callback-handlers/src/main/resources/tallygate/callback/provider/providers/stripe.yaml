@@ -117,6 +117,12 @@ events:
       - { when: { "event:type": "invoice.*", "event:status": "!paid", "json:/data/object/amount_due": "*" }, value: "json:/data/object/amount_due", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
       - { when: { "event:type": [charge.captured, charge.succeeded], "json:/data/object/captured": "true", "json:/data/object/amount_captured": "*" }, value: "json:/data/object/amount_captured", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
   ping: [{ "event:type": [ping, v2.core.event_destination.ping] }]
+  no-movement:
+    # Other events book these.
+    - { "event:type": ["charge.refunded", "charge.dispute.created", "charge.dispute.updated", "charge.dispute.closed", "checkout.session.*"] }
+    - { "event:type": ["refund.*", "charge.refund.*"], "event:status": [requires_action, canceled] }
+    # These change no order's balance.
+    - { "event:type": ["application_fee.*", "invoiceitem.*", "invoice.*", "credit_note.*", "issuing_*", "topup.*", "treasury.*", "source.*", "customer_cash_balance_transaction.*"] }
 
 currency-spelling: lower
 
@@ -154,6 +160,8 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: booked
   subscribe: "payment_intent.succeeded, charge.succeeded, charge.captured, checkout.session.completed, checkout.session.async_payment_succeeded, refund.created, refund.updated, refund.failed, charge.refund.updated, charge.dispute.funds_withdrawn, charge.dispute.funds_reinstated, invoice.paid, invoice_payment.paid"
   booking-en: "Refunds are booked from refund events; `charge.refunded` alone books nothing. Multiple captures are booked together when the PaymentIntent succeeds. For subscriptions, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount."
   booking-zh: "退款按 refund 事件入账，仅有 `charge.refunded` 不会入账。多次请款在 PaymentIntent 成功时一并入账。订阅请把 `order_id` 写入订阅的 metadata。请使用快照事件，精简事件不含金额。"

@@ -66,6 +66,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: reported
+  chargebacks: reported
   key-secrets-zh: "端点密钥（whsec_ 加 Base64，使用前解码）与公钥（whpk_ 加 Base64）"
   retries-for: 28h
   dashboard-en: the sender's Svix application portal › Endpoints › Add endpoint; show the signing secret.

@@ -47,6 +47,10 @@ samples:
 
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   key-secrets-zh: "VNPAY 提供的 hash secret（vnp_HashSecret）"
   retries-for: 1d
   dashboard-en: VNPAY registers the IPN URL for the terminal; give it to your contact there.

@@ -44,6 +44,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: reported
+  chargebacks: not-sent
   booking-en: "Only Volt Connect accounts get `RECEIVED`. `COMPLETED` is not booked: it means that the bank accepted the instruction, which can still be cancelled. Do not set `tolerance`: the formats of `X-Volt-Timed` in Volt's documentation are not parsed, so requests would be rejected."
   booking-zh: "只有 Volt Connect 账户会收到 `RECEIVED`。`COMPLETED` 仅表示银行已受理指令，仍可能被撤销，因此不入账。不要设置 `tolerance`：网关不解析 Volt 文档中 `X-Volt-Timed` 的格式，请求会被拒绝。"
   key-secrets-zh: "通知密钥"

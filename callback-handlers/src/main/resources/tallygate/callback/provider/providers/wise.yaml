@@ -38,6 +38,8 @@ samples:
 
 page:
   support: signature-only
+  refunds: not-sent
+  chargebacks: not-sent
   key-public-key-zh: "Wise 为该环境公布的公钥（PEM）；可同时填写多把"
   key-test-private-key-zh: "自备的 RSA 密钥，仅用于生成测试回调"
   retries-for: 14d

@@ -45,7 +45,10 @@ events:
     - { when: { "event:type": "refund.refunded" }, kind: refunded, reference: "json:/refund/id" }
   merchant: json:/merchantId
   payment: "json:/payment/id"
+  unbooked: [{ "event:type": payment.paid_increment }]
   ping: [{ "event:type": payment.test }]
+  no-movement:
+    - { "event:type": ["refund.created", "refund.pending_approval", "refund.cancelled", "refund.captured", "payment.refunded"] }
 
 answers:
   success: { status: 200 }
@@ -63,8 +66,10 @@ samples:
 
 page:
   support: payment-only
-  booking-en: "`payment.captured` and `payment.paid` report the same money. Both are delivered with their own `effectKey` and the full `amountMinor`; the second has a `deltaMinor` of 0. Chargebacks and `payment.paid_increment` are not booked."
-  booking-zh: "`payment.captured` 与 `payment.paid` 报告同一笔款项。两者都会投递，各带自己的 `effectKey` 和完整的 `amountMinor`，后入账者的 `deltaMinor` 为 0。拒付和 `payment.paid_increment` 不入账。"
+  refunds: booked
+  chargebacks: reported
+  booking-en: "`payment.captured` and `payment.paid` report the same money. Both are delivered with their own `effectKey` and the full `amountMinor`; the second has a `deltaMinor` of 0. Chargebacks and `payment.paid_increment` are reported."
+  booking-zh: "`payment.captured` 与 `payment.paid` 报告同一笔款项。两者都会投递，各带自己的 `effectKey` 和完整的 `amountMinor`，后入账者的 `deltaMinor` 为 0。拒付和 `payment.paid_increment` 只报告。"
   subscribe: "payment.captured, payment.paid, payment.reversed, refund.refunded"
   key-secrets-by-id-zh: "按 key id 的 webhook 密钥，见 Configuration Center"
   dashboard-en: Configuration Center › Webhooks; key id and secret are shown there. The URL is verified at once by a GET.

@@ -23,7 +23,7 @@ events:
   status: json:/eventDetails/type
   biz-type:
     - { when: { "json:/eventDetails/type": ["*efund*"] }, value: text:refund }
-    - { when: { "json:/eventDetails/type": ["dispute*", "chargeback*"] }, value: text:dispute }
+    - { when: { "json:/eventDetails/type": ["dispute*", "chargeback*", chargedBack, informationRequested] }, value: text:dispute }
   amount: { value: ["json:/eventDetails/amount/value", "json:/eventDetails/amount"], currency: ["json:/eventDetails/amount/currency", "json:/eventDetails/amount/currencyCode"], unit: minor }
   time: { value: "json:/eventTimestamp", unit: iso }
   digest: ["json:/eventDetails"]
@@ -33,7 +33,14 @@ events:
     - { when: { "event:type": "settlementFailed", "json:/eventDetails/classification": ["payment", ""] }, kind: payment-reversed, reference: "json:/eventId", reverses: "text:captured:*" }
     - { when: { "event:type": "sentForRefund", "json:/eventDetails/classification": ["payment", ""] }, kind: refunded, reference: "json:/eventId" }
     - { when: { "event:type": "refundFailed", "json:/eventDetails/classification": ["payment", ""] }, kind: refund-reversed, reference: "json:/eventId", reverses: "text:refunded:*" }
+    - { when: { "event:type": chargedBack }, kind: charged-back, reference: "json:/eventId" }
+    - { when: { "event:type": chargebackReversed }, kind: chargeback-reversed, reference: "json:/eventId", reverses: "text:charged-back:*" }
   payment: ["event:transaction", "event:order"]
+  # Some events of a payment have no downstreamReference.
+  references: event:order
+  no-movement:
+    # "refunded" confirms an earlier sentForRefund.
+    - { "event:type": ["refunded", "informationRequested", "disputeExpired"] }
 
 answers:
   # Not acknowledging delays or loses later events (developer.worldpay.com/products/events).
@@ -45,8 +52,10 @@ samples:
     body: '{"eventId":"${event}","eventTimestamp":"${day}T00:00:00.000Z","eventDetails":{"classification":"payment","downstreamReference":"${transaction}","transactionReference":"${order}","type":"${type}","amount":{"value":${amount},"currency":"${currency}"},"date":"${day}"}}'
 
 page:
-  support: payment-only
-  subscribe: "sentForSettlement, settlementFailed, sentForRefund, refundFailed"
+  support: lifecycle
+  refunds: booked
+  chargebacks: booked
+  subscribe: "sentForSettlement, settlementFailed, sentForRefund, refundFailed, chargedBack"
   key-secrets-zh: "事件签名密钥，通常为十六进制"
   dashboard-en: Worldpay sets the events URL up; ask for event signing and the secret.
   dashboard-zh: 由 Worldpay 配置事件 URL；请申请事件签名与密钥。

@@ -56,6 +56,8 @@ samples:
 
 page:
   support: lifecycle
+  refunds: booked
+  chargebacks: not-sent
   subscribe: "invoice, payment.capture, payment.succeeded, ewallet.capture, qr.payment, refund.succeeded, ewallet.refund, ewallet.void"
   booking-en: "A refund takes the order of its payment. Multiple partial captures of one payment are not supported."
   booking-zh: "退款沿用原支付的订单号。不支持同一笔支付的多次部分请款。"

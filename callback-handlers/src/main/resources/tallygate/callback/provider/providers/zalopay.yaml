@@ -41,6 +41,10 @@ samples:
 
 page:
   support: payment-only
+  reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
+  reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"
+  refunds: not-sent
+  chargebacks: not-sent
   key-secrets-zh: "应用的 key2（key1 用于签名请求）"
   retries-for: 1h
   dashboard-en: the callback_url of each order, or the application's in the merchant portal.

@@ -40,6 +40,8 @@ samples:
 
 page:
   support: payment-only
+  refunds: reported
+  chargebacks: not-sent
   key-secrets-zh: "终端的 IPN 密钥"
   dashboard-en: the terminal's settings › IPN URL and secret.
   dashboard-zh: 在终端设置中填写 IPN URL 并查看密钥。

@@ -14,8 +14,10 @@ import static tallygate.callback.provider.code.TestEndpoint.sample;
 import static tallygate.callback.provider.code.TestEndpoint.withBody;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -137,8 +139,33 @@ class FieldSignaturesTest {
 
     @Test
     void rejectsUnknownRedsysSignatureVersion() {
-        RawRequest request = changed(REDSYS.genuineRequest(), "HMAC_SHA256_V1", "HMAC_SHA512_V2");
+        RawRequest request = changed(REDSYS.genuineRequest(), "HMAC_SHA256_V1", "HMAC_SHA1_V1");
         assertThat(REDSYS.refusal(request)).isEqualTo(Reason.ALGORITHM_NOT_ALLOWED);
+    }
+
+    /** Redsys's guide derives this HMAC key from its public test key and the order 1234567890. */
+    @Test
+    void acceptsRedsysSha512Signature() {
+        TestEndpoint redsys = TestEndpoint.of("redsys").with("secrets", "sq7HjrUOBfKmC576ILgskD5srU870gJ7");
+        var base64 = Base64.getUrlEncoder().withoutPadding();
+        String parameters = base64.encodeToString(
+                "{\"Ds_Order\":\"1234567890\",\"Ds_Response\":\"0000\",\"Ds_TransactionType\":\"0\"}"
+                        .getBytes(StandardCharsets.UTF_8));
+        byte[] signature = Hmac.Hash.SHA512
+                .keyed("RWt3/IPTzYRMXsQtkiGRKg==".getBytes(StandardCharsets.UTF_8))
+                .of(parameters.getBytes(StandardCharsets.UTF_8));
+        RawRequest request = TestRequests.form(
+                URL,
+                Map.of(
+                        "Ds_SignatureVersion",
+                        "HMAC_SHA512_V2",
+                        "Ds_MerchantParameters",
+                        parameters,
+                        "Ds_Signature",
+                        base64.encodeToString(signature)),
+                StandardCharsets.UTF_8);
+        assertThat(redsys.event(request).effect()).map(PaymentEvent.Effect::key).contains("paid:1234567890");
+        assertThat(redsys.with("secrets", "A".repeat(32)).refusal(request)).isEqualTo(Reason.SIGNATURE_MISMATCH);
     }
 
     @Test

@@ -71,8 +71,8 @@ record PageText(Language language, ProviderNotes notes) {
                             notes.support() == ProviderNotes.Support.SIGNATURE_ONLY
                                     ? say("Subscribe to the events that your receiver needs.", "请订阅接收方需要的事件。")
                                     : say(
-                                            "Send all payment and refund notifications to this URL.",
-                                            "请把所有支付与退款通知发送到此 URL。"))
+                                            "Send all of the provider's notifications to this URL.",
+                                            "请把该渠道的所有通知发送到此 URL。"))
                     .append("\n\n");
             return;
         }
@@ -106,7 +106,8 @@ record PageText(Language language, ProviderNotes notes) {
                 ? Optional.of(recipe.recipe().events())
                 : Optional.empty();
         heading(out, "Order number", "订单号");
-        String fields = rule.map(events -> Stream.of(
+        String fields = rule.filter(_ -> !notes.page().containsKey("order"))
+                .map(events -> Stream.of(
                                 events.fields().order(), events.overrides().order())
                         .flatMap(choice -> choice.alternatives().stream())
                         .map(alternative -> alternative.value().written())
@@ -129,11 +130,18 @@ record PageText(Language language, ProviderNotes notes) {
         if (notes.support() == ProviderNotes.Support.SIGNATURE_ONLY) {
             out.append(say("None is booked.\n\n", "均不入账。\n\n"));
         } else {
-            rule.ifPresent(events -> effects(out, events));
+            rule.filter(events -> !events.effects().isEmpty()).ifPresent(events -> effects(out, events));
         }
         if (!text("booking").isEmpty()) {
             out.append(text("booking")).append("\n\n");
         }
+        if (!text("reconciliation-only").isEmpty()) {
+            out.append("**").append(text("reconciliation-only")).append("**\n\n");
+        }
+        out.append(say(
+                "A refund or dispute that is not booked opens a discrepancy. See [what each provider"
+                        + " books](README.md).\n\n",
+                "未入账的退款或争议会产生一条差异记录。参见[各渠道的入账范围](README.md)。\n\n"));
         if (definition.keys().stream().anyMatch(key -> key.name().equals("trust-unsigned-fields"))) {
             out.append(say(
                     "This provider does not sign every field that booking relies on: someone who obtains one"

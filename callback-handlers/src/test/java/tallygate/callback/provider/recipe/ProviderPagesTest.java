@@ -51,7 +51,7 @@ class ProviderPagesTest {
     void hasNoOrphanedPages(PageText.Language language) throws IOException {
         try (Stream<Path> pages = Files.list(page(language, "x").getParent())) {
             assertThat(pages.map(page -> page.getFileName().toString().replace(".md", "")))
-                    .allMatch(providers.names()::contains);
+                    .allMatch(name -> name.equals("README") || providers.names().contains(name));
         }
     }
 
@@ -60,6 +60,7 @@ class ProviderPagesTest {
         for (String name : providers.names()) {
             ProviderNotes notes = providers.notes(name).orElseThrow();
             assertThat(notes.page().get("support")).as(name).isIn("lifecycle", "payment-only", "signature-only");
+            assertThat(notes.page()).as(name).containsKeys("refunds", "chargebacks");
             assertThat(notes.sources()).as(name).isNotEmpty();
             for (String what : List.of("dashboard", "retries", "proven")) {
                 assertThat(notes.text(what, "en")).as("%s %s", name, what).isNotBlank();

@@ -29,6 +29,8 @@ public final class PlainPayloads {
                 case "douyin-mini" -> List.of(DouyinMini.event(type, JsonReader.read(body), body));
                 case "ecpay" -> List.of(EcpayEvents.form(Forms.normalizeNames(form(body), EcpayEvents.READ), body));
                 case "jdpay" -> List.of(JdPay.event(XmlReader.read(body), body));
+                case "paddle-classic" -> List.of(PaddleClassic.event(form(body), body));
+                case "phonepe" -> List.of(PhonePeEvents.webhook(JsonReader.read(body), body, true));
                 case "paypal" -> List.of(PayPalEvents.read(JsonReader.read(body), body, false, options));
                 case "paypal-ipn" -> List.of(PayPalIpn.claim(form(body), body));
                 case "paytm" -> {
@@ -49,7 +51,7 @@ public final class PlainPayloads {
                     type.equals("refund")
                             ? List.of(WechatPayV2Events.refund(XmlReader.read(body), body))
                             : WechatPayV2Events.payments(XmlReader.read(body), body);
-                case "wechatpay-v3", "douyinpay" ->
+                case "wechatpay-v3", "wechatpay-v3-sm", "douyinpay" ->
                     WechatPayV3Events.read(JsonReader.read("{\"event_type\":\"" + type + "\"}"), body, options);
                 default -> throw new IllegalArgumentException("no payload reader for " + provider);
             };

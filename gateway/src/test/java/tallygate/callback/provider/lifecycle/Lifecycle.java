@@ -15,6 +15,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Binding;
+import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.code.PlainPayloads;
@@ -47,7 +48,9 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
             "midtrans",
             "xendit",
             "ecpay",
-            "others");
+            "others",
+            "disputes",
+            "unbooked");
     private static final Providers PROVIDERS = Providers.builtIn();
 
     /**
@@ -109,11 +112,14 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
         }
         Map<String, Credentials.Value> keys = new HashMap<>();
         String secret = "00".repeat(32);
-        if (PROVIDERS.named(provider).orElseThrow().keys().stream()
-                .anyMatch(key -> key.name().equals("secrets"))) {
-            keys.put("secrets", new Credentials.Value.Text(secret));
-        } else {
-            keys.put("secrets-by-id", new Credentials.Value.TextMap(Map.of("1", secret)));
+        for (CredentialKey key : PROVIDERS.named(provider).orElseThrow().keys()) {
+            if (key.isRequired() || key.name().startsWith("secrets")) {
+                keys.put(
+                        key.name(),
+                        key.kind().isById()
+                                ? new Credentials.Value.TextMap(Map.of("1", secret))
+                                : new Credentials.Value.Text(secret));
+            }
         }
         endpoint.properties()
                 .forEach(key -> keys.put(

@@ -50,7 +50,7 @@ class LifecycleTest {
         if (!event.hold().isEmpty()) {
             return event.hold();
         }
-        return event.effect().map(PaymentEvent.Effect::key).orElse("none")
+        return event.effect().map(PaymentEvent.Effect::key).orElse(event.facts().unbooked() ? "reported" : "none")
                 + (event.amountMinor().isPresent() ? " " + event.amountMinor().getAsLong() : "");
     }
 }

@@ -8,7 +8,7 @@
       type: "TRANSACTION.SUCCESS"
       stored: "f4bbb33b sha256:6f17c9f858be0cbdda0ef323e6390f5fe9a117dc5506951c1210813f96f23f3a"
     - body: '{"mchid":"19","out_trade_no":"A-7","transaction_id":"421","refund_id":"501","refund_status":"ABNORMAL","amount":{"total":9000,"refund":1000}}'
-      expect: "none 1000"
+      expect: "reported 1000"
       type: "REFUND.ABNORMAL"
       stored: "57b7f8df sha256:f891119b2693486e4ac9da2cb4db0aa2c22bfa5d10e6ce4f35a8ebd078a9b31d"
     - body: '{"mchid":"19","out_trade_no":"A-7","transaction_id":"421","refund_id":"501","refund_status":"SUCCESS","amount":{"total":9000,"refund":1000}}'

@@ -269,8 +269,10 @@
       expect: "none 9000"
     - body: '{"ds_order":"A-7","ds_transactiontype":"2","ds_response":"0900","ds_authorisationcode":"55","ds_amount":"7000","ds_currency":"978"}'
       expect: "captured:A-7 7000"
-    - body: '{"ds_order":"A-7","ds_transactiontype":"3","ds_response":"0900","ds_authorisationcode":"55","ds_amount":"1000","ds_currency":"978"}'
-      expect: "refunded:A-7:55 1000"
+    - body: '{"ds_order":"A-7","ds_transactiontype":"3","ds_response":"0900","ds_authorisationcode":"55","ds_amount":"500","ds_currency":"978","ds_date":"01/03/2026","ds_hour":"10:00"}'
+      expect: "refunded:A-7:55:010320261000:500 500"
+    - body: '{"ds_order":"A-7","ds_transactiontype":"3","ds_response":"0900","ds_authorisationcode":"55","ds_amount":"500","ds_currency":"978","ds_date":"01/03/2026","ds_hour":"10:25"}'
+      expect: "refunded:A-7:55:010320261025:500 500"
 - name: underpayment and full refund
   provider: tpay
   net: { "A-7": 0 }

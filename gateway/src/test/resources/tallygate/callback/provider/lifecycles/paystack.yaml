@@ -16,5 +16,5 @@
       expect: "refunded:72 2000"
       stored: "7e9f0c67 sha256:dd3f837b01f029041038126005c38244124f360e4a71bce1c59003acaa694529"
     - body: '{"event":"charge.dispute.create","data":{"id":9,"refund_amount":50000,"currency":"XOF","transaction":{"id":41,"reference":"A-7","amount":900000}}}'
-      expect: "none 500"
+      expect: "reported 500"
       stored: "977620bb charge.dispute.create:9"

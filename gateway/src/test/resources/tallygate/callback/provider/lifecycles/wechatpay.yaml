@@ -8,7 +8,7 @@
       type: "TRANSACTION.SUCCESS"
       stored: "d5575356 sha256:0eacb11d15ede5437e5bf53ea9d0baa87ca65995add93ea1289db47b6e642522"
     - body: '{"sp_mchid":"19","sub_mchid":"22","out_trade_no":"A-7","transaction_id":"421","refund_id":"501","refund_status":"ABNORMAL","amount":{"total":9000,"refund":1000}}'
-      expect: "none 1000"
+      expect: "reported 1000"
       type: "REFUND.ABNORMAL"
       stored: "db93579f sha256:793ac15cfcae981254b8c2dc89cd4bc6f7c68fe091f18c19d67c452dff723c0b"
     - body: '{"sp_mchid":"19","sub_mchid":"22","out_trade_no":"A-7","transaction_id":"421","refund_id":"501","refund_status":"SUCCESS","amount":{"total":9000,"refund":1000}}'

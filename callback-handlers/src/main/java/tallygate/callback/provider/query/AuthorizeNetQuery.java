@@ -1,0 +1,128 @@
+package tallygate.callback.provider.query;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.callback.EffectKind;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
+import tallygate.callback.outbound.OutboundRequest;
+import tallygate.callback.provider.QueryTools;
+import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.read.JsonReader;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.JsonWriter;
+import tallygate.callback.provider.read.UnreadableException;
+
+/**
+ * Completes Authorize.Net's refund and void webhooks. A refund's webhook does not name its payment, and a void's does not
+ * say whether a payment or a refund was voided.
+ */
+record AuthorizeNetQuery(Api api, String loginId, String transactionKey) implements StateQuery {
+    private static final String REFUND = "net.authorize.payment.refund.created";
+    private static final String VOID = "net.authorize.payment.void.created";
+
+    /** Invalid credentials, an inactive account, and a disabled Transaction Details API. */
+    private static final Set<String> ACCESS_DENIED = Set.of("E00005", "E00006", "E00007", "E00008", "E00011");
+
+    static final QueryDefinition DEFINITION = new QueryDefinition(
+            "authorizenet",
+            List.of(
+                    QueryDefinition.plain("api-login-id", "the API login id, used to query refunds and voids"),
+                    QueryDefinition.secret("transaction-key", "the transaction key of that login")),
+            keys -> {
+                Api api = keys.api("https://api.authorize.net", "https://apitest.authorize.net");
+                return keys.has("api-login-id", "transaction-key")
+                        ? Queries.of(
+                                new AuthorizeNetQuery(api, keys.text("api-login-id"), keys.text("transaction-key")))
+                        : Queries.NONE;
+            });
+
+    @Override
+    public boolean completes(PaymentEvent signed) {
+        return signed.effect().isPresent()
+                && (signed.eventType().equals(REFUND) || signed.eventType().equals(VOID));
+    }
+
+    @Override
+    public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
+        if (subject.claimed().isEmpty()) {
+            return new Found.NotAskable("Authorize.Net is queried only to complete a webhook");
+        }
+        PaymentEvent webhook = subject.claimed().getFirst();
+        // The API validates the order of the members.
+        String body = "{\"getTransactionDetailsRequest\":{\"merchantAuthentication\":{\"name\":" + quoted(loginId)
+                + ",\"transactionKey\":" + quoted(transactionKey) + "},\"transId\":" + quoted(webhook.providerTxnId())
+                + "}}";
+        return ApiResult.state(
+                OutboundRequest.post(api.at("/xml/v1/request.api"), "application/json", body),
+                tools,
+                response -> read(response, webhook));
+    }
+
+    private static String quoted(String text) {
+        return JsonWriter.write(new JsonValue.Text(text));
+    }
+
+    private static Found read(ApiResult.Response response, PaymentEvent webhook) throws UnreadableException {
+        // Responses begin with a byte order mark.
+        JsonValue details = JsonReader.read(new String(response.body(), StandardCharsets.UTF_8).replace("\uFEFF", ""));
+        String id = webhook.providerTxnId();
+        // The signed webhook proves that the transaction exists, so "not found" is retried too.
+        if (!details.scalarAt("/transaction/transId").equals(id)) {
+            String code = JsonFields.errorCode(details.scalarAt("/messages/message/0/code"));
+            return ACCESS_DENIED.contains(code)
+                    ? Found.Failed.misconfigured("Authorize.Net returned " + code
+                            + "; check the credentials and enable the Transaction Details API")
+                    : Found.Failed.later("Authorize.Net returned HTTP " + response.status() + " " + code
+                            + " without the transaction");
+        }
+        boolean isRefund = details.scalarAt("/transaction/transactionType").equals("refundTransaction");
+        return isRefund
+                ? new Found.Known(
+                        Standing.PAID_THEN_REFUNDED,
+                        List.of(refund(webhook, details.scalarAt("/transaction/refTransId"))))
+                : new Found.Known(Standing.ENDED_UNPAID, List.of(webhook));
+    }
+
+    /** Keeps the webhook's id and digest, so that it stays a duplicate of an event stored without API keys. */
+    private static PaymentEvent refund(PaymentEvent webhook, String payment) {
+        String id = webhook.providerTxnId();
+        boolean isVoid = webhook.eventType().equals(VOID);
+        PaymentFacts facts = webhook.facts();
+        return new PaymentEvent(
+                webhook.eventId(),
+                webhook.eventType(),
+                "refund",
+                webhook.bizId(),
+                id,
+                webhook.amount(),
+                webhook.amountMinor(),
+                webhook.currency(),
+                webhook.status(),
+                webhook.occurredAt(),
+                isVoid ? Optional.of(new PaymentEvent.Effect(EffectKind.REFUND_REVERSED.code(), id)) : webhook.effect(),
+                webhook.digest(),
+                webhook.content(),
+                webhook.hold(),
+                new PaymentFacts(
+                        payment.isEmpty() ? id : payment,
+                        List.of(id),
+                        false,
+                        facts.basis(),
+                        isVoid ? EffectKind.REFUNDED.code() + ":" + id : "",
+                        0,
+                        facts.mode(),
+                        "",
+                        "",
+                        facts.orderRank(),
+                        false));
+    }
+
+    /** Omits the credentials. */
+    @Override
+    public String toString() {
+        return "AuthorizeNetQuery[" + api.base() + "]";
+    }
+}

@@ -1,0 +1,107 @@
+package tallygate.callback.provider.query;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import tallygate.callback.EffectKind;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.outbound.OutboundRequest;
+import tallygate.callback.provider.QueryTools;
+import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.read.AmountUnit;
+import tallygate.callback.provider.read.Amounts;
+import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.JsonReader;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.HashAlgorithm;
+import tallygate.signature.RawRequest;
+
+/** Confirms PayU India's refund callback, which has no hash, with the Check Refund Status API. */
+record PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnabled) implements StateQuery {
+    private static final String COMMAND = "check_action_status_txnid";
+    private static final String ENABLE = "confirm-refunds";
+
+    static final QueryDefinition DEFINITION = new QueryDefinition(
+            "payu-india",
+            List.of(QueryDefinition.plain(
+                    ENABLE, "true confirms refund callbacks with PayU's API, using the first salt; default false")),
+            keys -> Queries.of(new PayuIndiaQuery(
+                    keys.api("https://info.payu.in", "https://test.payu.in"),
+                    keys.text("merchant-key"),
+                    keys.credentials().texts("secrets").stream().findFirst().orElse(""),
+                    keys.text(ENABLE).equals("true"))));
+
+    @Override
+    public Optional<PaymentEvent> unsignedClaim(RawRequest request) {
+        try {
+            JsonValue callback = JsonReader.read(request.body());
+            String id = callback.scalarAt("/request_id");
+            return callback.scalarAt("/action").equals("refund")
+                            && callback.scalarAt("/key").equals(merchantKey)
+                            && id.matches("[0-9]{1,30}")
+                    ? Optional.of(new EventDraft(id)
+                            .transaction(id)
+                            .order(callback.scalarAt("/merchantTxnId"))
+                            .build(request.body()))
+                    : Optional.empty();
+        } catch (UnreadableException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
+        if (subject.claimed().isEmpty()) {
+            return new Found.NotAskable("PayU India is queried only to confirm a refund callback");
+        }
+        if (!isEnabled) {
+            return Found.Failed.misconfigured(
+                    "a refund was announced, but PayU does not sign refund callbacks; set " + ENABLE + ": true");
+        }
+        String id = subject.transactionId();
+        String hash = HashAlgorithm.SHA512.hex(
+                String.join("|", merchantKey, COMMAND, id, salt).getBytes(StandardCharsets.UTF_8));
+        String form = "key=" + Api.encoded(merchantKey) + "&command=" + COMMAND + "&var1=" + Api.encoded(id) + "&hash="
+                + hash;
+        return ApiResult.state(
+                OutboundRequest.post(
+                        api.at("/merchant/postservice.php?form=2"), "application/x-www-form-urlencoded", form),
+                tools,
+                response -> read(response, id));
+    }
+
+    private static Found read(ApiResult.Response response, String id) throws UnreadableException {
+        JsonValue result = response.json();
+        String details = "/transaction_details/" + id;
+        // PayU's samples nest the refund under its id twice, its schema once.
+        String refund = result.scalarAt(details + "/action").isEmpty() ? details + "/" + id : details;
+        if (result.scalarAt(details).startsWith("No action status found")) {
+            return new Found.NoSuch("PayU has no such refund request");
+        }
+        if (!result.scalarAt(refund + "/action").equals("refund")) {
+            return result.scalarAt("/msg").contains("Invalid Hash")
+                    ? Found.Failed.misconfigured("PayU rejects the merchant key or the first salt")
+                    : Found.Failed.later("PayU returned HTTP " + response.status() + " without the refund");
+        }
+        String status = result.scalarAt(refund + "/status");
+        boolean isDone = status.equalsIgnoreCase("success");
+        PaymentEvent event = new EventDraft("refund:" + id + ":" + status)
+                .type("refund")
+                .bizType("refund")
+                .transaction(id)
+                .status(status)
+                .payment(result.scalarAt(refund + "/mihpayid"))
+                .amount(result.scalarAt(refund + "/amt"), Amounts.in(AmountUnit.MAJOR), "INR")
+                .effect(EffectKind.REFUNDED, isDone ? id : "")
+                .movesNoMoneyIf(status.equalsIgnoreCase("in progress"))
+                .build(response.body());
+        return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
+    }
+
+    /** Omits the salt. */
+    @Override
+    public String toString() {
+        return "PayuIndiaQuery[" + api.base() + "]";
+    }
+}
