@@ -24,6 +24,7 @@ import tallygate.config.value.DurationText;
  * @param runMax interrupts a call if the handler's own timeouts fail
  * @param events event type patterns and {@code effect:KIND} entries; empty selects every event
  * @param orderWait how long a money effect without an order waits for another event to name one
+ * @param siblingWait the same where another event usually does name it
  * @param care priority, circuit breaker, ordering and probes
  * @param bizTypes overrides by business type
  */
@@ -36,6 +37,7 @@ public record RouteConfig(
         Effects effects,
         List<String> events,
         Duration orderWait,
+        Duration siblingWait,
         CareConfig care,
         RetryConfig retry,
         EarlyConfig early,
@@ -68,6 +70,7 @@ public record RouteConfig(
             .since("0.2.0");
     private static final Duration SAGA_ORDER_WAIT = Duration.ofMinutes(5);
 
+    private static final Duration SIBLING_WAIT = Duration.ofSeconds(10);
     private static final Duration DEFAULT_RUN_MAX = Duration.ofMinutes(1);
 
     private static final Group BIZ_TYPE = Group.of(
@@ -133,11 +136,9 @@ public record RouteConfig(
         Duration runMax = section.optional(RUN_MAX, () -> runMax(handler));
         Effects effects = section.value(EFFECTS);
         List<String> events = section.optional(EVENTS).orElse(List.of());
-        Duration orderWait = section.optional(
-                ORDER_WAIT,
-                () -> handler.filter(SagaHandlerConfig.class::isInstance).isPresent()
-                        ? SAGA_ORDER_WAIT
-                        : Duration.ZERO);
+        boolean isSaga = handler.filter(SagaHandlerConfig.class::isInstance).isPresent();
+        Duration siblingWait = section.optional(ORDER_WAIT, () -> isSaga ? SAGA_ORDER_WAIT : SIBLING_WAIT);
+        Duration orderWait = isSaga ? siblingWait : section.optional(ORDER_WAIT).orElse(Duration.ZERO);
         CareConfig care = CareConfig.from(section);
         RetryConfig retry = section.one("retry", RetryConfig::from);
         EarlyConfig early = section.one("early", EarlyConfig::from);
@@ -153,6 +154,7 @@ public record RouteConfig(
                         effects,
                         events,
                         orderWait,
+                        siblingWait,
                         care,
                         retry,
                         early,

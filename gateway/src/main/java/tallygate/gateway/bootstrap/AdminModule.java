@@ -73,6 +73,7 @@ import tallygate.gateway.admin.web.AdminDispatcher;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.AdminRouter;
 import tallygate.gateway.admin.web.PendingForms;
+import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.LocalStatementService;
 import tallygate.gateway.bootstrap.factory.OidcFactory;
@@ -89,6 +90,7 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkPlans;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.ReplayPlanner;
+import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaStarter;
@@ -249,7 +251,7 @@ public final class AdminModule {
                         stores.admin(),
                         tasks,
                         stores.probes(),
-                        stores.payments(),
+                        orderLedger(),
                         this::facts,
                         routeStatus)
                 .routes());
@@ -277,8 +279,8 @@ public final class AdminModule {
         routes.addAll(new ShopApi(submissions, results, stores.arrivals()).routes());
         routes.addAll(new LanesApi(stores.lanes(), stores.nodes(), stores.probes()).routes());
         LocalStatementService statements = new LocalStatementService(reconciliation, stores, ids, runtime);
-        routes.addAll(new PaymentsApi(stores.payments(), PaymentModule.backfill(reconciliation, stores, ids, runtime))
-                .routes());
+        routes.addAll(
+                new PaymentsApi(orderLedger(), PaymentModule.backfill(reconciliation, stores, ids, runtime)).routes());
         routes.addAll(new OrdersApi(stores.orders()).routes());
         routes.addAll(
                 new StatementsApi(statements, stores.statements(), stores.fetches(), stores.inquiries()).routes());
@@ -333,5 +335,10 @@ public final class AdminModule {
     private static ConfigSummary.RouteFact fact(RouteConfig route) {
         String handler = route.handler().getClass().getSimpleName().replace("HandlerConfig", "");
         return new ConfigSummary.RouteFact(route.name(), handler, route.concurrency());
+    }
+
+    private OrderLedger orderLedger() {
+        return PaymentModule.orders(
+                new ConfiguredBookingContext(reconciliation::config, reconciliation::bound), stores, ids);
     }
 }

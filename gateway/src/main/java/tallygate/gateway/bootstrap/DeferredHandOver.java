@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.NewTask;
 
 /** Reports no capacity until the worker has started, because the listener opens before the database is available. */
 final class DeferredHandOver implements HandOver {
@@ -28,6 +29,19 @@ final class DeferredHandOver implements HandOver {
     @Override
     public void give(List<LeasedTask> tasks, Duration heldFor) {
         opened().give(tasks, heldFor);
+    }
+
+    @Override
+    public boolean booksPayments() {
+        return true;
+    }
+
+    @Override
+    public void book(List<NewTask> tasks) {
+        HandOver now = worker;
+        if (now != null) {
+            now.book(tasks);
+        }
     }
 
     private HandOver opened() {

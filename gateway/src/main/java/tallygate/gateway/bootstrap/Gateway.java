@@ -29,6 +29,7 @@ import tallygate.gateway.admin.Health;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.admin.Management.Reload;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
+import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
 import tallygate.gateway.bootstrap.factory.ForwardingFactory;
@@ -37,6 +38,7 @@ import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.bootstrap.factory.WorkRouteFactory;
+import tallygate.gateway.bootstrap.jobs.BookingJobs;
 import tallygate.gateway.bootstrap.jobs.MaintenanceJobs;
 import tallygate.gateway.http.HttpListener;
 import tallygate.gateway.ingest.CallbackIntake;
@@ -48,6 +50,7 @@ import tallygate.gateway.node.NodeLease;
 import tallygate.gateway.node.NodeMembership;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.node.ProcessInfo;
+import tallygate.gateway.payment.Booker;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
 import tallygate.gateway.task.StoreException;
@@ -81,6 +84,7 @@ public final class Gateway {
     private volatile EndpointBindings bindings;
     private volatile @Nullable HttpListener listener;
     private volatile @Nullable Worker worker;
+    private volatile @Nullable BookingJobs bookingJobs;
     private volatile @Nullable MaintenanceJobs maintenance;
     private volatile boolean isWarmingUp;
     private volatile boolean isDraining;
@@ -110,7 +114,7 @@ public final class Gateway {
                 alerts.database());
         this.certificates = new CertificateModule(config.dataDir(), runtime, this::certificatesChanged);
         this.intake = new CallbackIntake(
-                () -> stores.intake("writer", node::newId),
+                () -> stores.webhookIntake("writer", node::newId),
                 stores.rejected(),
                 stores.duplicates(),
                 handOver,
@@ -171,7 +175,18 @@ public final class Gateway {
         worker = started;
         setSuspended(clock.isSkewed());
         started.start();
-        handOver.open(started.handOver());
+        var booking = new BookingJobs(
+                stores,
+                new ConfiguredBookingContext(reconciliation::config, reconciliation::bound),
+                node::newId,
+                new Booker.Delivery(
+                        started.handOver(),
+                        lease.incarnation(),
+                        loaded.config().work().lease()),
+                runtime);
+        bookingJobs = booking;
+        booking.start();
+        handOver.open(booking);
 
         var jobs = new MaintenanceJobs(stores, reconciliation, node::newId, runtime);
         maintenance = jobs;
@@ -296,6 +311,7 @@ public final class Gateway {
                         config,
                         reconciliation,
                         stores,
+                        node::newId,
                         runtime),
                 config.endpoints(),
                 bound.providers());
@@ -362,6 +378,10 @@ public final class Gateway {
         }
         certificates.stop();
         intake.drain(ingestBudget.remaining());
+        BookingJobs booking = bookingJobs;
+        if (booking != null) {
+            booking.drain();
+        }
         Optional.ofNullable(maintenance).ifPresent(MaintenanceJobs::close);
         TimeLeft workerBudget = new TimeLeft(runtime.nanos(), wait);
         Worker current = worker;

@@ -5,9 +5,12 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
+import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.DeliveryPreparer;
+import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.payment.ProviderAmounts;
 import tallygate.gateway.reconcile.Backfill;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -25,9 +28,11 @@ public final class PaymentModule {
             GatewayConfig config,
             ReconciliationFactory accounts,
             MySqlStores stores,
+            Supplier<TaskId> newIds,
             RuntimeContext runtime) {
         var preparer = new DeliveryPreparer(
-                stores.payments(),
+                stores.payments(new ConfiguredBookingContext(accounts::config, accounts::bound), newIds),
+                stores.admin(),
                 new ProviderAmounts(accounts::bound, ReconciliationFactory.tools(runtime)),
                 stores.discrepancies(),
                 runtime.alerts());
@@ -35,12 +40,15 @@ public final class PaymentModule {
                 .map(route -> {
                     RouteConfig settings =
                             Objects.requireNonNull(config.routes().get(route.name()));
-                    var handler = new PreparingHandler(
-                            route.handler(), preparer, settings.orderWait(), settings.sendsOriginal());
+                    var handler = new PreparingHandler(route.handler(), preparer, settings.sendsOriginal());
                     return new WorkRoute(
                             route.name(), route.version(), handler, route.policy(), route.limits(), route.rules());
                 })
                 .toList();
+    }
+
+    static OrderLedger orders(BookingContext context, MySqlStores stores, Supplier<TaskId> newIds) {
+        return new OrderLedger(stores.ledger(), stores.payments(context, newIds));
     }
 
     public static Backfill backfill(

@@ -86,8 +86,9 @@ final class BatchBuilder {
             return new Start.Later(UnsignedNotifications.WINDOW);
         }
         PaymentInfo payment = pending.row.routed().payment();
-        if (payment.has(Flag.IGNORED) || payment.has(Flag.LATEST_STATE)) {
-            // The store decides on the status or the effect key of these, so they cannot be handed over from memory.
+        boolean isPayment =
+                !pending.row.routed().effectKey().isEmpty() || !payment.ids().isEmpty();
+        if (payment.has(Flag.IGNORED) || (isPayment && handOver.booksPayments())) {
             return new Start.Due();
         }
         return reserveCapacity(pending.route()) ? new Start.Leased() : new Start.Due();

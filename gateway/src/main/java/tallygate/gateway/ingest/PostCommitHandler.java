@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.NewTask;
 
 /** After COMMIT has returned: caches, counts, acknowledges and hands over to the worker, in that order. */
 final class PostCommitHandler {
@@ -44,10 +45,14 @@ final class PostCommitHandler {
      */
     void committed(Batch batch, List<Insertion> committed, int generation) {
         List<LeasedTask> toRun = new ArrayList<>();
+        List<NewTask> toBook = new ArrayList<>();
         Instant now = clock.instant();
         for (int i = 0; i < committed.size(); i++) {
             cacheAndCount(batch.rows().get(i), committed.get(i), generation);
             collectForHandOver(batch.rows().get(i), committed.get(i), now, toRun);
+            if (committed.get(i) instanceof Insertion.Unbooked(NewTask stored)) {
+                toBook.add(stored);
+            }
         }
         for (int i = 0; i < committed.size(); i++) {
             Receipt receipt = Receipt.of(committed.get(i));
@@ -57,6 +62,9 @@ final class PostCommitHandler {
         }
         if (!toRun.isEmpty()) {
             handOver(toRun, Duration.ofNanos(nanos.getAsLong() - batch.firstSentNanos()));
+        }
+        if (!toBook.isEmpty()) {
+            handOver.book(toBook);
         }
     }
 
@@ -87,7 +95,11 @@ final class PostCommitHandler {
         }
         batchRow.meters.committed(committed, batchRow.isHeld());
         switch (committed) {
-            case Insertion.Fresh _, Insertion.Earlier _, Insertion.Duplicate _, Insertion.EffectTaken _ -> {}
+            case Insertion.Fresh _,
+                    Insertion.Earlier _,
+                    Insertion.Unbooked _,
+                    Insertion.Duplicate _,
+                    Insertion.EffectTaken _ -> {}
             case Insertion.Conflict conflict ->
                 log.warn(
                         "endpoint={} task={} event redelivered with different content; the original stands and a"

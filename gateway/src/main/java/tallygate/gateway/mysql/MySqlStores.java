@@ -44,6 +44,8 @@ import tallygate.gateway.mysql.operations.MySqlOperationsStore;
 import tallygate.gateway.mysql.operations.MySqlRetentionStore;
 import tallygate.gateway.mysql.operations.MySqlRevocationStore;
 import tallygate.gateway.mysql.operations.MySqlTaskImport;
+import tallygate.gateway.mysql.payment.BookingIntakeStore;
+import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.payment.MySqlPaymentStore;
 import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.reconcile.MySqlFetchStore;
@@ -80,6 +82,8 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.RevocationStore;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.reconcile.FetchStore;
@@ -160,13 +164,23 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     /**
-     * An intake store with a dedicated connection.
+     * An intake store with a dedicated connection, which leaves the events of payments in the booking lane.
      *
      * @param newIds replaces an id after a collision
      */
-    public IntakeStore intake(String writer, Supplier<TaskId> newIds) {
+    public IntakeStore webhookIntake(String writer, Supplier<TaskId> newIds) {
         return new MySqlIntakeStore(
                 openDedicated(writer, settings.writerTimeout()), lanes, newIds, cipher, liveAccounts);
+    }
+
+    /** The same, but it also books those events before it returns. */
+    public IntakeStore intake(String writer, Supplier<TaskId> newIds, BookingContext context) {
+        return new BookingIntakeStore(webhookIntake(writer, newIds), payments(context, newIds));
+    }
+
+    /** The same for routes with default settings. */
+    public IntakeStore intake(String writer, Supplier<TaskId> newIds) {
+        return intake(writer, newIds, BookingContext.NONE);
     }
 
     /** A work store with two dedicated connections. */
@@ -190,8 +204,18 @@ public final class MySqlStores implements AutoCloseable {
         return new MySqlIntakeStore(pool, lanes, newIds, cipher, liveAccounts);
     }
 
-    public PaymentStore payments() {
-        return new MySqlPaymentStore(pool, cipher);
+    public PaymentStore payments(BookingContext context, Supplier<TaskId> newIds) {
+        return new MySqlPaymentStore(pool, lanes, cipher, context, newIds);
+    }
+
+    /** A payment store with a dedicated connection, for {@link PaymentStore#bookNew} and {@link PaymentStore#book}. */
+    public PaymentStore booker(BookingContext context, Supplier<TaskId> newIds) {
+        return new MySqlPaymentStore(
+                openDedicated("booker", WORK_TIMEOUT).inTransactions(), lanes, cipher, context, newIds);
+    }
+
+    public LedgerStore ledger() {
+        return new MySqlLedgerStore(pool);
     }
 
     public ArrivalStore arrivals() {

@@ -1,14 +1,9 @@
 package tallygate.gateway.payment;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import tallygate.callback.EffectKind;
-import tallygate.gateway.task.PaymentInfo.Flag;
-import tallygate.gateway.task.TaskStatus;
+import java.util.TreeSet;
 
 /**
  * What the providers have reported for one order in one currency, in minor units. Each sum is net of its reversals.
@@ -27,54 +22,36 @@ public record OrderTotals(
         long unknownAmounts,
         long undelivered,
         long unverified) {
-    /** Counts each effect once, however many routes got it or ignored it. Held events do not count. */
-    public static List<OrderTotals> of(List<PaymentEntry> carriers) {
-        Map<String, PaymentEntry> effects = new HashMap<>();
-        for (PaymentEntry entry : carriers) {
-            if (entry.counts()
-                    && entry.kind().isPresent()
-                    && !entry.info().has(Flag.ADDITIONAL_ROUTE)
-                    && !entry.info().has(Flag.ALREADY_COUNTED)) {
-                effects.merge(
-                        entry.info().has(Flag.WHOLE_PAYMENT)
-                                ? entry.account() + ":captured:" + entry.info().paymentId()
-                                : entry.info().publicKey(entry.effectKey()),
-                        entry,
-                        (one, other) -> one.info().has(Flag.IGNORED) ? other : one);
-            }
-        }
-        return effects.values().stream()
-                .collect(Collectors.groupingBy(PaymentEntry::currency, TreeMap::new, Collectors.toList()))
-                .entrySet()
-                .stream()
-                .map(group -> of(group.getKey(), group.getValue()))
+    /** @param unknownAmounts by currency */
+    static List<OrderTotals> of(List<LedgerRow> entries, Map<String, Long> unknownAmounts) {
+        Set<String> currencies = new TreeSet<>(unknownAmounts.keySet());
+        entries.forEach(entry -> currencies.add(entry.amount().currency()));
+        return currencies.stream()
+                .map(currency -> of(
+                        currency,
+                        entries.stream()
+                                .filter(entry -> entry.amount().currency().equals(currency))
+                                .toList(),
+                        unknownAmounts.getOrDefault(currency, 0L)))
                 .toList();
     }
 
-    private static OrderTotals of(String currency, List<PaymentEntry> effects) {
-        long collected = sum(effects, Set.of(EffectKind.PAID, EffectKind.CAPTURED, EffectKind.PAYMENT_REVERSED));
-        long refunded = -sum(effects, Set.of(EffectKind.REFUNDED, EffectKind.REFUND_REVERSED));
-        long disputed = -sum(effects, Set.of(EffectKind.CHARGED_BACK, EffectKind.CHARGEBACK_REVERSED));
-        long unknown = effects.stream().filter(PaymentEntry::lacksAmount).count();
-        long undelivered = effects.stream()
-                .filter(entry ->
-                        entry.deltaMinor() != 0 && (!entry.isFinished() || entry.status() == TaskStatus.FAILED))
-                .count();
+    private static OrderTotals of(String currency, List<LedgerRow> entries, long unknownAmounts) {
+        Sums sums = Sums.ZERO;
+        for (LedgerRow entry : entries) {
+            sums = sums.plus(entry.kind(), entry.amount().minor());
+        }
         return new OrderTotals(
                 currency,
-                collected,
-                refunded,
-                disputed,
-                collected - refunded - disputed,
-                unknown,
-                undelivered,
-                effects.stream().filter(entry -> !entry.isTracked()).count());
-    }
-
-    private static long sum(List<PaymentEntry> effects, Set<EffectKind> kinds) {
-        return effects.stream()
-                .filter(entry -> kinds.contains(entry.kind().orElseThrow()))
-                .mapToLong(PaymentEntry::deltaMinor)
-                .sum();
+                sums.collected(),
+                sums.refunded(),
+                sums.disputed(),
+                sums.net(),
+                unknownAmounts,
+                entries.stream()
+                        .filter(entry ->
+                                entry.amount().minor() != 0 && entry.delivery().isOpen())
+                        .count(),
+                entries.stream().filter(LedgerRow::isUnverified).count());
     }
 }

@@ -2,18 +2,16 @@ package tallygate.gateway.payment;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo.Flag;
-import tallygate.signature.RawRequest;
 
 /** Gets amounts that the stored events lack from an endpoint's provider. */
 public final class ProviderAmounts {
@@ -43,46 +41,35 @@ public final class ProviderAmounts {
                 .isPresent();
     }
 
-    Lookup query(String endpoint, String bizType, PaymentEntry effect) throws InterruptedException {
-        Optional<StateQuery> query = providers.apply(endpoint).flatMap(BoundProvider::stateQuery);
-        if (query.isEmpty() || effect.amountMinor().isPresent()) {
+    Lookup query(LeasedTask task, String transactionId) throws InterruptedException {
+        Optional<StateQuery> query = providers.apply(task.endpoint()).flatMap(BoundProvider::stateQuery);
+        if (query.isEmpty() || task.amountMinor().isPresent()) {
             return Lookup.NOTHING;
         }
-        return switch (query.get().ask(StateQuery.Subject.of(effect.transactionId(), effect.bizId()), tools)) {
-            case StateQuery.Found.Known known -> new Lookup(match(effect, bizType, known.events()), Optional.empty());
+        return switch (query.get().ask(StateQuery.Subject.of(transactionId, task.bizId()), tools)) {
+            case StateQuery.Found.Known known ->
+                new Lookup(match(task, transactionId, known.events()), Optional.empty());
             case StateQuery.Found.Failed failed -> new Lookup(Optional.empty(), Optional.of(failed.why()));
             case StateQuery.Found.NoSuch _, StateQuery.Found.NotAskable _ -> Lookup.NOTHING;
         };
     }
 
-    private static Optional<PaymentEvent> match(PaymentEntry effect, String bizType, List<PaymentEvent> events) {
+    private static Optional<PaymentEvent> match(LeasedTask task, String transactionId, List<PaymentEvent> events) {
         List<PaymentEvent> priced = events.stream()
                 .filter(event -> event.amountMinor().orElse(-1) >= 0
-                        && isRunningTotal(event) == effect.info().has(Flag.RUNNING_TOTAL))
+                        && isRunningTotal(event) == task.payment().has(Flag.RUNNING_TOTAL))
                 .toList();
-        Optional<String> key = Optional.of(EffectKeys.effect(effect.effectKey()));
+        Optional<String> key = Optional.of(EffectKeys.effect(task.effectKey()));
         return priced.stream()
                 .filter(event -> event.effect().map(PaymentEvent.Effect::key).equals(key))
                 .findFirst()
                 .or(() -> priced.stream()
-                        .filter(event -> event.providerTxnId().equals(effect.transactionId()))
+                        .filter(event -> event.providerTxnId().equals(transactionId))
                         // A refund may be partial, so the amount of its payment or of another refund must not stand in.
-                        .filter(event -> !effect.is(EffectKind.REFUNDED)
-                                || (event.bizType().equals(bizType)
+                        .filter(event -> !EffectKeys.kind(task.effectKey()).equals(Optional.of(EffectKind.REFUNDED))
+                                || (event.bizType().equals(task.bizType())
                                         && event.effect().isEmpty()))
                         .findFirst());
-    }
-
-    /** Reads the running total from a stored webhook. */
-    OptionalLong runningTotal(String endpoint, RawRequest request) {
-        Optional<Judgement> verified =
-                providers.apply(endpoint).map(provider -> provider.judge(request, Optional.empty()));
-        return verified.isPresent() && verified.get() instanceof Judgement.Genuine genuine
-                ? genuine.events().stream()
-                        .filter(ProviderAmounts::isRunningTotal)
-                        .flatMapToLong(event -> event.amountMinor().stream())
-                        .max()
-                : OptionalLong.empty();
     }
 
     private static boolean isRunningTotal(PaymentEvent event) {

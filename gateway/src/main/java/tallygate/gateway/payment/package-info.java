@@ -1,4 +1,4 @@
-/** Links the events of one payment after the ACK: finds their order and the amount that each effect books. */
+/** Books stored events into the ledger after the ACK, and decides which task delivers each entry to each route. */
 @NullMarked
 package tallygate.gateway.payment;
 

@@ -103,6 +103,7 @@ public final class Recovery {
         return switch (store.insert(List.of(task), 0, LEASE).getFirst()) {
             case Insertion.Fresh fresh -> new Result.Fresh(fresh.task());
             case Insertion.Earlier earlier -> new Result.Fresh(earlier.task());
+            case Insertion.Unbooked waiting -> new Result.Fresh(waiting.task());
             case Insertion.EffectTaken leased -> new Result.Known(leased.first());
             case Insertion.Duplicate duplicate -> new Result.Known(duplicate.task());
             case Insertion.Conflict conflict -> new Result.Known(conflict.task());

@@ -62,9 +62,7 @@ public final class SagaStartHandler implements LeasedHandler {
 
     /** The same for every retry, and for every event that reports the same effect. */
     private static String identity(LeasedTask task) {
-        return task.effectKey().isEmpty() || task.payment().isDeliveredSibling()
-                ? task.source() + '\n' + task.eventId()
-                : task.effectKey();
+        return task.carriedEffectKey().isEmpty() ? task.source() + '\n' + task.eventId() : task.effectKey();
     }
 
     private static byte[] payload(LeasedTask task) {

@@ -126,6 +126,7 @@ public record EventRouting(
                 | Flag.WHOLE_PAYMENT.when(facts.basis() == PaymentFacts.Basis.WHOLE_PAYMENT)
                 | Flag.DISPUTE.when(
                         event.bizType().equals("dispute") && route.events().selectsType(event))
+                | Flag.UNBOOKED.when(facts.unbooked())
                 | Flag.TEST.when(test || trial)
                 | Flag.HOLD_IF_LIVE.when(test && !trial && !statesEnvironment)
                 | Flag.LIVE.when(facts.mode() == PaymentFacts.Mode.LIVE && !trial);
@@ -137,7 +138,8 @@ public record EventRouting(
                 facts.reverses(),
                 facts.uncapturedMinor(),
                 origin.batchId(),
-                formerAccounts);
+                formerAccounts,
+                PaymentInfo.Ledger.of("", facts.orderRank()));
     }
 
     private static List<String> ids(String paymentId, List<String> references) {

@@ -17,4 +17,15 @@ public interface HandOver {
      * @param heldFor upper bound on the age of the leases, measured from before the insert
      */
     void give(List<LeasedTask> tasks, Duration heldFor);
+
+    /** Whether events of payments go to {@link #book} instead, so that no capacity is reserved for them. */
+    default boolean booksPayments() {
+        return false;
+    }
+
+    /** Passes on committed tasks that wait in the booking lane. Any node books them later if this one does not. */
+    default void book(List<NewTask> tasks) {}
+
+    /** Says that tasks have become due in the database. */
+    default void wake() {}
 }

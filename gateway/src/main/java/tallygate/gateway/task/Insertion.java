@@ -12,6 +12,14 @@ public sealed interface Insertion {
      */
     record Fresh(TaskId task) implements Insertion {}
 
+    /** New, and waiting in the booking lane. {@code stored} is what the row holds. */
+    record Unbooked(NewTask stored) implements Insertion {
+        @Override
+        public TaskId task() {
+            return stored.id();
+        }
+    }
+
     /** New, but held by the store or changed since an earlier call. Must not be handed over. */
     record Earlier(TaskId task) implements Insertion {}
 
@@ -21,7 +29,7 @@ public sealed interface Insertion {
     /** The event had been stored before with other content: a conflict row is committed beside it. */
     record Conflict(TaskId task) implements Insertion {}
 
-    /** New event, but its money effect is claimed by another task: linked to it, and not handed over. */
+    /** New, but another task carries its effect. Only a store that books what it inserts reports this. */
     record EffectTaken(TaskId task, TaskId first) implements Insertion {}
 
     /** The database rejects the row, so a reduced form was committed as failed. It never runs unchanged. */

@@ -1,6 +1,9 @@
 package tallygate.gateway.task;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import tallygate.callback.PaymentEvent;
 import tallygate.signature.RawRequest;
 
@@ -23,6 +26,9 @@ public record NewTask(
         RawRequest request,
         Start start,
         PaymentInfo payment) {
+
+    private static final Instant OCCURRED_MIN = Instant.parse("1970-01-01T00:00:00Z");
+    private static final Instant OCCURRED_MAX = Instant.parse("9999-01-01T00:00:00Z");
 
     /** A task that belongs to no payment. */
     public NewTask(
@@ -60,6 +66,26 @@ public record NewTask(
             /** A delay long enough to mean never. */
             public static final Duration WAIT = Duration.ofDays(200 * 365);
         }
+    }
+
+    /** Whether the event belongs to a payment, so that the ledger decides what its task delivers. */
+    public boolean needsBooking() {
+        return !payment.has(PaymentInfo.Flag.FOLLOW_UP)
+                && (!effectKey.isEmpty() || !payment.ids().isEmpty() || payment.has(PaymentInfo.Flag.UNBOOKED));
+    }
+
+    /** The task as it is stored until it is booked: it reports its effect but does not carry it yet. */
+    public NewTask awaitingBooking() {
+        PaymentInfo waiting = payment.enteredAs(payment.ids(), EffectKeys.effect(effectKey), payment.reverses())
+                .with(PaymentInfo.Flag.AWAITS_BOOKING);
+        return new NewTask(id, source, endpoint, provider, route, event, "", request, start, waiting);
+    }
+
+    /** The provider's time, if the database can store it. */
+    public Optional<Instant> occurredAt() {
+        return event.occurredAt()
+                .filter(at -> at.isAfter(OCCURRED_MIN) && at.isBefore(OCCURRED_MAX))
+                .map(at -> at.truncatedTo(ChronoUnit.MILLIS));
     }
 
     public NewTask withKey(DedupKey key) {

@@ -1,8 +1,9 @@
 package tallygate.gateway.task;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import tallygate.callback.PaymentFacts;
 
 /**
  * What is stored with a task so that it can be linked to its payment and booked. Absent texts are empty.
@@ -21,8 +22,40 @@ public record PaymentInfo(
         String reverses,
         long uncapturedMinor,
         String batchId,
-        List<String> formerAccounts) {
-    public static final PaymentInfo NONE = new PaymentInfo(0, List.of(), "", 0, "", List.of());
+        List<String> formerAccounts,
+        Ledger ledger) {
+    public static final PaymentInfo NONE = new PaymentInfo(0, List.of(), "", 0, "", List.of(), Ledger.NONE);
+
+    /**
+     * What only the ledger reads.
+     *
+     * @param effect the effect that the event reports, as {@code kind:reference}, whichever task carries it
+     * @param orderRank see {@link PaymentFacts#orderRank}
+     * @param sourceTask for a task that the ledger created, the task whose payload it delivers
+     * @param sourceEvent that task's event id
+     * @param assignedOrder an operator's choice
+     */
+    public record Ledger(
+            String effect,
+            int orderRank,
+            Optional<TaskId> sourceTask,
+            String sourceEvent,
+            String assignedOrder,
+            long assignedAtMillis) {
+        public static final Ledger NONE = of("", PaymentFacts.FIRST_RANK);
+
+        public static Ledger of(String effect, int orderRank) {
+            return new Ledger(effect, orderRank, Optional.empty(), "", "", 0);
+        }
+
+        public static Ledger followUp(String effect, Optional<TaskId> sourceTask, String sourceEvent) {
+            return new Ledger(effect, PaymentFacts.FIRST_RANK, sourceTask, sourceEvent, "", 0);
+        }
+
+        Ledger withEffect(String other) {
+            return new Ledger(other, orderRank, sourceTask, sourceEvent, assignedOrder, assignedAtMillis);
+        }
+    }
 
     /** The bits are stored in {@code async_task.payment_flags} and never change. */
     public enum Flag {
@@ -59,12 +92,26 @@ public record PaymentInfo(
         DISPUTE(1 << 17),
         WHOLE_PAYMENT(1 << 18),
         /** Another effect already booked this amount, so the task keeps its key and amount but has a delta of 0. */
-        ALREADY_COUNTED(1 << 19);
+        ALREADY_COUNTED(1 << 19),
+        /** The ledger decides what the task delivers. Absent on the tasks of versions before 0.3.0. */
+        LEDGER(1 << 20),
+        /** The task must be booked before it may be delivered. */
+        AWAITS_BOOKING(1 << 21),
+        /** The event may have moved money but has no effect. */
+        UNBOOKED(1 << 22),
+        /** An operator has declared that the event does not count. */
+        VOIDED(1 << 23),
+        /** The ledger created the task to deliver an entry. It is no event of the provider. */
+        FOLLOW_UP(1 << 24);
 
         private final int bit;
 
         Flag(int bit) {
             this.bit = bit;
+        }
+
+        public int bit() {
+            return bit;
         }
 
         /** This flag's bit if the condition holds, otherwise 0. */
@@ -83,17 +130,27 @@ public record PaymentInfo(
     }
 
     public PaymentInfo with(Flag flag) {
-        return new PaymentInfo(flags | flag.bit, ids, reverses, uncapturedMinor, batchId, formerAccounts);
+        return has(flag) ? this : withFlags(flags | flag.bit);
     }
 
-    public PaymentInfo withPaymentId(String id) {
+    public PaymentInfo without(Flag flag) {
+        return has(flag) ? withFlags(flags & ~flag.bit) : this;
+    }
+
+    private PaymentInfo withFlags(int other) {
+        return new PaymentInfo(other, ids, reverses, uncapturedMinor, batchId, formerAccounts, ledger);
+    }
+
+    /** Puts the task under the ledger's control, with the facts that the ledger has entered for it. */
+    public PaymentInfo enteredAs(List<String> paymentIds, String effect, String target) {
         return new PaymentInfo(
-                flags,
-                Stream.concat(Stream.of(id), ids.stream()).distinct().toList(),
-                reverses,
+                flags | Flag.TRACKED.bit | Flag.LEDGER.bit,
+                paymentIds,
+                target,
                 uncapturedMinor,
                 batchId,
-                formerAccounts);
+                formerAccounts,
+                ledger.withEffect(effect));
     }
 
     /** What a scope was called under the account's earlier names. */
@@ -104,6 +161,15 @@ public record PaymentInfo(
 
     public String paymentId() {
         return ids.isEmpty() ? "" : ids.getFirst();
+    }
+
+    /**
+     * Whether a worker must leave the task to the ledger first: it is new or was held, or an earlier version stored it.
+     *
+     * @param hasEffect whether the row carries an effect or is linked to a carrier
+     */
+    public boolean needsBooking(boolean hasEffect) {
+        return has(Flag.LEDGER) ? has(Flag.AWAITS_BOOKING) : hasEffect || !ids.isEmpty();
     }
 
     /** Untracked events were booked with whatever amount they named. */

@@ -18,6 +18,9 @@ public record TaskCounts(List<Count> counts, List<Age> oldestDue) {
     /** Placeholder for unknown routes beyond the number that is tracked. */
     public static final String TOO_MANY_ROUTES = "(other)";
 
+    /** Events that wait to be entered into the ledger, whatever their route. */
+    public static final String BOOKING = "(booking)";
+
     public TaskCounts {
         counts = List.copyOf(counts);
         oldestDue = List.copyOf(oldestDue);

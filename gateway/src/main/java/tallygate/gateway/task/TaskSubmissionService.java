@@ -71,6 +71,7 @@ public final class TaskSubmissionService {
         return switch (store.insert(List.of(task), 0, Duration.ofSeconds(30)).getFirst()) {
             case Insertion.Fresh(TaskId id) -> new Result.Stored(id);
             case Insertion.Earlier(TaskId id) -> new Result.Stored(id);
+            case Insertion.Unbooked(NewTask stored) -> new Result.Stored(stored.id());
             case Insertion.Duplicate(TaskId id) -> new Result.Known(id);
             case Insertion.Conflict(TaskId id) -> new Result.Conflict(id);
             case Insertion.EffectTaken(TaskId id, TaskId _) -> new Result.Known(id);

@@ -1,6 +1,5 @@
 package tallygate.gateway.worker;
 
-import java.time.Duration;
 import java.util.Map;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
@@ -13,13 +12,13 @@ import tallygate.gateway.task.LeasedTask;
 public final class PreparingHandler implements LeasedHandler {
     private final Handler delegate;
     private final DeliveryPreparer preparer;
-    private final Duration orderWait;
+
     private final boolean originalFormat;
 
-    public PreparingHandler(Handler delegate, DeliveryPreparer preparer, Duration orderWait, boolean originalFormat) {
+    public PreparingHandler(Handler delegate, DeliveryPreparer preparer, boolean originalFormat) {
         this.delegate = delegate;
         this.preparer = preparer;
-        this.orderWait = orderWait;
+
         this.originalFormat = originalFormat;
     }
 
@@ -30,7 +29,7 @@ public final class PreparingHandler implements LeasedHandler {
 
     @Override
     public Outcome handle(LeasedTask task) throws InterruptedException {
-        return switch (preparer.prepare(task, orderWait, originalFormat)) {
+        return switch (preparer.prepare(task, originalFormat)) {
             case DeliveryPreparer.Prepared.Skip(Outcome outcome) -> outcome;
             case DeliveryPreparer.Prepared.Ready(LeasedTask ready) ->
                 delegate instanceof LeasedHandler leased ? leased.handle(ready) : handle(DeliveryFactory.of(ready));

@@ -177,5 +177,10 @@ public final class Worker {
         public void give(List<LeasedTask> tasks, Duration heldFor) {
             engine.leaseAcquirer().admit(tasks, runtime.nanos().getAsLong() - heldFor.toNanos(), true);
         }
+
+        @Override
+        public void wake() {
+            duePoller.wake();
+        }
     }
 }

@@ -36,8 +36,16 @@ public final class ManagedRig implements AutoCloseable {
     }
 
     public void empty() {
-        for (String table :
-                List.of("async_task", "audit_log", "user_account", "api_token", "approval", "bulk_job", "bulk_item")) {
+        for (String table : List.of(
+                "async_task",
+                "payment",
+                "ledger_entry",
+                "audit_log",
+                "user_account",
+                "api_token",
+                "approval",
+                "bulk_job",
+                "bulk_item")) {
             rig.change("DELETE FROM " + table);
         }
     }

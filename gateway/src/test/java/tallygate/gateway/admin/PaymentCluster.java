@@ -42,8 +42,13 @@ import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.OrderLedger;
+import tallygate.gateway.payment.OrderTotals;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskIds;
 import tallygate.signature.RawRequest;
 
 /** Two gateways with encrypted payloads on one database, and a receiver that records their deliveries. */
@@ -212,6 +217,19 @@ final class PaymentCluster {
         }
         orders.values().removeIf(net -> net == 0);
         return orders;
+    }
+
+    List<OrderTotals> totals(String order) {
+        var ids = new TaskIds(900, 0, Clock.systemUTC());
+        return new OrderLedger(stores.ledger(), stores.payments(BookingContext.NONE, ids::next))
+                .of(order)
+                .totals();
+    }
+
+    /** Has the nodes enter rows that a test inserted in the form of an earlier version. */
+    void enterHistory() throws SQLException {
+        execute("UPDATE ledger_history SET last_task_id = 0, is_complete = FALSE");
+        await().atMost(Duration.ofSeconds(60)).until(() -> stores.ledger().state() == LedgerState.COMPLETE);
     }
 
     MySqlStores stores() {

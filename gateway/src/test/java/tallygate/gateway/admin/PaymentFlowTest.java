@@ -286,8 +286,7 @@ class PaymentFlowTest {
         assertThat(cluster.received("disputes", "fan"))
                 .extracting(Received::key)
                 .containsExactly("fan:charged-back:d1");
-        assertThat(OrderTotals.of(cluster.stores().payments().effectsOfOrder(order)))
-                .containsExactly(new OrderTotals("EUR", 4200, 1000, 200, 3000, 0, 0, 0));
+        assertThat(cluster.totals(order)).containsExactly(new OrderTotals("EUR", 4200, 1000, 200, 3000, 0, 0, 0));
         assertThat(cluster.stores().orders().elsewhere("fan", List.of(order))).isEmpty();
         assertThat(cluster.stores().statements().byEffects("fan", List.of("paid:pay_1", "refunded:r1")))
                 .containsOnlyKeys("paid:pay_1", "refunded:r1");
@@ -329,8 +328,7 @@ class PaymentFlowTest {
                 .extracting(call -> call.body().path("effectKey").asText() + " "
                         + call.body().path("amountMinor") + " " + call.body().at("/effect/deltaMinor"))
                 .containsExactly("stages:captured:pay_1 90 90", "stages:paid:pay_1 90 0");
-        assertThat(OrderTotals.of(cluster.stores().payments().effectsOfOrder("W")))
-                .containsExactly(new OrderTotals("EUR", 90, 0, 0, 90, 0, 0, 0));
+        assertThat(cluster.totals("W")).containsExactly(new OrderTotals("EUR", 90, 0, 0, 90, 0, 0, 0));
     }
 
     @Test
@@ -417,6 +415,7 @@ class PaymentFlowTest {
             VALUES (1, 'old', 'once', 'e1', 'ch_1', '', 4200, UNHEX(REPEAT('00', 32)), 'old:paid:pay_1', NULL, 2, 1),
                    (2, 'old', 'once', 'e2', 'cs_1', 'A', 4200, UNHEX(REPEAT('00', 32)), NULL, 1, 2, 0)
             """);
+        cluster.enterHistory();
         assertThat(deliver("once", "old", event("corrected").formerId("e1").build()))
                 .isEqualTo(new TaskId(1));
         deliver("once", "old", REFUND);

@@ -167,7 +167,7 @@ class BatchPayloadTest {
 
     private List<TaskId> deliver(MySqlStores stores, Layout layout, String batch) {
         int flags = Flag.SHARED_REQUEST.when(layout.isShared) | Flag.SHARED_CONTENT.when(layout == Layout.SHARED_BODY);
-        var payment = new PaymentInfo(flags, List.of(), "", 0, batch.repeat(64), List.of());
+        var payment = new PaymentInfo(flags, List.of(), "", 0, batch.repeat(64), List.of(), PaymentInfo.Ledger.NONE);
         List<NewTask> tasks = new ArrayList<>();
         for (int i = 0; i < EVENTS.size(); i++) {
             NewTask task = Samples.due(ids.next(), batch + i).withContent(BODY).task();

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.task.Insertion;
+import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreRig;
@@ -26,15 +27,16 @@ class InsertCostTest {
     }
 
     @Test
-    void siblingEventsShareOneCommit() throws SQLException {
+    void siblingsCostIntakeNoExtraStatement() throws SQLException {
         rig.intake().insert(notices("a"), StoreRig.ME, StoreRig.LEASE);
+        IntakeStore webhooks = rig.stores().webhookIntake("webhooks", rig.ids()::next);
+        webhooks.insert(notices("b"), StoreRig.ME, StoreRig.LEASE);
         long before = inserts();
 
-        assertThat(rig.intake().insert(notices("b"), StoreRig.ME, StoreRig.LEASE))
-                .hasOnlyElementsOfType(Insertion.EffectTaken.class);
-        assertThat(inserts() - before)
-                .as("the insert that finds the effects taken, and the one that links")
-                .isEqualTo(2);
+        assertThat(webhooks.insert(notices("c"), StoreRig.ME, StoreRig.LEASE))
+                .hasOnlyElementsOfType(Insertion.Unbooked.class);
+
+        assertThat(inserts() - before).isOne();
     }
 
     @Test
@@ -60,7 +62,7 @@ class InsertCostTest {
     private List<NewTask> notices(String prefix) {
         return IntStream.range(100, 164)
                 .mapToObj(i -> Samples.due(rig.ids().next(), prefix + i)
-                        .withEffectKey("paid:" + i)
+                        .withEffectKey("stripe-eu:paid:" + i)
                         .task())
                 .toList();
     }

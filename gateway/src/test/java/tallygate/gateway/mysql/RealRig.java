@@ -21,6 +21,8 @@ import tallygate.gateway.task.WorkStore;
 public final class RealRig implements StoreRig, AutoCloseable {
     private static final List<String> TABLES = List.of(
             "async_task",
+            "payment",
+            "ledger_entry",
             "task_probe",
             "callback_conflict",
             "task_attempt",

@@ -158,8 +158,12 @@ interface DuplicateContract extends StoreContract {
 
     @Test
     default void firstRowOfBatchCarriesSharedEffect() {
-        NewTask one = Samples.leased(rig().ids().next(), "a").withEffectKey("k").task();
-        NewTask two = Samples.leased(rig().ids().next(), "b").withEffectKey("k").task();
+        NewTask one = Samples.leased(rig().ids().next(), "a")
+                .withEffectKey("stripe-eu:paid:k")
+                .task();
+        NewTask two = Samples.leased(rig().ids().next(), "b")
+                .withEffectKey("stripe-eu:paid:k")
+                .task();
         assertThat(rig().intake().insert(List.of(one, two), StoreRig.ME, StoreRig.LEASE))
                 .containsExactly(new Insertion.Fresh(one.id()), new Insertion.EffectTaken(two.id(), one.id()));
     }
@@ -184,34 +188,42 @@ interface DuplicateContract extends StoreContract {
     private List<NewTask> notices(String prefix) {
         return IntStream.range(10, 47)
                 .mapToObj(i -> Samples.leased(rig().ids().next(), prefix + i)
-                        .withEffectKey("付".repeat(2 * i) + i)
+                        .withEffectKey("stripe-eu:paid:" + "付".repeat(2 * i) + i)
                         .task())
                 .toList();
     }
 
     @Test
     default void reopenedSiblingKeepsEffectKey() {
-        NewTask one = Samples.due(rig().ids().next(), "a").withEffectKey("k").task();
-        NewTask two = Samples.due(rig().ids().next(), "b").withEffectKey("k").task();
+        NewTask one = Samples.due(rig().ids().next(), "a")
+                .withEffectKey("stripe-eu:paid:k")
+                .task();
+        NewTask two = Samples.due(rig().ids().next(), "b")
+                .withEffectKey("stripe-eu:paid:k")
+                .task();
         rig().intake().insert(List.of(one, two), StoreRig.ME, StoreRig.LEASE);
         rig().admin()
                 .change(new StateChange(
                         two.id(), TaskStatus.SUCCESS, TaskStatus.PENDING, new Actor("ada", "cli"), "first was lost"));
         assertThat(rig().claim(WorkStore.Scan.DUE, "orders"))
                 .extracting(LeasedTask::effectKey)
-                .containsExactly("k", "k");
+                .containsExactly("stripe-eu:paid:k", "stripe-eu:paid:k");
     }
 
     @Test
     default void classifiesEachRowOfMixedBatch() {
         NewTask known = Samples.due(rig().ids().next(), "b").withContent("1").task();
-        NewTask effect = Samples.due(rig().ids().next(), "z").withEffectKey("k").task();
+        NewTask effect = Samples.due(rig().ids().next(), "z")
+                .withEffectKey("stripe-eu:paid:k")
+                .task();
         rig().intake().insert(List.of(known, effect), StoreRig.ME, StoreRig.LEASE);
         rig().advance(Duration.ofSeconds(1));
 
         NewTask fresh = Samples.leased(rig().ids().next(), "a").task();
         NewTask conflict = Samples.due(rig().ids().next(), "b").withContent("2").task();
-        NewTask taken = Samples.due(rig().ids().next(), "c").withEffectKey("k").task();
+        NewTask taken = Samples.due(rig().ids().next(), "c")
+                .withEffectKey("stripe-eu:paid:k")
+                .task();
         NewTask clash = Samples.due(known.id(), "d").task();
         NewTask duplicate = Samples.due(rig().ids().next(), "z").task();
         List<Insertion> answers =

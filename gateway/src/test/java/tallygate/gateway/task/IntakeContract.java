@@ -91,16 +91,16 @@ interface IntakeContract extends StoreContract {
         String common = "x".repeat(400);
         NewTask one = Samples.due(rig().ids().next(), common + "1")
                 .withOrder(common + "A\\n=ü")
-                .withEffectKey(common + "e1")
+                .withEffectKey("stripe-eu:paid:" + common + "e1")
                 .task();
         NewTask two = Samples.due(rig().ids().next(), common + "2")
-                .withEffectKey(common + "e2")
+                .withEffectKey("stripe-eu:paid:" + common + "e2")
                 .task();
         rig().intake().insert(List.of(one, two), StoreRig.ME, StoreRig.LEASE);
 
         assertThat(rig().row(one.id()).eventId()).isEqualTo(common + "1");
         assertThat(rig().row(one.id()).bizId()).isEqualTo(common + "A\\n=ü");
-        assertThat(rig().row(one.id()).effectKey()).isEqualTo(common + "e1");
+        assertThat(rig().row(one.id()).effectKey()).isEqualTo("stripe-eu:paid:" + common + "e1");
         assertThat(rig().row(two.id()).eventId()).isEqualTo(common + "2");
         assertThat(rig().insert(Samples.due(rig().ids().next(), common + "1").task()))
                 .isEqualTo(new Insertion.Duplicate(one.id()));

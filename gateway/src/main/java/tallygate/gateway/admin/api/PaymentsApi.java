@@ -12,15 +12,20 @@ import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.payment.OrderTotals;
-import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.reconcile.Backfill;
 
 /** The totals of an order, and the backfill of events from before an account was configured. */
 public final class PaymentsApi {
 
-    /** The totals have one entry per currency; empty if no money effect names the order */
-    public record OrderTotalsView(String orderId, List<OrderTotals> totals) {}
+    /**
+     * An order in the ledger.
+     *
+     * @param totals one per currency; empty if no entry names the order
+     * @param complete false while the tasks of an earlier version are still being entered into the ledger
+     */
+    public record OrderTotalsView(String orderId, List<OrderTotals> totals, boolean complete) {}
 
     /**
      * What to backfill.
@@ -31,11 +36,11 @@ public final class PaymentsApi {
      */
     public record BackfillRequest(String account, String since, Optional<String> until, Optional<Boolean> apply) {}
 
-    private final PaymentStore payments;
+    private final OrderLedger orders;
     private final Backfill backfill;
 
-    public PaymentsApi(PaymentStore payments, Backfill backfill) {
-        this.payments = payments;
+    public PaymentsApi(OrderLedger orders, Backfill backfill) {
+        this.orders = orders;
         this.backfill = backfill;
     }
 
@@ -53,7 +58,8 @@ public final class PaymentsApi {
         String order = call.query("orderId")
                 .filter(id -> !id.isEmpty())
                 .orElseThrow(() -> ProblemException.badRequest("orderId", LocalizedText.of("error.required")));
-        return AdminResponse.ok(new OrderTotalsView(order, OrderTotals.of(payments.effectsOfOrder(order))));
+        OrderLedger.Account account = orders.of(order);
+        return AdminResponse.ok(new OrderTotalsView(order, account.totals(), account.isComplete()));
     }
 
     private AdminResponse backfill(AdminRequest call) {

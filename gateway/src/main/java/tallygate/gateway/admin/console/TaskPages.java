@@ -25,8 +25,7 @@ import tallygate.gateway.operations.FoundTasks;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
-import tallygate.gateway.payment.OrderTotals;
-import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ProbeStore;
@@ -46,7 +45,7 @@ public final class TaskPages {
     private final AdminStore store;
     private final TasksApi changes;
     private final ProbeStore probes;
-    private final PaymentStore payments;
+    private final OrderLedger orders;
     private final Supplier<ConfigSummary> facts;
     private final RouteStatusReader routeStatus;
 
@@ -56,7 +55,7 @@ public final class TaskPages {
             AdminStore store,
             TasksApi changes,
             ProbeStore probes,
-            PaymentStore payments,
+            OrderLedger orders,
             Supplier<ConfigSummary> facts,
             RouteStatusReader routeStatus) {
         this.routeStatus = routeStatus;
@@ -65,7 +64,7 @@ public final class TaskPages {
         this.store = store;
         this.changes = changes;
         this.probes = probes;
-        this.payments = payments;
+        this.orders = orders;
         this.facts = facts;
     }
 
@@ -175,7 +174,7 @@ public final class TaskPages {
                 tasks.stream().map(TaskView::of).toList(),
                 operations.timeline(tasks, task.bizId()),
                 task.status() == TaskStatus.FAILED && probes.isProbing(task.id()),
-                task.bizId().isEmpty() ? List.of() : OrderTotals.of(payments.effectsOfOrder(task.bizId())),
+                task.bizId().isEmpty() ? List.of() : orders.of(task.bizId()).totals(),
                 call.caller().may(Permission.PAYLOAD) ? changes.attempts(task.id(), call.actor()) : List.of(),
                 task.status() == TaskStatus.PENDING ? routeStatus.find(task.route()) : Optional.empty(),
                 changes.requiresApproval());

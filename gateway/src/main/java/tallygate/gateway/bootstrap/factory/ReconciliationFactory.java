@@ -86,7 +86,10 @@ public final class ReconciliationFactory {
     public Reconciliation reconciliation(
             String writer, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
         Recovery recovery = new Recovery(
-                stores.intake(writer, newIds), newIds, config().dedup().memory(), runtime.clock());
+                stores.intake(writer, newIds, bookingContext()),
+                newIds,
+                config().dedup().memory(),
+                runtime.clock());
         return new Reconciliation(
                 stores.statements(),
                 stores.funds(),
@@ -103,13 +106,19 @@ public final class ReconciliationFactory {
 
     public GapCheck gapCheck(MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
         Recovery recovery = new Recovery(
-                stores.intake("gap-check", newIds), newIds, config().dedup().memory(), runtime.clock());
+                stores.intake("gap-check", newIds, bookingContext()),
+                newIds,
+                config().dedup().memory(),
+                runtime.clock());
         return new GapCheck(stores.gaps(), recovery, providerClients(runtime), runtime.clock());
     }
 
     public InquiryProcessor inquiryProcessor(MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
         Recovery recovery = new Recovery(
-                stores.intake("questioner", newIds), newIds, config().dedup().memory(), runtime.clock());
+                stores.intake("questioner", newIds, bookingContext()),
+                newIds,
+                config().dedup().memory(),
+                runtime.clock());
         return new InquiryProcessor(
                 new InquiryProcessor.Stores(stores.inquiries(), stores.statements(), stores.discrepancies()),
                 recovery,
@@ -256,5 +265,9 @@ public final class ReconciliationFactory {
                 .map(text -> text.secret().reveal())
                 .distinct()
                 .toList();
+    }
+
+    private ConfiguredBookingContext bookingContext() {
+        return new ConfiguredBookingContext(this::config, this::bound);
     }
 }

@@ -9,7 +9,6 @@ import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.operations.BulkRetryRunner;
 import tallygate.gateway.operations.RevocationStore;
-import tallygate.gateway.payment.PaymentLinker;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
@@ -19,7 +18,7 @@ import tallygate.gateway.task.TaskId;
 /** The schedule of the housekeeping that every node runs. Nodes share the work through row locks and leases. */
 public final class MaintenanceJobs implements AutoCloseable {
     private static final Duration AUDIT_INTERVAL = Duration.ofMillis(500);
-    private static final Duration LINK_INTERVAL = Duration.ofMillis(250);
+
     private static final int AUDIT_BATCH = 1_000;
     private static final Duration REVOCATION_INTERVAL = Duration.ofMillis(500);
     private static final int REVOCATION_BATCH = 500;
@@ -58,12 +57,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         startStorageJobs();
         startReconciliationJobs();
         startAuditJobs();
-        var linker = new PaymentLinker(stores.payments());
-        jobs.definePaced(
-                        "payment-linking",
-                        LINK_INTERVAL,
-                        () -> NextRun.after(linker.linkDue() ? Duration.ZERO : LINK_INTERVAL))
-                .start();
+
         jobs.schedule("bulk-retry", BulkRetryRunner.INTERVAL, new BulkRetryRunner(stores.bulk(), incarnation)::advance);
         RevocationStore revocations = stores.revocations();
         jobs.definePaced(

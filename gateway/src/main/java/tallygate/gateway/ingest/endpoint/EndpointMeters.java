@@ -144,7 +144,7 @@ public final class EndpointMeters {
     /** One row, once it is known to be committed. */
     public void committed(Insertion insertion, boolean isHeld) {
         switch (insertion) {
-            case Insertion.Fresh _, Insertion.Earlier _ -> {
+            case Insertion.Fresh _, Insertion.Earlier _, Insertion.Unbooked _ -> {
                 stored.increment();
                 if (isHeld) {
                     held.increment();

@@ -4,9 +4,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.PaymentFacts;
 import tallygate.gateway.mysql.jdbc.RowValues;
 import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskId;
 import tallygate.signature.Header;
 
 /** Maps {@link PaymentInfo} to {@code payment_flags}, {@code payment_facts} and {@code payment_ref}. */
@@ -26,6 +29,17 @@ public final class PaymentColumns {
             lines.add(new Header("batch", payment.batchId()));
         }
         payment.formerAccounts().forEach(account -> lines.add(new Header("formerly", account)));
+        PaymentInfo.Ledger ledger = payment.ledger();
+        if (!ledger.effect().isEmpty()) {
+            lines.add(new Header("effect", ledger.effect()));
+        }
+        if (ledger.orderRank() != PaymentFacts.FIRST_RANK) {
+            lines.add(new Header("rank", Integer.toString(ledger.orderRank())));
+        }
+        ledger.sourceTask().ifPresent(task -> lines.add(new Header("source", task + " " + ledger.sourceEvent())));
+        if (!ledger.assignedOrder().isEmpty()) {
+            lines.add(new Header("assigned", ledger.assignedAtMillis() + " " + ledger.assignedOrder()));
+        }
         return lines.isEmpty() ? null : RequestBytes.headers(lines);
     }
 
@@ -47,6 +61,10 @@ public final class PaymentColumns {
         String reverses = "";
         String batchId = "";
         long uncaptured = 0;
+        String effect = "";
+        int rank = PaymentFacts.FIRST_RANK;
+        String[] source = {"", ""};
+        String[] assigned = {"0", ""};
         for (Header line : RequestBytes.headers(RowValues.bytes(row, column + 1))) {
             switch (line.name()) {
                 case "id" -> ids.add(line.value());
@@ -54,11 +72,28 @@ public final class PaymentColumns {
                 case "uncaptured" -> uncaptured = Long.parseLong(line.value());
                 case "formerly" -> formerAccounts.add(line.value());
                 case "batch" -> batchId = line.value();
+                case "effect" -> effect = line.value();
+                case "rank" -> rank = Integer.parseInt(line.value());
+                case "source" -> source = pair(line);
+                case "assigned" -> assigned = pair(line);
                 default -> {
                     // Written by a newer version.
                 }
             }
         }
-        return new PaymentInfo(row.getInt(column), ids, reverses, uncaptured, batchId, formerAccounts);
+        Optional<TaskId> sourceTask =
+                source[0].isEmpty() ? Optional.empty() : Optional.of(new TaskId(Long.parseLong(source[0])));
+        var ledger =
+                new PaymentInfo.Ledger(effect, rank, sourceTask, source[1], assigned[1], Long.parseLong(assigned[0]));
+        return new PaymentInfo(row.getInt(column), ids, reverses, uncaptured, batchId, formerAccounts, ledger);
+    }
+
+    /** A number, a space and a text. */
+    private static String[] pair(Header line) {
+        String[] parts = line.value().split(" ", 2);
+        if (parts.length != 2) {
+            throw new IllegalArgumentException("the line '" + line.name() + "' is incomplete");
+        }
+        return parts;
     }
 }

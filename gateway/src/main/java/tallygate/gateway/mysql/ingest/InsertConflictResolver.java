@@ -14,11 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
@@ -26,8 +24,7 @@ import tallygate.gateway.task.TaskId;
 
 /**
  * Classifies a batch in which not every row was inserted. Same id and key: new. Same id, different key: an id
- * collision, so the row gets a new id. Existing key: a duplicate or conflict. Otherwise another task has the effect
- * key.
+ * collision, so the row gets a new id. Existing key: a duplicate or conflict.
  */
 public final class InsertConflictResolver {
     private static final Logger log = LoggerFactory.getLogger(InsertConflictResolver.class);
@@ -54,46 +51,18 @@ public final class InsertConflictResolver {
                         .filter(row -> !isMine(row, byId.get(row.id())))
                         .map(row -> StoredRow.Key.of(row.task()))
                         .toList());
-        Map<DedupKey, Insertion> linked = link(rows.stream()
-                .filter(row -> !byId.containsKey(row.id()) && !byKey.containsKey(StoredRow.Key.of(row.task())))
-                .toList());
+
         List<Insertion> results = new ArrayList<>(rows.size());
         for (InsertRow row : rows) {
             StoredRow own = byId.get(row.id());
             if (own != null && isMine(row, own)) {
-                results.add(own.resultOfRetry(row.task(), owner));
+                results.add(own.resultOfRetry(row, owner));
                 continue;
             }
             StoredRow stored = byKey.get(StoredRow.Key.of(row.task()));
-            Insertion result = stored != null
-                    ? duplicateOrConflict(row.task(), stored)
-                    : linked.get(row.task().key());
-            results.add(result != null ? result : insertAlone(row, own != null));
+            results.add(stored != null ? duplicateOrConflict(row.task(), stored) : insertAlone(row, own != null));
         }
         return results;
-    }
-
-    /**
-     * Batch-inserts rows whose effect belongs to another task. This is common: Stripe reports one payment in up to
-     * three events. If a concurrent insert interferes, that statement's rows are left to be resolved individually.
-     */
-    private Map<DedupKey, Insertion> link(List<InsertRow> absent) throws SQLException {
-        Map<DedupKey, Insertion> results = new HashMap<>();
-        List<InsertRow> rest = linkedToHolders(absent);
-        while (!rest.isEmpty()) {
-            List<InsertRow> rows = rest.subList(0, IntakeSql.INSERT.fit(rest.size()));
-            if (InsertRow.insert(session, rows, cipher)) {
-                rows.forEach(row -> results.put(row.task().key(), inserted(row)));
-            }
-            rest = rest.subList(rows.size(), rest.size());
-        }
-        return results;
-    }
-
-    private static Insertion inserted(InsertRow row) {
-        return row.effectOf()
-                .<Insertion>map(first -> new Insertion.EffectTaken(row.id(), first))
-                .orElseGet(() -> new Insertion.Fresh(row.id()));
     }
 
     private static boolean isMine(InsertRow row, @org.jspecify.annotations.Nullable StoredRow stored) {
@@ -134,20 +103,18 @@ public final class InsertConflictResolver {
         return PayloadCipher.aad("callback_conflict", id, digest);
     }
 
-    /** Inserts a row whose effect key or id collided. */
+    /** Inserts a row whose id collided. */
     private Insertion insertAlone(InsertRow first, boolean isIdTaken) throws SQLException {
         InsertRow row = isIdTaken ? renumbered(first) : first;
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
-            InsertRow attempt =
-                    linkedToHolders(List.of(row)).stream().findFirst().orElse(row);
-            if (InsertRow.insert(session, List.of(attempt), cipher)) {
-                return inserted(attempt);
+            if (InsertRow.insert(session, List.of(row), cipher)) {
+                return row.inserted();
             }
             StoredRow stored =
                     byKey(session, List.of(StoredRow.Key.of(row.task()))).get(StoredRow.Key.of(row.task()));
             if (stored != null) {
                 return stored.id().equals(row.id()) && stored.hasContentOf(row.task())
-                        ? stored.resultOfRetry(row.task(), owner)
+                        ? stored.resultOfRetry(row, owner)
                         : duplicateOrConflict(row.task(), stored);
             }
             if (byId(List.of(row.id())).containsKey(row.id())) {
@@ -163,33 +130,6 @@ public final class InsertConflictResolver {
         TaskId id = newIds.get();
         log.error("task={} id collision; inserting as {}. Is a node number used twice?", row.id(), id);
         return row.withId(id);
-    }
-
-    /** Links rows to the stored tasks that carry their effects, in order, and omits the others. */
-    private List<InsertRow> linkedToHolders(List<InsertRow> rows) throws SQLException {
-        List<InsertRow> claiming =
-                rows.stream().filter(row -> !row.task().effectKey().isEmpty()).toList();
-        if (claiming.isEmpty()) {
-            return List.of();
-        }
-        Params params = session.prepare(IntakeSql.BY_EFFECT.atLeast(claiming.size()));
-        for (int i = 0; i < MultiRowSql.roundUp(claiming.size()); i++) {
-            params.add(effect(claiming.get(Math.min(i, claiming.size() - 1))));
-        }
-        Map<ByteBuffer, TaskId> holders = new HashMap<>();
-        try (ResultSet found = params.query()) {
-            while (found.next()) {
-                holders.put(ByteBuffer.wrap(found.getBytes(1)), new TaskId(found.getLong(2)));
-            }
-        }
-        return claiming.stream()
-                .flatMap(row ->
-                        Optional.ofNullable(holders.get(ByteBuffer.wrap(effect(row)))).map(row::linkedTo).stream())
-                .toList();
-    }
-
-    private static byte[] effect(InsertRow row) {
-        return IdColumns.column(row.task().effectKey());
     }
 
     Map<TaskId, StoredRow> byId(List<TaskId> ids) throws SQLException {

@@ -2,12 +2,10 @@ package tallygate.gateway.mysql.ingest;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
@@ -16,8 +14,9 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -33,7 +32,6 @@ import tallygate.signature.RawRequest;
  * @param lane the route's number
  * @param dueIn from now to next_retry_time
  * @param error empty for none
- * @param effectOf the task that has this one's effect; then this row claims none
  */
 record InsertRow(
         NewTask task,
@@ -44,106 +42,59 @@ record InsertRow(
         long owner,
         Duration dueIn,
         WaitReason waitReason,
-        String error,
-        Optional<TaskId> effectOf) {
-
-    private static final Instant OCCURRED_MIN = Instant.parse("1970-01-01T00:00:00Z");
-    private static final Instant OCCURRED_MAX = Instant.parse("9999-01-01T00:00:00Z");
+        String error) {
     private static final int NAME_MAX = 64;
 
-    static InsertRow of(NewTask task, int lane, long owner, Duration lease) {
-        if (task.payment().has(Flag.IGNORED)) {
-            return new InsertRow(
-                    task,
-                    task.id(),
-                    lane,
-                    TaskStatus.COMPENSATED,
-                    0,
-                    0,
-                    Duration.ZERO,
-                    WaitReason.NONE,
-                    "",
-                    Optional.empty());
+    /** The node that stores an event books it at once. Any node does after this time. */
+    private static final Duration BOOKING_GRACE = Duration.ofSeconds(3);
+
+    static InsertRow of(NewTask given, int lane, long owner, Duration lease) {
+        boolean isIgnored = given.payment().has(Flag.IGNORED);
+        if (given.start() instanceof NewTask.Start.Held held) {
+            NewTask task = given.needsBooking() ? given.awaitingBooking() : given;
+            return isIgnored
+                    ? ended(task, lane, TaskStatus.COMPENSATED, "")
+                    : new InsertRow(
+                            task,
+                            task.id(),
+                            lane,
+                            TaskStatus.PENDING,
+                            0,
+                            0,
+                            NewTask.Start.Held.WAIT,
+                            WaitReason.HELD,
+                            held.why());
         }
-        return switch (task.start()) {
-            case NewTask.Start.Leased _ ->
-                new InsertRow(
-                        task,
-                        task.id(),
-                        lane,
-                        TaskStatus.PROCESSING,
-                        1,
-                        owner,
-                        lease,
-                        WaitReason.NONE,
-                        "",
-                        Optional.empty());
-            case NewTask.Start.Due _ ->
-                new InsertRow(
-                        task,
-                        task.id(),
-                        lane,
-                        TaskStatus.PENDING,
-                        0,
-                        0,
-                        Duration.ZERO,
-                        WaitReason.NONE,
-                        "",
-                        Optional.empty());
-            case NewTask.Start.Later(Duration in) ->
-                new InsertRow(
-                        task, task.id(), lane, TaskStatus.PENDING, 0, 0, in, WaitReason.NONE, "", Optional.empty());
-            case NewTask.Start.Held held ->
-                new InsertRow(
-                        task,
-                        task.id(),
-                        lane,
-                        TaskStatus.PENDING,
-                        0,
-                        0,
-                        NewTask.Start.Held.WAIT,
-                        WaitReason.HELD,
-                        held.why(),
-                        Optional.empty());
-        };
+        if (given.needsBooking()) {
+            return pending(given.awaitingBooking(), LaneIds.BOOKING, BOOKING_GRACE);
+        }
+        if (isIgnored) {
+            return ended(given, lane, TaskStatus.COMPENSATED, "");
+        }
+        if (given.start() instanceof NewTask.Start.Leased) {
+            return new InsertRow(given, given.id(), lane, TaskStatus.PROCESSING, 1, owner, lease, WaitReason.NONE, "");
+        }
+        return pending(given, lane, given.start() instanceof NewTask.Start.Later(Duration in) ? in : Duration.ZERO);
+    }
+
+    private static InsertRow pending(NewTask task, int lane, Duration dueIn) {
+        return new InsertRow(task, task.id(), lane, TaskStatus.PENDING, 0, 0, dueIn, WaitReason.NONE, "");
+    }
+
+    static InsertRow ended(NewTask task, int lane, TaskStatus status, String error) {
+        return new InsertRow(task, task.id(), lane, status, 0, 0, Duration.ZERO, WaitReason.NONE, error);
     }
 
     InsertRow withId(TaskId other) {
-        return new InsertRow(task, other, lane, status, epoch, owner, dueIn, waitReason, error, effectOf);
+        return new InsertRow(task, other, lane, status, epoch, owner, dueIn, waitReason, error);
     }
 
-    /** The row to insert when another task already carries this one's effect. */
-    InsertRow linkedTo(TaskId first) {
-        PaymentInfo payment = task.payment();
-        if (payment.has(Flag.LATEST_STATE)
-                && !payment.has(Flag.RECONSTRUCTED)
-                && EffectKeys.collects(task.effectKey())) {
-            // A direct debit can be collected again after it failed. The ledger decides whether this event moves money.
-            String key = String.join(
-                    ":",
-                    EffectKeys.scope(task.effectKey()),
-                    EffectKind.CAPTURED.code(),
-                    EffectKeys.reference(task.effectKey()),
-                    task.event().eventId());
-            return new InsertRow(
-                    task.withEffectKey(key), id, lane, status, epoch, owner, dueIn, waitReason, error, effectOf);
+    /** The result if this row was inserted. */
+    Insertion inserted() {
+        if (lane != LaneIds.BOOKING) {
+            return new Insertion.Fresh(id);
         }
-        if (payment.has(Flag.IGNORED) || (payment.deliversSiblings() && !payment.has(Flag.RECONSTRUCTED))) {
-            boolean leased = status == TaskStatus.PROCESSING;
-            return new InsertRow(
-                    task,
-                    id,
-                    lane,
-                    leased ? TaskStatus.PENDING : status,
-                    0,
-                    0,
-                    leased ? Duration.ZERO : dueIn,
-                    waitReason,
-                    error,
-                    Optional.of(first));
-        }
-        return new InsertRow(
-                task, id, lane, TaskStatus.SUCCESS, 0, 0, Duration.ZERO, WaitReason.NONE, "", Optional.of(first));
+        return id.equals(task.id()) ? new Insertion.Unbooked(task) : new Insertion.Earlier(id);
     }
 
     /** Approximate size on the wire. */
@@ -198,10 +149,7 @@ record InsertRow(
         to.add(overlong.text("event_type", event.eventType()));
         key(to, overlong, "provider_txn_id", event.providerTxnId());
         to.add(event.amountMinor()).add(event.currency());
-        to.addOrNull(event.occurredAt()
-                .filter(at -> at.isAfter(OCCURRED_MIN) && at.isBefore(OCCURRED_MAX))
-                .map(Params::text)
-                .orElse(null));
+        to.addOrNull(task.occurredAt().map(Params::text).orElse(null));
         to.addBlob(event.digest());
         bindEffect(to, overlong);
         to.add(status.code())
@@ -223,31 +171,22 @@ record InsertRow(
     }
 
     private void bindPayment(Params to) throws SQLException {
-        PaymentInfo payment = effectOf.isPresent() ? task.payment().with(Flag.SIBLING) : task.payment();
+        PaymentInfo payment = task.payment();
         List<String> otherIds = PaymentColumns.otherIds(payment, task.event().providerTxnId());
-        // A payment that names its order and amount needs nothing from other events. Those that need it look for it.
-        boolean selfContained = effectOf.isEmpty()
-                && payment.has(Flag.BOOKED)
-                && EffectKeys.collects(task.effectKey())
-                && !task.event().bizId().isEmpty()
-                && otherIds.size() <= 1
-                && !payment.has(Flag.IGNORED);
-        boolean needsLinking = payment.has(Flag.TRACKED)
-                && !selfContained
-                && !(payment.ids().isEmpty() && task.effectKey().isEmpty());
+        // A held event is not in the booking lane, but the ledger must know of it.
+        boolean needsRecheck = waitReason == WaitReason.HELD && payment.has(Flag.AWAITS_BOOKING);
         to.add(payment.flags())
                 .addBlob(PaymentColumns.facts(payment))
                 .addBlob(otherIds.isEmpty() ? null : IdColumns.column(otherIds.getFirst()))
-                .add(needsLinking ? OptionalLong.of(0) : OptionalLong.empty());
+                .add(needsRecheck ? OptionalLong.of(0) : OptionalLong.empty());
     }
 
     private void bindEffect(Params to, LongIds overlong) throws SQLException {
-        if (task.effectKey().isEmpty() || effectOf.isPresent() || status == TaskStatus.FAILED) {
+        if (task.effectKey().isEmpty()) {
             to.addOrNull((byte[]) null);
         } else {
             key(to, overlong, "effect_key", task.effectKey());
         }
-        to.add(effectOf.map(first -> java.util.OptionalLong.of(first.value())).orElse(java.util.OptionalLong.empty()));
     }
 
     private static void key(Params to, LongIds overlong, String column, String text) throws SQLException {

@@ -8,14 +8,14 @@ public final class IntakeSql {
     static final MultiRowSql INSERT = MultiRowSql.fineGrained("""
         INSERT INTO async_task (
                id, source, endpoint, provider, route, lane, biz_type, biz_id, event_id, event_type, provider_txn_id,
-               amount_minor, currency, occurred_at, content_digest, effect_key, effect_of, status, attempts,
+               amount_minor, currency, occurred_at, content_digest, effect_key, status, attempts,
                next_retry_time, lease_owner, lease_epoch, wait_reason, last_error, created_at, updated_at,
                request_method, request_scheme, request_authority, request_target, request_headers, remote_address,
                payload, content, overlong, payload_key, payment_flags, payment_facts, payment_ref, link_due)
         VALUES (…)
             ON DUPLICATE KEY UPDATE id = id
         """, """
-        (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, \
+        (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, \
         ?, ?, ?, ?, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, \
         UTC_TIMESTAMP(3) + INTERVAL ? SECOND)\
         """);
@@ -30,12 +30,6 @@ public final class IntakeSql {
         SELECT id, source, event_id, content_digest, status, lease_epoch, lease_owner, effect_of
           FROM async_task
          WHERE source = ? AND event_id IN ((…))
-        """, "?");
-
-    public static final MultiRowSql BY_EFFECT = MultiRowSql.of("""
-        SELECT effect_key, id
-          FROM async_task
-         WHERE effect_key IN ((…))
         """, "?");
 
     /** By primary key, as all changes of leased tasks: see {@code WorkSql}. */

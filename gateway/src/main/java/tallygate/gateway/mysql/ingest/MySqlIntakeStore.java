@@ -21,7 +21,6 @@ import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.WaitReason;
 import tallygate.signature.RawRequest;
 
 /** Group-commits inserts on a dedicated connection, usually with one statement and one round trip. */
@@ -81,7 +80,7 @@ public final class MySqlIntakeStore implements IntakeStore {
         for (List<InsertRow> rows : statements) {
             if (InsertRow.insert(session, rows, cipher)) {
                 for (InsertRow row : rows) {
-                    answers.add(new Insertion.Fresh(row.id()));
+                    answers.add(row.inserted());
                 }
             } else {
                 answers.addAll(new InsertConflictResolver(session, newIds, owner, cipher).resolve(rows));
@@ -122,17 +121,7 @@ public final class MySqlIntakeStore implements IntakeStore {
     public Insertion quarantine(NewTask task, String why) {
         int lane = lanes.of(TextColumns.truncate(task.route(), 64));
         return connection.run("quarantine", Transactor.Mode.AUTOCOMMIT, session -> {
-            InsertRow row = new InsertRow(
-                    reduced(task),
-                    task.id(),
-                    lane,
-                    TaskStatus.FAILED,
-                    0,
-                    0,
-                    Duration.ZERO,
-                    WaitReason.NONE,
-                    "quarantined: " + why,
-                    Optional.empty());
+            InsertRow row = InsertRow.ended(reduced(task), lane, TaskStatus.FAILED, "quarantined: " + why);
             return quarantine(session, row, task, why);
         });
     }

@@ -1,27 +1,21 @@
 package tallygate.gateway.mysql.ingest;
 
-import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.reconcile.RelatedMovementQueries;
 import tallygate.gateway.task.DedupKey;
-import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 
-/** Makes events collide with what was stored under their account's earlier names. Two lookups per insert batch. */
+/** Makes events collide with what was stored under their account's earlier names. One lookup per insert batch. */
 final class RenamedAccounts {
     private RenamedAccounts() {}
 
-    /** Gives each task the earlier event key or effect key under which it is already stored, if any. */
+    /** Gives each task the earlier event key under which it is already stored, if any. */
     static List<NewTask> match(Transactor database, List<NewTask> tasks) {
         if (tasks.stream().allMatch(task -> task.payment().formerAccounts().isEmpty())) {
             return tasks;
@@ -33,17 +27,11 @@ final class RenamedAccounts {
                             .flatMap(RenamedAccounts::formerEvents)
                             .map(StoredRow.Key::of)
                             .toList());
-            Set<String> effects = storedEffects(
-                    session,
-                    tasks.stream().flatMap(RenamedAccounts::formerEffects).toList());
+
             return tasks.stream()
                     .map(task -> formerEvents(task)
                             .filter(former -> events.contains(StoredRow.Key.of(former)))
                             .findFirst()
-                            .or(() -> formerEffects(task)
-                                    .filter(key -> effects.contains(IdColumns.text(key)))
-                                    .findFirst()
-                                    .map(task::withEffectKey))
                             .orElse(task))
                     .toList();
         });
@@ -54,36 +42,12 @@ final class RenamedAccounts {
                 .map(source -> task.withKey(new DedupKey(source, task.event().eventId())));
     }
 
-    private static Stream<String> formerEffects(NewTask task) {
-        String key = task.effectKey();
-        return key.isEmpty()
-                ? Stream.empty()
-                : task.payment().formerScopes(EffectKeys.scope(key)).stream()
-                        .map(scope -> scope + ":" + EffectKeys.effect(key));
-    }
-
     private static Set<StoredRow.Key> storedEvents(JdbcSession session, List<StoredRow.Key> keys) throws SQLException {
         Set<StoredRow.Key> stored = new HashSet<>();
         for (int from = 0; from < keys.size(); from += MultiRowSql.MAX) {
             stored.addAll(InsertConflictResolver.byKey(
                             session, keys.subList(from, Math.min(keys.size(), from + MultiRowSql.MAX)))
                     .keySet());
-        }
-        return stored;
-    }
-
-    private static Set<String> storedEffects(JdbcSession session, List<String> keys) throws SQLException {
-        Set<String> stored = new HashSet<>();
-        for (List<byte[]> part : RelatedMovementQueries.parts(keys)) {
-            Params params = session.prepare(IntakeSql.BY_EFFECT.exactly(part.size()));
-            for (byte[] key : part) {
-                params.add(key);
-            }
-            try (ResultSet rows = params.query()) {
-                while (rows.next()) {
-                    stored.add(new String(rows.getBytes(1), StandardCharsets.UTF_8));
-                }
-            }
         }
         return stored;
     }

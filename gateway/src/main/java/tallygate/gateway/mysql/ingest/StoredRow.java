@@ -9,7 +9,6 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskStatus;
 
 /** The columns of a stored task needed to classify an insert. */
 record StoredRow(TaskId id, Key key, byte[] digest, int status, int epoch, long owner, Optional<TaskId> effectOf) {
@@ -51,16 +50,9 @@ record StoredRow(TaskId id, Key key, byte[] digest, int status, int epoch, long 
     }
 
     /** The result if an earlier call stored this row under the same id. */
-    Insertion resultOfRetry(NewTask task, long caller) {
-        if (effectOf.isPresent()) {
-            return earlier();
-        }
-        boolean isAsStored = switch (task.start()) {
-            case NewTask.Start.Leased _ -> status == TaskStatus.PROCESSING.code() && epoch == 1 && owner == caller;
-            case NewTask.Start.Due _, NewTask.Start.Later _, NewTask.Start.Held _ ->
-                status == TaskStatus.PENDING.code() && epoch == 0;
-        };
-        return isAsStored ? new Insertion.Fresh(id) : earlier();
+    Insertion resultOfRetry(InsertRow sent, long caller) {
+        boolean isAsStored = status == sent.status().code() && epoch == sent.epoch() && (epoch == 0 || owner == caller);
+        return isAsStored ? sent.inserted() : earlier();
     }
 
     /** The result for a row stored by an earlier call that must not be handed over. */

@@ -41,9 +41,13 @@ public final class MultiRowSql {
 
     /** The same in fine sizes. */
     public static MultiRowSql fineGrained(String statement, String part) {
+        return fineGrained(statement, part, ", ");
+    }
+
+    public static MultiRowSql fineGrained(String statement, String part, String between) {
         return new MultiRowSql(
                 rows -> rows % (Math.max(FINE, Integer.highestOneBit(rows)) / FINE) == 0,
-                rows -> text(statement, part, ", ", rows));
+                rows -> text(statement, part, between, rows));
     }
 
     private static String text(String statement, String part, String between, int rows) {

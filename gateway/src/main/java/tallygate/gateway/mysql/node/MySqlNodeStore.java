@@ -11,6 +11,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.payment.LedgerHistory;
 import tallygate.gateway.node.NodeLease;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.StoreException;
@@ -50,6 +51,7 @@ public final class MySqlNodeStore implements NodeStore {
         if (node < 0) {
             node = add(session);
         }
+        LedgerHistory.reopenAfterOlderNodes(session);
         int taken = session.prepare(NodeSql.LEASE)
                 .add(TextColumns.truncate(registration.name(), 255))
                 .add(TextColumns.truncate(registration.version(), 64))

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.task.WorkSql;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.TaskRow;
@@ -22,9 +23,9 @@ final class HeldTaskReleaser {
 
     private static final String RELEASE = """
         UPDATE async_task
-           SET wait_reason = 0, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+           SET wait_reason = 0, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = 0 AND wait_reason = 5
-        """;
+        """.formatted(WorkSql.RECHECK);
     private static final String BEFORE = "on hold";
     private static final String AFTER = "due at once";
 

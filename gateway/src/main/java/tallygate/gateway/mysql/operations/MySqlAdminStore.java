@@ -263,6 +263,7 @@ public final class MySqlAdminStore implements AdminStore {
             List<LaneIds.Lane> lanes = new ArrayList<>(LaneIds.all(session));
             lanes.add(new LaneIds.Lane(0, TaskCounts.UNASSIGNED));
             lanes.add(new LaneIds.Lane(LaneIds.OTHER, TaskCounts.TOO_MANY_ROUTES));
+            lanes.add(new LaneIds.Lane(LaneIds.BOOKING, TaskCounts.BOOKING));
             for (LaneIds.Lane lane : lanes) {
                 for (TaskStatus status : COUNTED) {
                     count(session, lane, status).ifPresent(counts::add);

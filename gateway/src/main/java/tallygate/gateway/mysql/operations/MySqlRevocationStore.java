@@ -10,8 +10,10 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.WorkSql;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo.Flag;
 
 /** Walks the tasks since a key leaked in order of their ids, which grow with time; each step is a transaction with its audit row. */
 public final class MySqlRevocationStore implements RevocationStore {
@@ -36,9 +38,10 @@ public final class MySqlRevocationStore implements RevocationStore {
     private static final String HOLD = """
         UPDATE async_task
            SET wait_reason = 5, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, last_error = ?,
-               updated_at = UTC_TIMESTAMP(3)
+               updated_at = UTC_TIMESTAMP(3), %s,
+               payment_flags = payment_flags | IF(payment_flags & %d <> 0, %d, 0)
          WHERE id > ? AND id <= ? AND endpoint = ? AND status = 0 AND wait_reason <> 5
-        """;
+        """.formatted(WorkSql.RECHECK, Flag.LEDGER.bit(), Flag.AWAITS_BOOKING.bit());
     private static final String ADVANCE_CURSOR =
             "UPDATE key_revocation SET last_id = ?, seen = seen + ?, held = held + ? WHERE id = ?";
     private static final String END = "UPDATE key_revocation SET status = 1 WHERE id = ?";

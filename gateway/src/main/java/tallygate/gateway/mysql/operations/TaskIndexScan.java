@@ -196,6 +196,7 @@ final class TaskIndexScan {
         if (search.filter().route().isEmpty() || lanes.isEmpty()) {
             lanes.add(0);
             lanes.add(LaneIds.OTHER);
+            lanes.add(LaneIds.BOOKING);
         }
         return lanes;
     }

@@ -2,301 +2,257 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tallygate.gateway.audit.Actor;
-import tallygate.gateway.mysql.audit.AuditSql;
-import tallygate.gateway.mysql.encryption.Gcm;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
-import tallygate.gateway.mysql.encryption.PayloadRows;
-import tallygate.gateway.mysql.encryption.PaymentColumns;
-import tallygate.gateway.mysql.encryption.UnreadableException;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.operations.MySqlAdminStore;
-import tallygate.gateway.mysql.task.LeasedRows;
-import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.payment.PaymentEntry;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.TaskChange;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** Payments as groups of {@code async_task} rows. Row locks on the group serialise its changes across nodes. */
+/** Runs {@link BookingTransaction}s: finds the tasks that wait for one, retries races and isolates what keeps failing. */
 public final class MySqlPaymentStore implements PaymentStore {
-    private static final Logger log = LoggerFactory.getLogger(MySqlPaymentStore.class);
-    private static final Actor LINKER = new Actor("payment-linker", "gateway");
-    private static final String OF_ORDER =
-            PaymentGraph.SELECT + " WHERE t.biz_id = ? AND t.effect_key IS NOT NULL AND t.status BETWEEN 0 AND 4";
-    private static final MultiRowSql LOCK = MultiRowSql.of(
-            "SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id IN ((…)) ORDER BY id FOR UPDATE", "?");
-    private static final String CHANGE = """
-        UPDATE async_task
-           SET biz_id = ?, amount_minor = ?, currency = ?, payment_flags = ?,
-               overlong = COALESCE(CONCAT(COALESCE(overlong, ''), ?), overlong), updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = ? AND lease_epoch = ?
-        """;
-    private static final String SET_IDS =
-            "UPDATE async_task SET payment_facts = ?, payment_ref = ?, link_due = UTC_TIMESTAMP(3) WHERE id = ?";
-    private static final String ENCRYPTED = """
-        SELECT source, event_id, biz_id, amount_minor, currency, payload_key, payload
-          FROM async_task
-         WHERE id = ? AND payload_key <> 0 AND payload IS NOT NULL
-        """;
-    private static final String SET_PAYLOAD = "UPDATE async_task SET payload = ? WHERE id = ?";
-    private static final String REDELIVER = """
-        UPDATE async_task
-           SET status = 0, retry_count = 0, crashes = 0, wait_reason = 0, status_url = NULL,
-               next_retry_time = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = ? AND payload IS NOT NULL
-        """;
-    private static final String ANY_UNLINKED =
-            "SELECT 1 FROM async_task FORCE INDEX (k_link) WHERE link_due <= UTC_TIMESTAMP(3) LIMIT 1";
-    private static final String UNLINKED = """
-        SELECT id, provider_txn_id, overlong, payment_flags, payment_facts
-          FROM async_task FORCE INDEX (k_link)
-         WHERE link_due <= UTC_TIMESTAMP(3)
-         ORDER BY link_due
-         LIMIT ?
-           FOR UPDATE SKIP LOCKED
-        """;
-    private static final MultiRowSql LEASE = setLinkDue("UTC_TIMESTAMP(3) + INTERVAL 10 SECOND");
-    private static final MultiRowSql LINKED = setLinkDue("NULL");
-    /** After a twentieth of the event's age, between 250 ms and one hour. */
-    private static final MultiRowSql LATER = setLinkDue("""
-        IF(created_at < UTC_TIMESTAMP(3) - INTERVAL 30 DAY, NULL, UTC_TIMESTAMP(3) + INTERVAL LEAST(3600000000,
-           GREATEST(250000, TIMESTAMPDIFF(MICROSECOND, created_at, UTC_TIMESTAMP(3)) DIV 20)) MICROSECOND)
-        """);
+    private static final int BATCH_SIZE = 256;
+    private static final int HISTORY_ROWS = 1_000;
+    private static final int ATTEMPTS_MAX = 4;
+    private static final int DUPLICATE_KEY = 1062;
 
-    private static final String ADD_REFERENCE =
-            "INSERT INTO payment_reference (task_id, reference) VALUES (?, ?) ON DUPLICATE KEY UPDATE task_id ="
-                    + " task_id";
+    /** The lower bound steps over the index entries of booked events that the server has not purged yet. */
+    private static final String DUE = """
+        (SELECT id FROM async_task FORCE INDEX (k_due)
+          WHERE status = 0 AND lane = %d AND next_retry_time <= UTC_TIMESTAMP(3)
+            AND next_retry_time >= UTC_TIMESTAMP(3) - INTERVAL ? SECOND
+          ORDER BY next_retry_time LIMIT %d)
+        UNION
+        (SELECT id FROM async_task FORCE INDEX (k_link) WHERE link_due <= UTC_TIMESTAMP(3) ORDER BY link_due LIMIT %2$d)
+        """.formatted(LaneIds.BOOKING, BATCH_SIZE);
+
+    private static final String ACCOUNT = "SELECT source FROM async_task WHERE id = ?";
     private static final String CLAIM_BATCH =
             "INSERT INTO batch_delivery (batch_id, route, task_id) VALUES (?, ?, ?) ON DUPLICATE KEY UPDATE task_id ="
                     + " task_id";
     private static final String BATCH_SENDER = """
-        SELECT t.id, t.status
-          FROM batch_delivery d
-          JOIN async_task t ON t.id = d.task_id
-         WHERE d.batch_id = ? AND d.route = ?
+        SELECT t.id, t.status FROM batch_delivery d JOIN async_task t ON t.id = d.task_id WHERE d.batch_id = ? AND d.route = ?
         """;
 
     private final Transactor database;
-    private final PayloadCipher cipher;
+    private final BookingTransaction.Tools tools;
 
-    public MySqlPaymentStore(Transactor database, PayloadCipher cipher) {
+    public MySqlPaymentStore(
+            Transactor database, LaneIds lanes, PayloadCipher cipher, BookingContext context, Supplier<TaskId> newIds) {
         this.database = database;
-        this.cipher = cipher;
-    }
-
-    private static MultiRowSql setLinkDue(String expression) {
-        return MultiRowSql.of(
-                "UPDATE async_task FORCE INDEX (PRIMARY) SET link_due = " + expression + " WHERE id IN ((…))", "?");
+        this.tools = new BookingTransaction.Tools(lanes, cipher, context, newIds);
     }
 
     @Override
-    public List<PaymentEntry> eventsOfPayment(TaskId task) {
-        return database.run("read payment", Transactor.Mode.READ, session -> PaymentGraph.load(session, task));
-    }
-
-    @Override
-    public List<PaymentEntry> effectsOfOrder(String bizId) {
-        return database.run(
-                "read order",
-                Transactor.Mode.READ,
-                session -> PaymentGraph.read(session.prepare(OF_ORDER).add(IdColumns.column(bizId))));
-    }
-
-    @Override
-    public List<PaymentEntry> update(TaskId task, Function<List<PaymentEntry>, List<Change>> decide) {
-        return database.run("update payment", Transactor.Mode.TRANSACTION, session -> {
-            List<PaymentEntry> events = new ArrayList<>(lock(session, task));
-            for (Change change : decide.apply(List.copyOf(events))) {
-                apply(session, change);
-                events.set(events.indexOf(change.before()), change.after());
+    public Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration) {
+        return transaction(session -> {
+            LedgerState state = LedgerHistory.state(session);
+            if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
+                return Booked.NOTHING;
             }
-            return events;
+            var booking = new BookingTransaction(session, tools);
+            List<TaskChange> changes = booking.plan(tasks, state != LedgerState.COMPLETE);
+            Set<TaskId> leased = new HashSet<>();
+            for (TaskChange change : changes) {
+                if (change.action() == TaskChange.Action.DELIVER && lease.test(change)) {
+                    leased.add(change.task().id());
+                }
+            }
+            booking.write(new TaskUpdates.Leases(leased, owner, duration));
+            return new Booked(changes, booking.hasFollowUps());
         });
     }
 
-    /** Reads again after locking, until no event is new. Of two transactions on a payment, the later one sees the other's task. */
-    private static List<PaymentEntry> lock(JdbcSession session, TaskId task) throws SQLException {
-        Set<TaskId> locked = new HashSet<>();
-        while (true) {
-            List<PaymentEntry> events = PaymentGraph.load(session, task);
-            List<TaskId> unlocked = events.stream()
-                    .map(PaymentEntry::id)
-                    .filter(id -> !locked.contains(id))
+    @Override
+    public Booked book(List<TaskId> tasks) {
+        try {
+            return retried(attempt -> transaction(session -> {
+                LedgerState state = LedgerHistory.state(session);
+                if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
+                    return Booked.NOTHING;
+                }
+                // A taken effect key may belong to a task of an earlier version that the ledger has not seen.
+                return book(session, tasks, state != LedgerState.COMPLETE || attempt > 1);
+            }));
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.TRANSIENT && e.kind() != StoreException.Kind.REFUSED) {
+                throw e;
+            }
+            if (tasks.size() > 1) {
+                int half = tasks.size() / 2;
+                return book(tasks.subList(0, half)).plus(book(tasks.subList(half, tasks.size())));
+            }
+            // After a deadlock or a lock wait the task is simply still due.
+            if (!(e.getCause() instanceof SQLException)) {
+                defer(tasks.getFirst(), String.valueOf(e.getMessage()));
+            }
+            return Booked.NOTHING;
+        }
+    }
+
+    private Booked book(JdbcSession session, List<TaskId> tasks, boolean mayHaveHistory) throws SQLException {
+        var booking = new BookingTransaction(session, tools);
+        List<TaskChange> changes = booking.plan(booking.taskRows().lock(tasks), mayHaveHistory);
+        booking.write(TaskUpdates.Leases.NONE);
+        return new Booked(changes, booking.hasFollowUps());
+    }
+
+    private void defer(TaskId task, String cause) {
+        transaction(session -> {
+            try (ResultSet row = session.prepare(ACCOUNT).add(task.value()).query()) {
+                if (row.next()) {
+                    String account = EffectKeys.account(PaymentTaskRows.text(row, "source", null));
+                    BookingTransaction.defer(session, task, new PaymentTaskRows.Damage(account, cause));
+                }
+            }
+            return task;
+        });
+    }
+
+    @Override
+    public List<TaskId> due(Duration lookBack) {
+        return database.run("find unbooked events", Transactor.Mode.READ, session -> {
+            List<TaskId> due = new ArrayList<>();
+            if (LedgerHistory.state(session) != LedgerState.WAITING_FOR_OLDER_NODES) {
+                Params query = session.prepare(DUE).add(lookBack.toSeconds());
+                try (ResultSet rows = query.query()) {
+                    while (rows.next()) {
+                        due.add(new TaskId(rows.getLong("id")));
+                    }
+                }
+            }
+            return due;
+        });
+    }
+
+    @Override
+    public Optional<PaymentTask.Booking> bookAttempt(Lease lease, Optional<PaymentEvent> queried) {
+        return retried(_ -> transaction(session -> {
+            LedgerState state = LedgerHistory.state(session);
+            var booking = new BookingTransaction(session, tools);
+            List<PaymentTask> own = booking.taskRows().lockRows(List.of(lease.id())).stream()
+                    .filter(row -> row.progress().status() == TaskStatus.PROCESSING
+                            && row.progress().epoch() == lease.epoch())
+                    .map(row -> row.with(row.progress().asOwnAttempt(), queried))
                     .toList();
-            if (unlocked.isEmpty()) {
-                return events;
+            if (own.isEmpty() || state == LedgerState.WAITING_FOR_OLDER_NODES) {
+                return Optional.empty();
             }
-            for (int from = 0; from < unlocked.size(); from += MultiRowSql.MAX) {
-                bind(session, LOCK, unlocked.subList(from, Math.min(unlocked.size(), from + MultiRowSql.MAX)))
-                        .query()
-                        .close();
-            }
-            locked.addAll(unlocked);
-        }
-    }
-
-    private void apply(JdbcSession session, Change change) throws SQLException {
-        PaymentEntry before = change.before();
-        PaymentEntry after = change.after();
-        long id = after.id().value();
-        LongIds overlong = new LongIds();
-        byte[] bizId =
-                before.bizId().isEmpty() ? overlong.column("biz_id", after.bizId()) : IdColumns.column(after.bizId());
-        rebindPayload(session, id, new PayloadCipher.BusinessFields(bizId, after.amountMinor(), after.currency()));
-        int changed = session.prepare(CHANGE)
-                .add(bizId)
-                .add(after.amountMinor())
-                .add(after.currency())
-                .add(after.info().flags())
-                .addBlob(overlong.bytes())
-                .add(id)
-                .add(before.status().code())
-                .add(before.epoch())
-                .update();
-        if (changed != 1) {
-            throw new IllegalStateException("task " + id + " changed while it was locked");
-        }
-        if (!after.info().ids().equals(before.info().ids())) {
-            List<String> otherIds = PaymentColumns.otherIds(after.info(), after.transactionId());
-            session.prepare(SET_IDS)
-                    .addBlob(PaymentColumns.facts(after.info()))
-                    .addBlob(otherIds.isEmpty() ? null : IdColumns.column(otherIds.getFirst()))
-                    .add(id)
-                    .update();
-        }
-        if (change.redeliver()
-                && session.prepare(REDELIVER)
-                                .add(id)
-                                .add(before.status().code())
-                                .update()
-                        == 1) {
-            // The audit entry also keeps a late result of an earlier attempt from completing the task.
-            String reason = "another event of the payment supplied the "
-                    + (before.bizId().equals(after.bizId()) ? "amount" : "order");
-            AuditSql.write(
-                    session,
-                    LINKER,
-                    new AuditSql.Entry(
-                            "task-reopen",
-                            "task",
-                            after.id().toString(),
-                            "status=" + before.status(),
-                            "status=" + TaskStatus.PENDING,
-                            reason));
-        }
-    }
-
-    /** An encrypted payload authenticates its row's order and amount, so it is encrypted again when they change. */
-    private void rebindPayload(JdbcSession session, long id, PayloadCipher.BusinessFields business)
-            throws SQLException {
-        byte[] payload;
-        try (ResultSet row = session.prepare(ENCRYPTED).add(id).query()) {
-            if (!row.next()) {
-                return;
-            }
-            PayloadRows.RowBinding at = PayloadRows.RowBinding.read(row, id, 1);
-            byte[] plain = cipher.decrypt(new PayloadCipher.Ciphertext(at.key(), row.getBytes(7)), at.aad());
-            payload = Gcm.encrypt(
-                    cipher.keys().find(at.key()),
-                    plain,
-                    PayloadCipher.taskAad(id, row.getBytes(1), row.getBytes(2), business));
-        } catch (UnreadableException e) {
-            throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage(), e);
-        }
-        session.prepare(SET_PAYLOAD).addBlob(payload).add(id).update();
+            List<TaskChange> changes = booking.plan(own, state != LedgerState.COMPLETE);
+            booking.write(TaskUpdates.Leases.NONE);
+            return changes.stream()
+                    .filter(change -> change.task().id().equals(lease.id()))
+                    .map(TaskChange::booking)
+                    .findFirst();
+        }));
     }
 
     @Override
-    public List<TaskId> claimUnlinked(int limit) {
-        boolean anyDue = database.run("find unlinked events", Transactor.Mode.READ, session -> {
-            try (ResultSet row = session.prepare(ANY_UNLINKED).query()) {
-                return row.next();
-            }
+    public LedgerState enterHistory() {
+        LedgerState state = state();
+        if (state != LedgerState.ENTERING_HISTORY) {
+            return state;
+        }
+        LedgerHistory.Window window = transaction(session -> {
+            LedgerHistory.reopenAfterOlderNodes(session);
+            return LedgerHistory.next(session, HISTORY_ROWS, BATCH_SIZE);
         });
-        return anyDue
-                ? database.run("claim unlinked events", Transactor.Mode.TRANSACTION, session -> claim(session, limit))
-                : List.of();
+        // Entering a task twice changes nothing, so the cursor may move in a transaction of its own.
+        if (window.tasks().isEmpty() || enter(window.tasks())) {
+            transaction(session -> LedgerHistory.advance(session, window));
+        }
+        return state();
     }
 
-    private static List<TaskId> claim(JdbcSession session, int limit) throws SQLException {
-        List<TaskId> tasks = new ArrayList<>();
-        try (ResultSet rows = session.prepare(UNLINKED).add(limit).query()) {
-            while (rows.next()) {
-                tasks.add(new TaskId(rows.getLong(1)));
-                for (String id : unindexedIds(rows)) {
-                    session.prepare(ADD_REFERENCE)
-                            .add(rows.getLong(1))
-                            .add(IdColumns.column(id))
-                            .update();
+    /** False if some task must be tried again. One that is damaged is reported and left to {@link #due}. */
+    private boolean enter(List<TaskId> tasks) {
+        try {
+            return retried(_ -> transaction(session -> {
+                boolean isAllowed = LedgerHistory.state(session) != LedgerState.WAITING_FOR_OLDER_NODES;
+                if (isAllowed) {
+                    book(session, tasks, true);
+                }
+                return isAllowed;
+            }));
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.TRANSIENT && e.kind() != StoreException.Kind.REFUSED) {
+                throw e;
+            }
+            if (tasks.size() > 1) {
+                int half = tasks.size() / 2;
+                return enter(tasks.subList(0, half)) && enter(tasks.subList(half, tasks.size()));
+            }
+            defer(tasks.getFirst(), String.valueOf(e.getMessage()));
+            return true;
+        }
+    }
+
+    @Override
+    public void enterHistoryOf(String order) {
+        List<TaskId> tasks = database.run(
+                "find earlier tasks", Transactor.Mode.READ, session -> LedgerHistory.ofOrder(session, order));
+        if (!tasks.isEmpty()) {
+            enter(tasks);
+        }
+    }
+
+    @Override
+    public LedgerState state() {
+        return database.run("read ledger state", Transactor.Mode.READ, LedgerHistory::state);
+    }
+
+    private <T> T transaction(Transactor.Work<T> work) {
+        return database.run("book", Transactor.Mode.TRANSACTION, session -> {
+            try {
+                return work.run(session);
+            } catch (SQLException e) {
+                if (e.getErrorCode() == DUPLICATE_KEY) {
+                    throw new StoreException(StoreException.Kind.TRANSIENT, "another task or entry has its effect key");
+                }
+                throw e;
+            }
+        });
+    }
+
+    private static <T> T retried(IntFunction<T> attempt) {
+        for (int number = 1; ; number++) {
+            try {
+                return attempt.apply(number);
+            } catch (StoreException e) {
+                if (e.kind() != StoreException.Kind.TRANSIENT || number == ATTEMPTS_MAX) {
+                    throw e;
                 }
             }
         }
-        if (!tasks.isEmpty()) {
-            bind(session, LEASE, tasks).update();
-        }
-        return tasks;
-    }
-
-    private static List<String> unindexedIds(ResultSet row) throws SQLException {
-        try {
-            return PaymentColumns.otherIds(
-                            PaymentColumns.read(row, 4), LeasedRows.key(row, 2, "provider_txn_id", row.getBytes(3)))
-                    .stream()
-                    .skip(1)
-                    .toList();
-        } catch (IllegalArgumentException e) {
-            log.warn("task={} has damaged payment facts: {}", row.getLong(1), e.getMessage());
-            return List.of();
-        }
-    }
-
-    @Override
-    public void markLinked(List<TaskId> tasks) {
-        schedule(LINKED, tasks);
-    }
-
-    @Override
-    public void linkLater(List<TaskId> tasks) {
-        schedule(LATER, tasks);
-    }
-
-    private void schedule(MultiRowSql statement, List<TaskId> tasks) {
-        if (!tasks.isEmpty()) {
-            database.run(
-                    "schedule linking",
-                    Transactor.Mode.AUTOCOMMIT,
-                    session -> bind(session, statement, tasks).update());
-        }
-    }
-
-    private static Params bind(JdbcSession session, MultiRowSql statement, List<TaskId> tasks) throws SQLException {
-        long[] ids = MultiRowSql.padded(tasks.stream().mapToLong(TaskId::value).toArray());
-        Params params = session.prepare(statement.exactly(ids.length));
-        for (long id : ids) {
-            params.add(id);
-        }
-        return params;
     }
 
     @Override
     public Optional<TaskContent> content(TaskId task) {
         return database.run(
-                "task content", Transactor.Mode.READ, session -> MySqlAdminStore.content(session, task, cipher));
+                "task content",
+                Transactor.Mode.READ,
+                session -> MySqlAdminStore.content(session, task, tools.cipher()));
     }
 
     @Override
@@ -312,7 +268,7 @@ public final class MySqlPaymentStore implements PaymentStore {
                 if (!row.next()) {
                     throw new StoreException(StoreException.Kind.TRANSIENT, "the sender of the batch was deleted");
                 }
-                return new BatchSender(new TaskId(row.getLong(1)), TaskStatus.of(row.getInt(2)));
+                return new BatchSender(new TaskId(row.getLong("id")), TaskStatus.of(row.getInt("status")));
             }
         });
     }

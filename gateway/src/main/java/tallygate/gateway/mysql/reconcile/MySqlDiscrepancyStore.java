@@ -37,7 +37,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     }
 
     /** Runs in the caller's transaction. */
-    static Opened open(JdbcSession session, DiscrepancyFinding finding) throws SQLException {
+    public static Opened open(JdbcSession session, DiscrepancyFinding finding) throws SQLException {
         Params params = session.prepare(DiscrepancySql.INSERT)
                 .add(finding.kind())
                 .add(IdColumns.column(finding.source()))
@@ -142,19 +142,26 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     @Override
     public boolean explain(String source, String reference, String kind, String how) {
-        return transactor.run("explain discrepancy", Transactor.Mode.TRANSACTION, session -> {
-            Optional<DiscrepancyRow> row = byKey(session, source, reference, kind);
-            if (row.isEmpty() || row.get().status() == DiscrepancyStatus.RESOLVED) {
-                return false;
-            }
-            moved(
-                    session,
-                    row.get(),
-                    row.get().version(),
-                    new DiscrepancyMove.Resolve(TextColumns.truncate(how, 1000)),
-                    RECONCILE);
-            return true;
-        });
+        return transactor.run(
+                "explain discrepancy",
+                Transactor.Mode.TRANSACTION,
+                session -> explain(session, source, reference, kind, how));
+    }
+
+    /** Runs in the caller's transaction. */
+    public static boolean explain(JdbcSession session, String source, String reference, String kind, String how)
+            throws SQLException {
+        Optional<DiscrepancyRow> row = byKey(session, source, reference, kind);
+        if (row.isEmpty() || row.get().status() == DiscrepancyStatus.RESOLVED) {
+            return false;
+        }
+        moved(
+                session,
+                row.get(),
+                row.get().version(),
+                new DiscrepancyMove.Resolve(TextColumns.truncate(how, 1000)),
+                RECONCILE);
+        return true;
     }
 
     private static Optional<DiscrepancyRow> byKey(JdbcSession session, String source, String reference, String kind)

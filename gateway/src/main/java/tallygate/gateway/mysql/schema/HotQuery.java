@@ -49,7 +49,6 @@ public record HotQuery(String name, String table, String index, String sql, List
                 task("park for its turn", "PRIMARY", TaskOrderingSql.PARK.exactly(2), 100_000, 1, 2),
                 task("own ids", "PRIMARY", IntakeSql.BY_ID.exactly(2), 1, 2),
                 task("duplicates", "uk_event", IntakeSql.BY_KEY.exactly(2), KEY, KEY, OTHER_KEY),
-                task("effects", "uk_effect", IntakeSql.BY_EFFECT.exactly(2), KEY, OTHER_KEY),
                 task("older tasks of the key", "k_biz", TaskOrderingSql.POSITION.exactly(2), 1, 1, 2),
                 task("window of retention", "PRIMARY", RetentionSql.WINDOW, 1, 1_000_000, 500),
                 task("emptying payloads", "PRIMARY", RetentionSql.EMPTY, 1, 2, 1_000_000),

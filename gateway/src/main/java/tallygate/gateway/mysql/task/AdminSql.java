@@ -33,15 +33,15 @@ public final class AdminSql {
     public static final String CHANGE = """
         UPDATE async_task
            SET status = ?, retry_count = IF(? = 0, 0, retry_count), crashes = 0, wait_reason = 0,
-               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND status = ?
-        """;
+        """.formatted(WorkSql.RECHECK);
 
     public static final String RELEASE = """
         UPDATE async_task
-           SET wait_reason = 0, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+           SET wait_reason = 0, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND status = 0 AND wait_reason = 5
-        """;
+        """.formatted(WorkSql.RECHECK);
 
     /** Whether the task arrived between the compromise of an endpoint's key and the end of the hold. */
     public static final String SUSPECT = """

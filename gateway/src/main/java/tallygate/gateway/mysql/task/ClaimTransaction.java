@@ -24,6 +24,7 @@ import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.WorkStore;
 
@@ -213,18 +214,42 @@ public final class ClaimTransaction {
                 .add(limit);
         int seen = 0;
         Map<Long, String> unreadable = new HashMap<>();
+        List<Long> unbooked = new ArrayList<>();
         try (ResultSet rows = params.query()) {
             while (rows.next()) {
                 seen++;
                 try {
-                    to.add(LeasedRows.read(rows, step.request().crash(), cipher));
+                    LeasedRows.Claimed row =
+                            LeasedRows.read(rows, step.request().crash(), cipher);
+                    if (row.needsBooking()) {
+                        unbooked.add(row.task().lease().id().value());
+                    } else {
+                        to.add(row);
+                    }
                 } catch (UnreadableException e) {
                     unreadable.put(rows.getLong(1), String.valueOf(e.getMessage()));
                 }
             }
         }
         park(session, step.request(), unreadable);
+        leaveToLedger(session, step.request(), unbooked);
         return seen;
+    }
+
+    private static void leaveToLedger(JdbcSession session, Request claimRequest, List<Long> tasks) throws SQLException {
+        for (int from = 0; from < tasks.size(); from += MultiRowSql.MAX) {
+            List<Long> part = tasks.subList(from, Math.min(tasks.size(), from + MultiRowSql.MAX));
+            long[] ids =
+                    MultiRowSql.padded(part.stream().mapToLong(Long::longValue).toArray());
+            Params params =
+                    session.prepare(WorkSql.TO_BOOKING.exactly(ids.length)).add(claimRequest.status());
+            for (long id : ids) {
+                params.add(id);
+            }
+            if (params.update() != part.size()) {
+                throw new IllegalStateException("tasks for the booking lane changed under their lock");
+            }
+        }
     }
 
     private static void park(JdbcSession session, Request claimRequest, Map<Long, String> unreadable)
@@ -263,8 +288,13 @@ public final class ClaimTransaction {
         }
     }
 
-    /** A sibling's effect key is stored in the row of its carrier. */
+    /** A sibling's effect key is stored in the row of its carrier, but can usually be derived. */
     private static LeasedTask withEffectKey(JdbcSession session, LeasedRows.Claimed row) throws SQLException {
+        PaymentInfo payment = row.task().payment();
+        if (!payment.ledger().effect().isEmpty() && payment.formerAccounts().isEmpty()) {
+            return row.task()
+                    .withEffectKey(row.task().source() + ":" + payment.ledger().effect());
+        }
         try (ResultSet rows =
                 session.prepare(WorkSql.EFFECT_KEY).add(row.effectOf()).query()) {
             String key = rows.next() ? LeasedRows.key(rows, 1, "effect_key", rows.getBytes(2)) : "";

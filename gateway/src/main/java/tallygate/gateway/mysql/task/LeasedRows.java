@@ -26,7 +26,12 @@ public final class LeasedRows {
     private LeasedRows() {}
 
     /** A leased task, and what only the store needs. */
-    record Claimed(LeasedTask task, Instant due, long effectOf) {}
+    record Claimed(LeasedTask task, Instant due, long effectOf) {
+        boolean needsBooking() {
+            return task.payment()
+                    .needsBooking(effectOf != 0 || !task.effectKey().isEmpty());
+        }
+    }
 
     /** @throws UnreadableException if the payload cannot be decrypted */
     static Claimed read(ResultSet row, int crash, PayloadCipher cipher) throws SQLException, UnreadableException {
@@ -41,7 +46,9 @@ public final class LeasedRows {
                 row.getString(6),
                 row.getString(7),
                 key(row, 8, "biz_id", overlong),
-                key(row, 9, "event_id", overlong),
+                payment.ledger().sourceEvent().isEmpty()
+                        ? key(row, 9, "event_id", overlong)
+                        : payment.ledger().sourceEvent(),
                 LongIds.text("event_type", row.getString(10), overlong),
                 payment.publicKey(key(row, 11, "effect_key", overlong)),
                 RowValues.amount(row, 13),

@@ -57,7 +57,7 @@ public final class LongIds {
     }
 
     /** The full text of a column, or what the column holds when there is none. */
-    static String text(String column, String held, byte @Nullable [] overlong) {
+    public static String text(String column, String held, byte @Nullable [] overlong) {
         if (overlong == null || !IdColumns.isDigest(held)) {
             return held;
         }

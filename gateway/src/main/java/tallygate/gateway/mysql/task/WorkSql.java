@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.task;
 
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.task.PaymentInfo.Flag;
 
 /**
  * SQL that leases and completes tasks. Locking scans follow k_due. Updates force the primary key: with few tasks in
@@ -43,9 +44,10 @@ public final class WorkSql {
     static final String TAKE_OVER = """
         UPDATE async_task
            SET status = 1, lease_epoch = lease_epoch + 1, lease_owner = ?, wait_reason = 0,
-               next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, updated_at = UTC_TIMESTAMP(3)
+               next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, updated_at = UTC_TIMESTAMP(3),
+               link_due = IF(payment_flags & %d <> 0, UTC_TIMESTAMP(3), link_due)
          WHERE id = ? AND status = ? AND lease_epoch = ?
-        """;
+        """.formatted(Flag.AWAITS_BOOKING.bit());
 
     /** Whether an operator has reopened, held or edited the task. */
     static final String CHANGED_BY_OPERATOR = """
@@ -54,6 +56,19 @@ public final class WorkSql {
          WHERE object_type = 'task' AND object_id = ? AND action <> 'payload-read'
          LIMIT 1
         """;
+
+    /** Leaves tasks to the ledger. The outcome of an attempt whose lease has expired is unknown. */
+    static final MultiRowSql TO_BOOKING = MultiRowSql.of("""
+        UPDATE async_task FORCE INDEX (PRIMARY)
+           SET last_outcome = IF(status = 1, 2, last_outcome), status = 0, lane = %d, lease_owner = 0, wait_reason = 0,
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE status = ? AND id IN ((…))
+        """.formatted(LaneIds.BOOKING), "?");
+
+    /** For a statement that holds, releases or ends a task outside an attempt: makes the ledger look at it again. */
+    public static final String RECHECK =
+            "link_due = IF(payment_flags & %d <> 0 OR effect_key IS NOT NULL, UTC_TIMESTAMP(3), link_due)"
+                    .formatted(Flag.LEDGER.bit());
 
     /** Parks a task that cannot be decrypted, without using an attempt. */
     static final String PARK_UNREADABLE = """

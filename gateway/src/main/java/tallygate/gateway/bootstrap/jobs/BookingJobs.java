@@ -1,0 +1,120 @@
+package tallygate.gateway.bootstrap.jobs;
+
+import io.micrometer.core.instrument.Gauge;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.payment.Booker;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.runtime.BackgroundJob;
+import tallygate.gateway.runtime.JobScheduler;
+import tallygate.gateway.runtime.NextRun;
+import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.HandOver;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+
+/** The ledger's threads on one node. Intake hands the events of payments to them, and all other tasks to the worker. */
+public final class BookingJobs implements HandOver {
+    private static final Logger log = LoggerFactory.getLogger(BookingJobs.class);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+    private static final Duration HISTORY_INTERVAL = Duration.ofSeconds(1);
+
+    /** Leaves the database to new events between two batches of history. */
+    private static final Duration HISTORY_PAUSE = Duration.ofMillis(20);
+
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
+
+    private final HandOver worker;
+    private final PaymentStore payments;
+    private final Booker booker;
+    private final JobScheduler jobs;
+    private final BackgroundJob newEvents;
+    private volatile LedgerState state = LedgerState.COMPLETE;
+
+    public BookingJobs(
+            MySqlStores stores,
+            BookingContext context,
+            Supplier<TaskId> newIds,
+            Booker.Delivery delivery,
+            RuntimeContext runtime) {
+        this.worker = delivery.worker();
+        this.payments = stores.payments(context, newIds);
+        this.booker = new Booker(stores.booker(context, newIds), payments, delivery, runtime);
+        this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
+        this.newEvents = jobs.definePaced("ledger-booking", RETRY_DELAY, booker::bookNew);
+        Gauge.builder("tallygate.ledger.complete", () -> state == LedgerState.COMPLETE ? 1 : 0)
+                .description("1 once the tasks of earlier versions are in the ledger and no such node is running.")
+                .register(runtime.meters());
+    }
+
+    public void start() {
+        newEvents.start();
+        // The job keeps its released name, which is a metric label.
+        jobs.definePaced("payment-linking", RETRY_DELAY, booker::bookDue).start();
+        jobs.definePaced("ledger-history", HISTORY_INTERVAL, this::enterHistory).start();
+    }
+
+    private NextRun enterHistory() {
+        LedgerState now = payments.enterHistory();
+        if (now != state) {
+            log.info(
+                    switch (now) {
+                        case COMPLETE -> "the ledger is complete";
+                        case ENTERING_HISTORY -> "entering the tasks of an earlier version into the ledger";
+                        case WAITING_FOR_OLDER_NODES ->
+                            "payments are stored, and are booked and delivered once the last node of an earlier"
+                                    + " version has left";
+                    });
+            state = now;
+        }
+        return NextRun.after(now == LedgerState.ENTERING_HISTORY ? HISTORY_PAUSE : HISTORY_INTERVAL);
+    }
+
+    /** Books what intake has handed over, and stops. Call after intake has drained. */
+    public void drain() throws InterruptedException {
+        newEvents.stop();
+        try {
+            if (newEvents.join(DRAIN_TIMEOUT)) {
+                booker.flush();
+            }
+        } catch (StoreException e) {
+            log.warn("the last events are left for another node to book: {}", e.getMessage());
+        } finally {
+            jobs.close();
+        }
+    }
+
+    @Override
+    public boolean booksPayments() {
+        return true;
+    }
+
+    @Override
+    public void book(List<NewTask> tasks) {
+        booker.add(tasks);
+        newEvents.wake();
+    }
+
+    @Override
+    public boolean reserve(String route) {
+        return worker.reserve(route);
+    }
+
+    @Override
+    public void release(String route) {
+        worker.release(route);
+    }
+
+    @Override
+    public void give(List<LeasedTask> tasks, Duration heldFor) {
+        worker.give(tasks, heldFor);
+    }
+}

@@ -1,0 +1,109 @@
+package tallygate.gateway.ledger;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.callback.PaymentFacts.Mode;
+import tallygate.gateway.ledger.Fact.Admission.State;
+import tallygate.gateway.ledger.Report.Basis;
+
+/**
+ * What a payment's facts add up to. It does not depend on the order in which they arrived.
+ *
+ * @param orders by event id, for the admitted events; empty text while none is known
+ */
+public record Balance(List<Position> positions, Map<String, String> orders, List<Conflict> conflicts, boolean isTest) {
+    private static final Comparator<Fact> BY_TIME =
+            Comparator.comparing(Fact::time).thenComparing(Fact::eventId);
+
+    /** Of the reports of one effect, the least one supplies the amount. Ties go to the earliest. */
+    private static final Comparator<Fact> BY_AUTHORITY = Comparator.comparing(
+                    (Fact fact) -> !report(fact).isFinal())
+            .thenComparing(fact -> report(fact).amount().isEmpty())
+            .thenComparing(fact -> fact.source() == Fact.Source.RECOVERED)
+            .thenComparingLong(fact ->
+                    report(fact).basis() == Basis.RUNNING_TOTAL ? -report(fact).minor() : 0);
+
+    public static Balance of(List<Fact> all) {
+        List<Fact> facts = admitted(all);
+        facts.sort(BY_TIME);
+        var payments = new Payments(facts);
+        var orderRules = new OrderRules(facts, payments);
+        Map<String, String> orders = new HashMap<>();
+        Map<EffectKey, Fact> sources = new LinkedHashMap<>();
+        for (Fact fact : facts) {
+            orders.put(fact.eventId(), orderRules.orderOf(fact));
+            fact.report()
+                    .ifPresent(report -> sources.merge(
+                            report.effect(),
+                            fact,
+                            (one, other) -> BY_AUTHORITY.compare(one, other) <= 0 ? one : other));
+        }
+        var amounts = new AmountRules(List.copyOf(sources.values()), facts, payments);
+        List<Position> positions = new ArrayList<>(sources.size());
+        sources.forEach((effect, source) -> positions.add(new Position(
+                effect,
+                source,
+                payments.of(source),
+                amounts.amountOf(effect),
+                amounts.poolOf(effect),
+                orders.getOrDefault(source.eventId(), ""))));
+        List<Conflict> conflicts = new ArrayList<>(orderRules.conflicts());
+        for (Fact source : sources.values()) {
+            amountConflict(source, facts).ifPresent(conflicts::add);
+        }
+        return new Balance(positions, orders, conflicts, any(facts, Mode.TEST));
+    }
+
+    /** Held and voided events supply no facts, and neither do the test events of a live payment. */
+    private static List<Fact> admitted(List<Fact> all) {
+        Set<String> excluded = new HashSet<>();
+        for (Fact fact : all) {
+            if (fact.admission().state() != State.ADMITTED) {
+                excluded.add(fact.eventId());
+            }
+        }
+        List<Fact> facts = new ArrayList<>(all);
+        facts.removeIf(fact -> excluded.contains(fact.eventId())
+                || excluded.contains(fact.admission().carrierEvent()));
+        if (any(facts, Mode.LIVE)) {
+            facts.removeIf(fact -> fact.mode() == Mode.TEST);
+        }
+        return facts;
+    }
+
+    private static boolean any(List<Fact> facts, Mode mode) {
+        return facts.stream().anyMatch(fact -> fact.mode() == mode);
+    }
+
+    private static Optional<Conflict> amountConflict(Fact source, List<Fact> facts) {
+        Report chosen = report(source);
+        if (chosen.isFinal()
+                || chosen.basis() != Basis.INCREMENT
+                || chosen.effect().sign() == 0) {
+            return Optional.empty();
+        }
+        // A statement may be in the settlement currency, so only webhooks are compared.
+        return facts.stream()
+                .filter(other -> other.reports(chosen.effect())
+                        && other.source() == Fact.Source.WEBHOOK
+                        && report(other).amount().isPresent()
+                        && !report(other).amount().equals(chosen.amount()))
+                .findFirst()
+                .map(rival -> new Conflict(Conflict.Subject.AMOUNT, source, rival));
+    }
+
+    private static Report report(Fact fact) {
+        return fact.report().orElseThrow();
+    }
+
+    public boolean admits(String eventId) {
+        return orders.containsKey(eventId);
+    }
+}

@@ -1,0 +1,168 @@
+package tallygate.gateway.ledger;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import tallygate.callback.EffectKind;
+
+/**
+ * Enters a payment's balance less what is already entered. Each effect has at most one standing entry; to change it, that
+ * entry is reversed in full and the effect is entered again.
+ */
+public final class EntryRules {
+    private final Balance balance;
+    private final List<Entry> entries;
+    private final Map<EffectKey, Entry> standing;
+
+    private EntryRules(Balance balance, List<Entry> entries) {
+        this.balance = balance;
+        this.entries = entries;
+        this.standing = standing(entries);
+    }
+
+    /** Returns the existing entries, with empty orders filled, followed by the new ones. */
+    public static List<Entry> enter(Balance balance, List<Entry> existing) {
+        Map<EffectKey, Position> positions = new HashMap<>();
+        balance.positions().forEach(position -> positions.put(position.effect(), position));
+        List<Entry> entries = new ArrayList<>(existing.size() + 1);
+        for (Entry entry : existing) {
+            Position position = positions.get(entry.effect());
+            entries.add(entry.order().isEmpty() && position != null ? entry.withOrder(position.order()) : entry);
+        }
+        var rules = new EntryRules(balance, entries);
+        for (Entry entry : List.copyOf(rules.standing.values())) {
+            Position position = positions.get(entry.effect());
+            if (position == null || !fits(entry, position)) {
+                rules.reverse(entry);
+            }
+        }
+        Map<List<String>, List<Position>> pools = new LinkedHashMap<>();
+        for (Position position : balance.positions()) {
+            position.amount()
+                    .ifPresent(amount -> pools.computeIfAbsent(
+                                    List.of(position.pool(), position.order(), amount.currency()),
+                                    _ -> new ArrayList<>())
+                            .add(position));
+        }
+        pools.values().forEach(rules::settle);
+        return entries;
+    }
+
+    /** The entry of each effect that has not been reversed, oldest first. */
+    public static Map<EffectKey, Entry> standing(List<Entry> entries) {
+        Map<EffectKey, Entry> standing = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            if (entry.isReversal()) {
+                standing.remove(entry.effect());
+            } else {
+                standing.put(entry.effect(), entry);
+            }
+        }
+        return standing;
+    }
+
+    /** An entry keeps its order when the event that named it is withdrawn and no other names one. */
+    private static boolean fits(Entry entry, Position position) {
+        return position.amount().isPresent()
+                && (position.order().isEmpty() || position.order().equals(entry.order()))
+                && (entry.amount().minor() == 0
+                        || position.amount()
+                                .get()
+                                .currency()
+                                .equals(entry.amount().currency()));
+    }
+
+    /** Makes the pool's standing entries add up to its balance, with as few corrections as possible. */
+    private void settle(List<Position> pool) {
+        List<Position> open = new ArrayList<>();
+        long missing = 0;
+        long openSum = 0;
+        Entry last = null;
+        for (Position position : pool) {
+            Entry entry = standing.get(position.effect());
+            missing = Math.addExact(missing, position.minor());
+            if (entry == null) {
+                open.add(position);
+                openSum += position.minor();
+            } else {
+                missing -= entry.amount().minor();
+                last = entry.amount().minor() == position.minor() ? last : entry;
+            }
+        }
+        if (last == null || missing == openSum) {
+            open.forEach(position -> add(position, position.minor()));
+            return;
+        }
+        int sign = Long.signum(missing);
+        Position taker = open.reversed().stream()
+                .filter(position -> position.effect().sign() == sign)
+                .findFirst()
+                .orElse(null);
+        if (missing != 0 && taker == null) {
+            reverse(last);
+            settle(pool);
+            return;
+        }
+        for (Position position : open) {
+            add(position, position.equals(taker) ? missing : 0);
+        }
+    }
+
+    private void add(Position position, long minor) {
+        Fact source = position.source();
+        boolean isFirst = entries.stream().noneMatch(entry -> entry.effect().equals(position.effect()));
+        var entry = new Entry(
+                source.account(),
+                isFirst ? position.effect() : correctionKey(position.effect().kindCode(), position.effect()),
+                position.effect(),
+                position.amount().orElseThrow().withMinor(minor),
+                position.order(),
+                source.ids().isEmpty() && position.paymentKey().startsWith("#") ? "" : position.paymentKey(),
+                source.time(),
+                "",
+                balance.isTest(),
+                source.source() == Fact.Source.UNVERIFIED_HISTORY);
+        entries.add(entry);
+        standing.put(entry.effect(), entry);
+    }
+
+    private void reverse(Entry entry) {
+        String kind = entry.key()
+                .kind()
+                .map(own -> opposite(own).code())
+                .orElse(entry.key().kindCode());
+        entries.add(new Entry(
+                entry.account(),
+                correctionKey(kind, entry.effect()),
+                entry.effect(),
+                entry.amount().negated(),
+                entry.order(),
+                entry.paymentId(),
+                entry.time(),
+                entry.key().toString(),
+                entry.isTest(),
+                entry.isUnverified()));
+        standing.remove(entry.effect());
+    }
+
+    /** Unique, because it names the effect and the number of its entries so far. */
+    private EffectKey correctionKey(String kind, EffectKey effect) {
+        long number =
+                entries.stream().filter(entry -> entry.effect().equals(effect)).count();
+        return new EffectKey(kind, effect.reference() + ":" + effect.kindCode() + "-correction-" + number);
+    }
+
+    private static EffectKind opposite(EffectKind kind) {
+        return switch (kind) {
+            case AUTHORISED -> EffectKind.AUTHORISED;
+            case PAID, CAPTURED -> EffectKind.PAYMENT_REVERSED;
+            case PAYMENT_REVERSED -> EffectKind.PAID;
+            case REFUNDED -> EffectKind.REFUND_REVERSED;
+            case REFUND_REVERSED -> EffectKind.REFUNDED;
+            case CHARGED_BACK -> EffectKind.CHARGEBACK_REVERSED;
+            case CHARGEBACK_REVERSED -> EffectKind.CHARGED_BACK;
+        };
+    }
+}

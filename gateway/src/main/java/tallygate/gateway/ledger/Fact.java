@@ -1,0 +1,100 @@
+package tallygate.gateway.ledger;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tallygate.callback.PaymentFacts.Mode;
+
+/**
+ * What one event says about its payment.
+ *
+ * @param ids the known ids of the payment, the provider's payment id first
+ * @param time by the provider's clock, or when the event was stored if it names no time
+ */
+public record Fact(
+        String eventId,
+        String account,
+        List<String> ids,
+        Optional<Report> report,
+        OrderReference reference,
+        Instant time,
+        Mode mode,
+        Source source,
+        Admission admission) {
+
+    /** Where a fact comes from. The names are stored. */
+    public enum Source {
+        WEBHOOK,
+        /** Rebuilt from a statement or a status query. */
+        RECOVERED,
+        OPERATOR,
+        /** Version 0.2.0 stored the event and finished its task. */
+        HISTORY,
+        /** Version 0.1.0 did, which misread some amounts. */
+        UNVERIFIED_HISTORY;
+
+        public boolean isHistory() {
+            return this == HISTORY || this == UNVERIFIED_HISTORY;
+        }
+    }
+
+    /**
+     * Whether the fact counts.
+     *
+     * @param carrierEvent for an undelivered repetition of another event, that event: the two are held and voided together
+     */
+    public record Admission(State state, String carrierEvent) {
+        public static final Admission ADMITTED = new Admission(State.ADMITTED, "");
+
+        /** The names are stored. */
+        public enum State {
+            ADMITTED,
+            HELD,
+            VOIDED
+        }
+    }
+
+    public Fact {
+        ids = List.copyOf(ids);
+    }
+
+    /** Facts that share a key belong together. There is always at least one. */
+    public List<String> keys() {
+        List<String> keys = new ArrayList<>(ids);
+        report.ifPresent(reported -> {
+            addOnce(keys, reported.effect().lookupKey());
+            reported.reverses()
+                    .filter(target -> !target.reference().equals("*"))
+                    .ifPresent(target -> addOnce(keys, target.lookupKey()));
+        });
+        return keys.isEmpty() ? List.of("#event:" + eventId) : keys;
+    }
+
+    private static void addOnce(List<String> keys, String key) {
+        if (!keys.contains(key)) {
+            keys.add(key);
+        }
+    }
+
+    /** The provider's payment id, or a stand-in if the event names none. */
+    public String paymentKey() {
+        return ids.isEmpty() ? keys().getFirst() : ids.getFirst();
+    }
+
+    public boolean reports(EffectKey effect) {
+        return report.isPresent() && report.get().effect().equals(effect);
+    }
+
+    boolean collects() {
+        return report.isPresent() && report.get().effect().collects();
+    }
+
+    public Fact with(Admission other) {
+        return new Fact(eventId, account, ids, report, reference, time, mode, source, other);
+    }
+
+    public Fact with(Report other) {
+        return new Fact(eventId, account, ids, Optional.of(other), reference, time, mode, source, admission);
+    }
+}

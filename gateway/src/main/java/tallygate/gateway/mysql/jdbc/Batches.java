@@ -1,0 +1,54 @@
+package tallygate.gateway.mysql.jdbc;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Runs a {@link MultiRowSql} statement for any number of items, in as few round trips as its sizes allow. */
+public final class Batches {
+    @FunctionalInterface
+    public interface Binder<T> {
+        void bind(Params to, T item) throws SQLException;
+    }
+
+    @FunctionalInterface
+    public interface RowHandler {
+        void accept(ResultSet row) throws SQLException;
+    }
+
+    private Batches() {}
+
+    /** For a query with an IN list, which is padded by repeating the last item. */
+    public static <T> void query(
+            JdbcSession session, MultiRowSql sql, List<T> items, Binder<T> binder, RowHandler handler)
+            throws SQLException {
+        for (int from = 0; from < items.size(); from += MultiRowSql.MAX) {
+            List<T> part = items.subList(from, Math.min(items.size(), from + MultiRowSql.MAX));
+            Params params = session.prepare(sql.atLeast(part.size()));
+            for (int i = 0; i < MultiRowSql.roundUp(part.size()); i++) {
+                binder.bind(params, part.get(Math.min(i, part.size() - 1)));
+            }
+            try (ResultSet rows = params.query()) {
+                while (rows.next()) {
+                    handler.accept(rows);
+                }
+            }
+        }
+    }
+
+    /** Returns the number of affected rows. */
+    public static <T> int update(JdbcSession session, MultiRowSql sql, List<T> items, Binder<T> binder)
+            throws SQLException {
+        int affected = 0;
+        for (int from = 0; from < items.size(); ) {
+            int size = sql.fit(items.size() - from);
+            Params params = session.prepare(sql.exactly(size));
+            for (T item : items.subList(from, from + size)) {
+                binder.bind(params, item);
+            }
+            affected += params.update();
+            from += size;
+        }
+        return affected;
+    }
+}

@@ -1,0 +1,308 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.ingest.FollowUpInserts;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.mysql.payment.PaymentTaskRows.Damage;
+import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.BookingPlanner;
+import tallygate.gateway.payment.BookingResult;
+import tallygate.gateway.payment.FollowUp;
+import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.TaskChange;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.TaskId;
+
+/**
+ * Books a batch of tasks in one transaction: locks their payments, plans each, and writes the results. The number of
+ * statements does not depend on the number of payments, except for audit entries and discrepancies.
+ */
+final class BookingTransaction {
+    private static final Logger log = LoggerFactory.getLogger(BookingTransaction.class);
+
+    /** From a refund to its payment, and from there to the payment's other refunds. History brings anything further. */
+    private static final int RELATED_ROUNDS = 2;
+
+    private static final String DEFER = """
+        UPDATE async_task
+           SET last_error = ?, link_due = IF(lane = %1$d AND status = 0, NULL, UTC_TIMESTAMP(3) + INTERVAL 60 SECOND),
+               next_retry_time = IF(lane = %1$d AND status = 0 AND wait_reason = 0,
+                                    UTC_TIMESTAMP(3) + INTERVAL 60 SECOND, next_retry_time)
+         WHERE id = ?
+        """.formatted(LaneIds.BOOKING);
+
+    /** What every booking on a node uses. */
+    record Tools(LaneIds lanes, PayloadCipher cipher, BookingContext context, Supplier<TaskId> newIds) {}
+
+    /** Tasks that are connected by payment ids, with the keys of those ids. */
+    private static final class Group {
+        final Set<String> keys = new LinkedHashSet<>();
+        final List<PaymentTask> tasks = new ArrayList<>();
+    }
+
+    private record Planned(Group group, Payment before, BookingPlanner planner) {}
+
+    private final JdbcSession session;
+    private final Tools tools;
+    private final PaymentRows payments;
+    private final Map<TaskId, Damage> damaged = new HashMap<>();
+    private final PaymentTaskRows taskRows;
+    private final Map<TaskId, PaymentTask> tasks = new LinkedHashMap<>();
+    private final EntryWriter entries = new EntryWriter();
+    private final List<BookingResult> results = new ArrayList<>();
+    private boolean hasReadTasks;
+
+    BookingTransaction(JdbcSession session, Tools tools) {
+        this.session = session;
+        this.tools = tools;
+        this.payments = new PaymentRows(session, true);
+        this.taskRows = new PaymentTaskRows(session, tools.cipher(), tools.context(), damaged);
+    }
+
+    PaymentTaskRows taskRows() {
+        hasReadTasks = true;
+        return taskRows;
+    }
+
+    /** @param mayHaveHistory whether tasks of earlier versions may be missing from the ledger */
+    List<TaskChange> plan(List<PaymentTask> given, boolean mayHaveHistory) throws SQLException {
+        given.forEach(task -> tasks.put(task.id(), task));
+        if (mayHaveHistory || given.stream().anyMatch(task -> !task.info().has(Flag.LEDGER))) {
+            addRelated(given);
+        }
+        Collection<Group> groups = groups();
+        // The payment of an orphaned refund may be a task that was imported rather than received.
+        List<PaymentTask> orphans = groups.stream()
+                .filter(group -> !mayHaveHistory && isOrphan(group))
+                .flatMap(group -> group.tasks.stream())
+                .toList();
+        if (addRelated(orphans)) {
+            groups = groups();
+        }
+        List<Planned> incomplete = new ArrayList<>();
+        for (Group group : groups) {
+            isolated(group, () -> {
+                Payment before = stored(group);
+                var planned = new Planned(group, before, planner(before, group.tasks));
+                boolean joinsPayments =
+                        group.keys.stream().filter(payments::exists).count() > 1;
+                if (joinsPayments || planned.planner().needsAllTasks()) {
+                    incomplete.add(planned);
+                } else {
+                    accept(planned);
+                }
+            });
+        }
+        planWithAllTasks(incomplete);
+        return changes();
+    }
+
+    private boolean addRelated(List<PaymentTask> start) throws SQLException {
+        int before = tasks.size();
+        List<PaymentTask> added = start;
+        for (int round = 0; round < RELATED_ROUNDS && !added.isEmpty(); round++) {
+            Set<TaskId> related = LedgerHistory.related(session, added);
+            related.removeAll(tasks.keySet());
+            added = taskRows().lock(related);
+            added.forEach(task -> tasks.put(task.id(), task));
+        }
+        return tasks.size() > before;
+    }
+
+    private boolean isOrphan(Group group) {
+        return group.keys.stream().noneMatch(payments::exists)
+                && group.tasks.stream()
+                        .allMatch(task -> task.booking().order().isEmpty()
+                                && task.fact()
+                                        .report()
+                                        .filter(report -> report.effect().sign() < 0)
+                                        .isPresent());
+    }
+
+    private Collection<Group> groups() throws SQLException {
+        Map<TaskId, List<String>> keys = new HashMap<>();
+        List<String> all = new ArrayList<>();
+        for (PaymentTask task : tasks.values()) {
+            List<String> own = new ArrayList<>();
+            for (String account : task.accounts()) {
+                task.fact().keys().forEach(key -> own.add(PaymentRows.key(account, key)));
+            }
+            keys.put(task.id(), own);
+            all.addAll(own);
+        }
+        payments.load(all);
+        Map<String, Group> byKey = new HashMap<>();
+        Set<Group> groups = new LinkedHashSet<>();
+        for (PaymentTask task : tasks.values()) {
+            var group = new Group();
+            group.tasks.add(task);
+            for (String key : keys.getOrDefault(task.id(), List.of())) {
+                String root = payments.root(key);
+                Group other = byKey.get(root);
+                if (other != null && groups.remove(other)) {
+                    group.keys.addAll(other.keys);
+                    group.tasks.addAll(other.tasks);
+                }
+                group.keys.add(root);
+            }
+            group.keys.forEach(key -> byKey.put(key, group));
+            groups.add(group);
+        }
+        return groups;
+    }
+
+    private Payment stored(Group group) {
+        return group.keys.stream()
+                .filter(payments::exists)
+                .map(payments::payment)
+                .reduce(Payment::merge)
+                .orElse(Payment.EMPTY);
+    }
+
+    private BookingPlanner planner(Payment before, List<PaymentTask> own) {
+        return new BookingPlanner(before, own, tools.context(), tools.newIds());
+    }
+
+    private void planWithAllTasks(List<Planned> incomplete) throws SQLException {
+        Map<TaskId, Group> missing = new HashMap<>();
+        for (Planned planned : incomplete) {
+            planned.before().members().forEach(member -> missing.put(member.task(), planned.group()));
+        }
+        missing.keySet().removeAll(tasks.keySet());
+        if (!missing.isEmpty()) {
+            for (PaymentTask task : taskRows().lock(missing.keySet())) {
+                missing.getOrDefault(task.id(), new Group()).tasks.add(task);
+            }
+        }
+        for (Planned planned : incomplete) {
+            Group group = planned.group();
+            isolated(group, () -> accept(new Planned(group, planned.before(), planner(planned.before(), group.tasks))));
+        }
+    }
+
+    /** A payment that cannot be booked is set aside, so that it delays no other. */
+    private void isolated(Group group, Runnable booking) {
+        try {
+            booking.run();
+        } catch (RuntimeException e) {
+            String cause = e instanceof IllegalArgumentException ? String.valueOf(e.getMessage()) : e.toString();
+            for (PaymentTask task : group.tasks) {
+                if (task.progress().trigger() != PaymentTask.Trigger.NONE
+                        || !task.info().has(Flag.LEDGER)) {
+                    damaged.put(task.id(), new Damage(task.event().account(), cause));
+                }
+            }
+        }
+    }
+
+    private void accept(Planned planned) {
+        BookingResult result = planned.planner().plan();
+        Group group = planned.group();
+        String root = group.keys.stream()
+                .filter(payments::exists)
+                .findFirst()
+                .orElse(group.keys.iterator().next());
+        if (group.keys.size() > 1 || !result.payment().equals(planned.before())) {
+            payments.put(root, result.payment());
+        }
+        for (String key : group.keys) {
+            if (!key.equals(root)) {
+                payments.point(key, root);
+            }
+        }
+        entries.add(
+                planned.before(),
+                result.payment(),
+                group.tasks.getFirst().event().provider());
+        results.add(result);
+    }
+
+    private List<TaskChange> changes() {
+        List<TaskChange> changes = new ArrayList<>();
+        results.forEach(result -> changes.addAll(result.changes()));
+        return changes;
+    }
+
+    boolean hasFollowUps() {
+        return results.stream().anyMatch(result -> !result.followUps().isEmpty());
+    }
+
+    void write(TaskUpdates.Leases leases) throws SQLException {
+        payments.write();
+        entries.write(session);
+        var updates = new TaskUpdates(session, tools.lanes(), tools.cipher());
+        updates.apply(changes(), leases, hasReadTasks || tools.cipher().isEnabled());
+        List<FollowUp> followUps =
+                results.stream().flatMap(result -> result.followUps().stream()).toList();
+        FollowUpInserts.insert(session, followUps, tools.lanes(), tools.cipher());
+        for (FollowUp followUp : followUps) {
+            if (followUp.purpose() == FollowUp.Purpose.UNDELIVERED) {
+                updates.auditCancelled(followUp.id(), "");
+            }
+        }
+        report();
+        for (Map.Entry<TaskId, Damage> task : damaged.entrySet()) {
+            defer(session, task.getKey(), task.getValue());
+        }
+    }
+
+    private void report() throws SQLException {
+        Set<List<String>> opened = new HashSet<>();
+        for (BookingResult result : results.reversed()) {
+            for (DiscrepancyFinding finding : result.findings()) {
+                if (opened.add(List.of(finding.source(), finding.reference(), finding.kind()))) {
+                    open(finding);
+                }
+            }
+            for (DiscrepancyFinding finding : result.settled()) {
+                MySqlDiscrepancyStore.explain(
+                        session,
+                        finding.source(),
+                        finding.reference(),
+                        finding.kind(),
+                        "The events no longer disagree.");
+            }
+        }
+    }
+
+    /** Events that arrive after an operator has resolved their group start a new one. */
+    private void open(DiscrepancyFinding finding) throws SQLException {
+        DiscrepancyFinding numbered = finding;
+        for (int group = 2;
+                MySqlDiscrepancyStore.open(session, numbered) instanceof DiscrepancyStore.Opened.Settled
+                        && finding.kind().equals(LedgerFindings.UNBOOKED);
+                group++) {
+            numbered = LedgerFindings.numbered(finding, group);
+        }
+    }
+
+    static void defer(JdbcSession session, TaskId task, Damage damage) throws SQLException {
+        log.error("task={} could not be booked; trying again in 60 s: {}", task, damage.cause());
+        session.prepare(DEFER)
+                .add(TextColumns.truncate("not booked: " + damage.cause(), TextColumns.ERROR_MAX))
+                .add(task.value())
+                .update();
+        MySqlDiscrepancyStore.open(
+                session, LedgerFindings.bookingFailed(damage.account(), task.value(), damage.cause()));
+    }
+}

@@ -1,0 +1,78 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.task.LongIds;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.TaskId;
+
+/** Collects the new and changed rows of {@code ledger_entry} of one transaction. */
+final class EntryWriter {
+    private static final String INTO = """
+        INSERT INTO ledger_entry (occurred_at, effect_key, account, provider, kind, delta_minor, currency, order_id,
+                                  payment_id, corrects, task_id, is_test, is_unverified, overlong, entered_at)
+        VALUES (…)
+        """;
+    private static final String ROW = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3))";
+    private static final MultiRowSql INSERT = MultiRowSql.fineGrained(INTO, ROW);
+    private static final MultiRowSql UPDATE = MultiRowSql.fineGrained(
+            INTO
+                    + " ON DUPLICATE KEY UPDATE order_id = VALUES(order_id), task_id = VALUES(task_id), overlong ="
+                    + " VALUES(overlong)",
+            ROW);
+
+    private record Row(Entry entry, long task, String provider) {}
+
+    private final List<Row> inserts = new ArrayList<>();
+    private final List<Row> updates = new ArrayList<>();
+
+    void add(Payment before, Payment after, String provider) {
+        for (int i = 0; i < after.entries().size(); i++) {
+            Row row = row(after, i, provider);
+            // An effect of a kind that only a custom definition knows is delivered once, but is no money.
+            if (row.entry().key().kind().isPresent()) {
+                if (i >= before.entries().size()) {
+                    inserts.add(row);
+                } else if (!row.equals(row(before, i, provider))) {
+                    updates.add(row);
+                }
+            }
+        }
+    }
+
+    private static Row row(Payment payment, int index, String provider) {
+        Entry entry = payment.entries().get(index);
+        return new Row(entry, payment.taskOf(entry).map(TaskId::value).orElse(0L), provider);
+    }
+
+    void write(JdbcSession session) throws SQLException {
+        Batches.update(session, INSERT, inserts, EntryWriter::bind);
+        Batches.update(session, UPDATE, updates, EntryWriter::bind);
+    }
+
+    private static void bind(Params to, Row row) throws SQLException {
+        Entry entry = row.entry();
+        var overlong = new LongIds();
+        to.add(entry.time())
+                .addBlob(overlong.column("effect_key", entry.publicKey()))
+                .addBlob(overlong.column("account", entry.account()))
+                .add(row.provider())
+                .add(entry.key().kindCode())
+                .add(entry.amount().minor())
+                .add(entry.amount().currency())
+                .addBlob(overlong.column("order_id", entry.order()))
+                .addBlob(overlong.column("payment_id", entry.paymentId()))
+                .addBlob(entry.isCorrection() ? IdColumns.column(entry.account() + ":" + entry.effect()) : null)
+                .add(row.task())
+                .add(entry.isTest() ? 1 : 0)
+                .add(entry.isUnverified() ? 1 : 0)
+                .addBlob(overlong.bytes());
+    }
+}

@@ -1,0 +1,169 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.Report;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.TaskId;
+
+/** Finds the tasks that earlier versions stored, and records how far they have been entered into the ledger. */
+public final class LedgerHistory {
+    private static final String OLDER_NODE = "SELECT 1 FROM node WHERE ledger_incarnation <> incarnation";
+    private static final String STATE = """
+        SELECT is_complete AND NOT EXISTS (%1$s) AS is_complete,
+               EXISTS (%1$s AND lease_until > UTC_TIMESTAMP(3)) AS has_older_node
+          FROM ledger_history
+        """.formatted(OLDER_NODE);
+    private static final String ABSORB =
+            "UPDATE node SET ledger_incarnation = incarnation WHERE ledger_incarnation <> incarnation AND lease_until"
+                    + " <= UTC_TIMESTAMP(3)";
+
+    /** Goes back by a minute's worth of ids, for a node whose clock was behind. */
+    private static final String REOPEN =
+            "UPDATE ledger_history SET is_complete = FALSE, last_task_id = GREATEST(0, last_task_id - "
+                    + (60_000L << 22) + ")";
+
+    private static final String CURSOR = "SELECT last_task_id FROM ledger_history";
+    private static final String ADVANCE =
+            "UPDATE ledger_history SET last_task_id = ?, is_complete = ? WHERE last_task_id = ?";
+    private static final String EARLIER = "payment_flags & " + Flag.LEDGER.bit() + " = 0";
+    private static final String OF_A_PAYMENT = EARLIER
+            + " AND (effect_key IS NOT NULL OR effect_of IS NOT NULL OR payment_facts IS NOT NULL"
+            + " OR payment_flags = 0 AND provider_txn_id <> '')";
+    private static final String WINDOW = "SELECT id, " + OF_A_PAYMENT
+            + " AS is_wanted FROM async_task FORCE INDEX (PRIMARY) WHERE id > ? ORDER BY id LIMIT ?";
+    private static final String OF_ORDER =
+            "SELECT id FROM async_task FORCE INDEX (k_biz) WHERE biz_id = ? AND " + OF_A_PAYMENT + " LIMIT 1000";
+    private static final MultiRowSql BY_TRANSACTION = by("k_txn", "provider_txn_id");
+    private static final MultiRowSql BY_PAYMENT = by("k_payment", "payment_ref");
+    private static final MultiRowSql BY_EFFECT = by("uk_effect", "effect_key");
+    private static final List<EffectKind> NAMED_BY_ID =
+            List.of(EffectKind.PAID, EffectKind.CAPTURED, EffectKind.AUTHORISED);
+
+    /** The tasks of the next stretch of ids that belong to payments. */
+    record Window(List<TaskId> tasks, long afterId, long lastId, boolean isLast) {}
+
+    private LedgerHistory() {}
+
+    private static MultiRowSql by(String index, String column) {
+        return MultiRowSql.of(
+                "SELECT id, source FROM async_task FORCE INDEX (%s) WHERE %s IN ((…)) AND %s"
+                        .formatted(index, column, EARLIER),
+                "?");
+    }
+
+    static LedgerState state(JdbcSession session) throws SQLException {
+        try (ResultSet row = session.prepare(STATE).query()) {
+            if (!row.next()) {
+                throw new IllegalStateException("table ledger_history has lost its row");
+            }
+            if (row.getBoolean("has_older_node")) {
+                return LedgerState.WAITING_FOR_OLDER_NODES;
+            }
+            return row.getBoolean("is_complete") ? LedgerState.COMPLETE : LedgerState.ENTERING_HISTORY;
+        }
+    }
+
+    /** If a node of an earlier version has run and left, as after a rollback, its tasks are still to be entered. */
+    public static void reopenAfterOlderNodes(JdbcSession session) throws SQLException {
+        if (session.prepare(ABSORB).update() > 0) {
+            session.prepare(REOPEN).update();
+        }
+    }
+
+    static Window next(JdbcSession session, int rowsMax, int tasksMax) throws SQLException {
+        long after;
+        try (ResultSet row = session.prepare(CURSOR).query()) {
+            row.next();
+            after = row.getLong("last_task_id");
+        }
+        long last = after;
+        List<TaskId> tasks = new ArrayList<>();
+        int seen = 0;
+        try (ResultSet rows = session.prepare(WINDOW).add(last).add(rowsMax).query()) {
+            while (tasks.size() < tasksMax && rows.next()) {
+                seen++;
+                last = rows.getLong("id");
+                if (rows.getBoolean("is_wanted")) {
+                    tasks.add(new TaskId(last));
+                }
+            }
+        }
+        return new Window(tasks, after, last, seen < rowsMax && tasks.size() < tasksMax);
+    }
+
+    /** False if another node has moved the cursor meanwhile. */
+    static boolean advance(JdbcSession session, Window window) throws SQLException {
+        return session.prepare(ADVANCE)
+                        .add(window.lastId())
+                        .add(window.isLast() ? 1 : 0)
+                        .add(window.afterId())
+                        .update()
+                == 1;
+    }
+
+    static List<TaskId> ofOrder(JdbcSession session, String order) throws SQLException {
+        List<TaskId> tasks = new ArrayList<>();
+        try (ResultSet rows =
+                session.prepare(OF_ORDER).add(IdColumns.column(order)).query()) {
+            while (rows.next()) {
+                tasks.add(new TaskId(rows.getLong("id")));
+            }
+        }
+        return tasks;
+    }
+
+    /** The earlier tasks that share an id or an effect with these. A few of them may belong to other payments. */
+    static Set<TaskId> related(JdbcSession session, Collection<PaymentTask> tasks) throws SQLException {
+        Set<String> accounts = new HashSet<>();
+        Set<String> ids = new LinkedHashSet<>();
+        Set<String> effectKeys = new LinkedHashSet<>();
+        for (PaymentTask task : tasks) {
+            ids.addAll(task.fact().ids());
+            for (String account : task.accounts()) {
+                accounts.add(account);
+                for (String effect : effects(task)) {
+                    effectKeys.add(account + ":" + effect);
+                    effectKeys.add(account + task.scope() + ":" + effect);
+                }
+            }
+        }
+        Set<TaskId> found = new HashSet<>();
+        for (MultiRowSql query : List.of(BY_TRANSACTION, BY_PAYMENT, BY_EFFECT)) {
+            List<String> values = List.copyOf(query.equals(BY_EFFECT) ? effectKeys : ids);
+            Batches.query(session, query, values, (to, value) -> to.addBlob(IdColumns.column(value)), row -> {
+                if (accounts.contains(EffectKeys.account(PaymentTaskRows.text(row, "source", null)))) {
+                    found.add(new TaskId(row.getLong("id")));
+                }
+            });
+        }
+        return found;
+    }
+
+    private static List<String> effects(PaymentTask task) {
+        List<String> effects = new ArrayList<>();
+        for (String key : task.fact().keys()) {
+            if (key.startsWith("#")) {
+                effects.add(key.substring(1));
+            } else {
+                NAMED_BY_ID.forEach(kind -> effects.add(kind.code() + ":" + key));
+            }
+        }
+        task.fact().report().map(Report::effect).ifPresent(effect -> effects.add(effect.toString()));
+        return effects;
+    }
+}

@@ -1,0 +1,214 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.payment.LedgerRow;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
+
+/** Reads the ledger. Entries are clustered by time, so a period costs only its own rows. */
+public final class MySqlLedgerStore implements LedgerStore {
+    private static final String SELECT = """
+        SELECT e.occurred_at, e.effect_key, e.account, e.provider, e.kind, e.delta_minor, e.currency, e.order_id, e.payment_id,
+               e.corrects, e.task_id, e.is_test, e.is_unverified, e.overlong, t.status, t.wait_reason, t.payment_flags
+          FROM ledger_entry e FORCE INDEX (%s)
+          LEFT JOIN async_task t ON t.id = e.task_id
+        """;
+    private static final String OF_ORDER = SELECT.formatted("k_order")
+            + " WHERE e.order_id = ? ORDER BY e.occurred_at, e.entered_at, e.effect_key LIMIT 5000";
+
+    /** An empty list of accounts, or an empty currency, matches all. Account names contain no comma. */
+    private static final String PAGE = SELECT.formatted("PRIMARY") + """
+         WHERE e.occurred_at >= ? AND e.occurred_at < ? AND (e.occurred_at > ? OR e.effect_key > ?) AND e.is_test = ?
+           AND (? = '' OR FIND_IN_SET(e.account, CAST(? AS BINARY))) AND (? = '' OR e.currency = ?)
+         ORDER BY e.occurred_at, e.effect_key
+         LIMIT ?
+        """;
+
+    private static final String SUMS = """
+        SELECT account, currency, kind, SUM(delta_minor) AS total, COUNT(*) AS entries
+          FROM ledger_entry FORCE INDEX (PRIMARY)
+         WHERE occurred_at >= ? AND occurred_at < ? AND is_test = ?
+         GROUP BY account, currency, kind
+        """;
+    private static final String WITHOUT_AMOUNT = """
+        SELECT effect_key, currency, payment_flags, payment_facts
+          FROM async_task FORCE INDEX (k_biz)
+         WHERE biz_id = ? AND effect_key IS NOT NULL AND payment_flags & %d = 0 AND (amount_minor IS NULL OR payment_flags <> 0)
+           AND NOT (status = %d AND wait_reason = %d) AND status <> %d
+        """.formatted(
+                    Flag.BOOKED.bit() | Flag.ADDITIONAL_ROUTE.bit() | Flag.VOIDED.bit(),
+                    TaskStatus.PENDING.code(),
+                    WaitReason.HELD.code(),
+                    TaskStatus.COMPENSATED.code());
+
+    private final Transactor database;
+
+    public MySqlLedgerStore(Transactor database) {
+        this.database = database;
+    }
+
+    @Override
+    public LedgerState state() {
+        return database.run("read ledger state", Transactor.Mode.READ, LedgerHistory::state);
+    }
+
+    @Override
+    public List<LedgerRow> ofOrder(String order) {
+        return database.run(
+                "read order",
+                Transactor.Mode.READ,
+                session -> rows(session.prepare(OF_ORDER).add(IdColumns.column(order))));
+    }
+
+    @Override
+    public List<LedgerRow> page(Filter filter, Optional<Cursor> after, int limit) {
+        Instant from = after.map(Cursor::time).orElse(filter.from());
+        String accounts = String.join(",", filter.accounts());
+        return database.run(
+                "read ledger",
+                Transactor.Mode.READ,
+                session -> rows(session.prepare(PAGE)
+                        .add(from)
+                        .add(filter.until())
+                        .add(from)
+                        .add(IdColumns.column(after.map(Cursor::effectKey).orElse("")))
+                        .add(filter.isTest() ? 1 : 0)
+                        .add(accounts)
+                        .add(accounts)
+                        .add(filter.currency())
+                        .add(filter.currency())
+                        .add(limit)));
+    }
+
+    @Override
+    public List<Sum> sums(Instant from, Instant until, boolean isTest) {
+        return database.run("sum ledger", Transactor.Mode.READ, session -> {
+            List<Sum> sums = new ArrayList<>();
+            try (ResultSet rows = session.prepare(SUMS)
+                    .add(from)
+                    .add(until)
+                    .add(isTest ? 1 : 0)
+                    .query()) {
+                while (rows.next()) {
+                    sums.add(new Sum(
+                            PaymentTaskRows.text(rows, "account", null),
+                            kind(rows),
+                            new Money(rows.getLong("total"), rows.getString("currency")),
+                            rows.getLong("entries")));
+                }
+            }
+            return sums;
+        });
+    }
+
+    @Override
+    public Map<String, Long> unknownAmounts(String order) {
+        return database.run("count effects without amount", Transactor.Mode.READ, session -> {
+            Map<String, Long> counts = new TreeMap<>();
+            try (ResultSet rows =
+                    session.prepare(WITHOUT_AMOUNT).add(IdColumns.column(order)).query()) {
+                while (rows.next()) {
+                    PaymentInfo info = PaymentColumns.read(rows, rows.findColumn("payment_flags"));
+                    boolean movesMoney = EffectKeys.kind(PaymentTaskRows.text(rows, "effect_key", null))
+                            .filter(kind -> kind.sign() != 0)
+                            .isPresent();
+                    if (movesMoney && info.reverses().isEmpty()) {
+                        counts.merge(rows.getString("currency"), 1L, Long::sum);
+                    }
+                }
+            }
+            return counts;
+        });
+    }
+
+    @Override
+    public Map<String, Payment> payments(String account, Collection<String> keys) {
+        return database.run("read payments", Transactor.Mode.READ, session -> payments(session, account, keys));
+    }
+
+    /** As {@link #payments(String, Collection)}, on the caller's connection. */
+    public static Map<String, Payment> payments(JdbcSession session, String account, Collection<String> keys)
+            throws SQLException {
+        var rows = new PaymentRows(session, false);
+        rows.load(keys.stream().map(key -> PaymentRows.key(account, key)).toList());
+        Map<String, Payment> byRoot = new HashMap<>();
+        Map<String, Payment> found = new HashMap<>();
+        for (String key : keys) {
+            String root = rows.root(PaymentRows.key(account, key));
+            if (rows.exists(root)) {
+                found.put(key, byRoot.computeIfAbsent(root, rows::payment));
+            }
+        }
+        return found;
+    }
+
+    private static List<LedgerRow> rows(Params query) throws SQLException {
+        List<LedgerRow> found = new ArrayList<>();
+        try (ResultSet rows = query.query()) {
+            while (rows.next()) {
+                byte[] overlong = rows.getBytes("overlong");
+                long task = rows.getLong("task_id");
+                found.add(new LedgerRow(
+                        Params.instant(rows, rows.findColumn("occurred_at")),
+                        PaymentTaskRows.text(rows, "effect_key", overlong),
+                        PaymentTaskRows.text(rows, "account", overlong),
+                        rows.getString("provider"),
+                        kind(rows),
+                        new Money(rows.getLong("delta_minor"), rows.getString("currency")),
+                        PaymentTaskRows.text(rows, "order_id", overlong),
+                        PaymentTaskRows.text(rows, "payment_id", overlong),
+                        PaymentTaskRows.text(rows, "corrects", null),
+                        task == 0 ? Optional.empty() : Optional.of(new TaskId(task)),
+                        task == 0 ? LedgerRow.Delivery.NONE : delivery(rows),
+                        rows.getBoolean("is_test"),
+                        rows.getBoolean("is_unverified")));
+            }
+        }
+        return found;
+    }
+
+    private static EffectKind kind(ResultSet row) throws SQLException {
+        return EffectKind.of(row.getString("kind")).orElseThrow();
+    }
+
+    private static LedgerRow.Delivery delivery(ResultSet row) throws SQLException {
+        if (row.getObject("status") == null) {
+            return LedgerRow.Delivery.EXPIRED;
+        }
+        if ((row.getInt("payment_flags") & Flag.IGNORED.bit()) != 0) {
+            return LedgerRow.Delivery.IGNORED;
+        }
+        return switch (TaskStatus.of(row.getInt("status"))) {
+            case PENDING, PROCESSING ->
+                row.getInt("wait_reason") == WaitReason.HELD.code()
+                        ? LedgerRow.Delivery.HELD
+                        : LedgerRow.Delivery.PENDING;
+            case SUCCESS -> LedgerRow.Delivery.DELIVERED;
+            case FAILED -> LedgerRow.Delivery.FAILED;
+            case COMPENSATED -> LedgerRow.Delivery.RESOLVED;
+        };
+    }
+}

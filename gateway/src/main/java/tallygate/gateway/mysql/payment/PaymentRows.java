@@ -1,0 +1,140 @@
+package tallygate.gateway.mysql.payment;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.StoreException;
+
+/**
+ * The rows of table {@code payment} that one transaction reads and writes. Their locks serialise the bookings of a payment
+ * across nodes. A new payment has no row to lock, so its insert fails if another node was first.
+ */
+final class PaymentRows {
+    private static final String SELECT =
+            "SELECT payment_key, part_of, state FROM payment FORCE INDEX (PRIMARY) WHERE payment_key IN ((…))";
+    private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
+    private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " ORDER BY payment_key FOR UPDATE", "?");
+    private static final String INTO =
+            "INSERT INTO payment (payment_key, part_of, state) VALUES (…) ON DUPLICATE KEY UPDATE ";
+    private static final MultiRowSql INSERT = MultiRowSql.fineGrained(INTO + "payment_key = payment_key", "(?, ?, ?)");
+    private static final MultiRowSql REPLACE =
+            MultiRowSql.fineGrained(INTO + "part_of = VALUES(part_of), state = VALUES(state)", "(?, ?, ?)");
+
+    private record Row(String key, @Nullable String partOf, byte @Nullable [] state) {}
+
+    private final JdbcSession session;
+    private final MultiRowSql select;
+    private final Map<String, Row> stored = new HashMap<>();
+    private final Set<String> asked = new HashSet<>();
+    private final List<Row> inserts = new ArrayList<>();
+    private final List<Row> updates = new ArrayList<>();
+
+    PaymentRows(JdbcSession session, boolean locks) {
+        this.session = session;
+        this.select = locks ? LOCK : READ;
+    }
+
+    static String key(String account, String id) {
+        return IdColumns.text(account + ":" + id);
+    }
+
+    /** Reads these keys and the rows that they point to. */
+    void load(Collection<String> keys) throws SQLException {
+        Set<String> wanted = new TreeSet<>(keys);
+        wanted.removeAll(asked);
+        while (!wanted.isEmpty()) {
+            List<String> round = List.copyOf(wanted);
+            asked.addAll(round);
+            wanted.clear();
+            Batches.query(session, select, round, (to, key) -> to.addBlob(bytes(key)), found -> {
+                byte[] partOf = found.getBytes("part_of");
+                var row = new Row(
+                        text(found.getBytes("payment_key")),
+                        partOf == null ? null : text(partOf),
+                        found.getBytes("state"));
+                stored.put(row.key(), row);
+                if (row.partOf() != null && !asked.contains(row.partOf())) {
+                    wanted.add(row.partOf());
+                }
+            });
+        }
+    }
+
+    boolean exists(String key) {
+        return stored.containsKey(key);
+    }
+
+    /** The key of the row that holds the payment; the key itself if it is unknown. */
+    String root(String key) {
+        String root = key;
+        // Bounded, in case damaged rows point to each other.
+        for (int i = 0; i <= stored.size(); i++) {
+            Row row = stored.get(root);
+            if (row == null || row.partOf() == null || !exists(row.partOf())) {
+                break;
+            }
+            root = row.partOf();
+        }
+        return root;
+    }
+
+    /** @throws IllegalArgumentException if the row is damaged */
+    Payment payment(String root) {
+        Row row = stored.get(root);
+        if (row == null) {
+            return Payment.EMPTY;
+        }
+        if (row.state() == null) {
+            throw new IllegalArgumentException("the stored payment is missing");
+        }
+        return PaymentCodec.decode(row.state());
+    }
+
+    void put(String root, Payment payment) {
+        add(new Row(root, null, PaymentCodec.encode(payment)));
+    }
+
+    void point(String key, String root) {
+        add(new Row(key, root, null));
+    }
+
+    private void add(Row row) {
+        (exists(row.key()) ? updates : inserts).add(row);
+    }
+
+    void write() throws SQLException {
+        inserts.sort((one, other) -> one.key().compareTo(other.key()));
+        if (Batches.update(session, INSERT, inserts, PaymentRows::bind) != inserts.size()) {
+            throw new StoreException(StoreException.Kind.TRANSIENT, "another node has just stored the same payment");
+        }
+        Batches.update(session, REPLACE, updates, PaymentRows::bind);
+    }
+
+    private static void bind(Params to, Row row) throws SQLException {
+        to.addBlob(bytes(row.key()))
+                .addBlob(row.partOf() == null ? null : bytes(row.partOf()))
+                .addBlob(row.state());
+    }
+
+    private static byte[] bytes(String key) {
+        return key.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String text(byte[] key) {
+        return new String(key, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,177 @@
+package tallygate.gateway.mysql.payment;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tallygate.callback.PaymentEvent;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.RowValues;
+import tallygate.gateway.mysql.operations.MySqlAdminStore;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.mysql.task.LongIds;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.PaymentTask.Trigger;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.LastOutcome;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
+
+/** Locks tasks and reads them as the ledger sees them. */
+final class PaymentTaskRows {
+    /** An attempt is certainly not applied only if it is recorded as refused or as too early. */
+    private static final MultiRowSql LOCK =
+            MultiRowSql.of("""
+                SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
+                       t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
+                       t.effect_key, t.effect_of, t.status, t.wait_reason, t.lease_epoch, t.attempts, t.overlong,
+                       t.payment_flags, t.payment_facts, t.link_due IS NOT NULL AS needs_recheck,
+                       TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
+                       (SELECT c.effect_key FROM async_task c WHERE c.id = t.effect_of) AS carrier_key,
+                       (SELECT c.overlong FROM async_task c WHERE c.id = t.effect_of) AS carrier_overlong,
+                       t.last_outcome = %d OR t.status_url IS NOT NULL OR t.attempts > (
+                           SELECT COUNT(*) FROM task_attempt a
+                            WHERE a.task_id = t.id
+                              AND (a.last_outcome = %d OR a.outcome = 'park' AND a.error LIKE 'too early%%')) AS is_uncertain
+                  FROM async_task t FORCE INDEX (PRIMARY)
+                 WHERE t.id IN ((…))
+                 ORDER BY t.id
+                   FOR UPDATE
+                """.formatted(LastOutcome.UNKNOWN.code(), LastOutcome.REFUSED.code()), "?");
+
+    /** A locked row, before its fact is read. */
+    record Row(
+            TaskId id,
+            PaymentTask.Event event,
+            PaymentTask.Booking booking,
+            PaymentTask.Progress progress,
+            String carrierKey) {
+        PaymentTask with(PaymentTask.Progress current, Optional<PaymentEvent> read) {
+            return PaymentTask.of(id, event, booking, current, carrierKey, read);
+        }
+    }
+
+    private final JdbcSession session;
+    private final PayloadCipher cipher;
+    private final BookingContext context;
+    private final Map<TaskId, Damage> damaged;
+
+    /** Why a task cannot be booked. */
+    record Damage(String account, String cause) {}
+
+    /** @param damaged receives the rows that cannot be read */
+    PaymentTaskRows(JdbcSession session, PayloadCipher cipher, BookingContext context, Map<TaskId, Damage> damaged) {
+        this.session = session;
+        this.cipher = cipher;
+        this.context = context;
+        this.damaged = damaged;
+    }
+
+    /** Leaves out tasks that no longer exist. */
+    List<PaymentTask> lock(Collection<TaskId> ids) throws SQLException {
+        List<PaymentTask> tasks = new ArrayList<>();
+        for (Row row : lockRows(ids)) {
+            tasks.add(row.with(row.progress(), readAgain(row)));
+        }
+        return tasks;
+    }
+
+    List<Row> lockRows(Collection<TaskId> ids) throws SQLException {
+        List<TaskId> sorted =
+                ids.stream().sorted(Comparator.comparingLong(TaskId::value)).toList();
+        List<Row> rows = new ArrayList<>();
+        Batches.query(session, LOCK, sorted, (to, id) -> to.add(id.value()), found -> {
+            try {
+                rows.add(read(found));
+            } catch (IllegalArgumentException e) {
+                damaged.put(
+                        new TaskId(found.getLong("id")),
+                        new Damage(
+                                EffectKeys.account(text(found, "source", null)),
+                                "its row is damaged: " + e.getMessage()));
+            }
+        });
+        return rows;
+    }
+
+    /** Version 0.1.0 stored no payment ids and misread some amounts, so its webhooks are read again. */
+    private Optional<PaymentEvent> readAgain(Row row) throws SQLException {
+        if (row.booking().info().has(Flag.TRACKED) || row.event().endpoint().isEmpty()) {
+            return Optional.empty();
+        }
+        String eventId = row.event().id();
+        try {
+            return MySqlAdminStore.content(session, row.id(), cipher).stream()
+                    .flatMap(content -> context.read(row.event().endpoint(), content.request()).stream())
+                    .filter(event -> event.eventId().equals(eventId)
+                            || event.facts().formerEventId().equals(eventId))
+                    .findFirst();
+        } catch (StoreException e) {
+            if (e.kind() != StoreException.Kind.REFUSED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Row read(ResultSet row) throws SQLException {
+        byte[] overlong = row.getBytes("overlong");
+        PaymentInfo info = PaymentColumns.read(row, row.findColumn("payment_flags"));
+        long carrier = row.getLong("effect_of");
+        TaskStatus status = TaskStatus.of(row.getInt("status"));
+        Trigger trigger = row.getInt("lane") == LaneIds.BOOKING && status == TaskStatus.PENDING
+                ? Trigger.BOOKING_LANE
+                : row.getBoolean("needs_recheck") ? Trigger.RECHECK : Trigger.NONE;
+        return new Row(
+                new TaskId(row.getLong("id")),
+                new PaymentTask.Event(
+                        info.account(text(row, "source", overlong)),
+                        row.getString("endpoint"),
+                        row.getString("provider"),
+                        row.getString("route"),
+                        row.getString("biz_type"),
+                        text(row, "event_id", overlong),
+                        LongIds.text("event_type", row.getString("event_type"), overlong),
+                        text(row, "provider_txn_id", overlong),
+                        Params.instant(row, row.findColumn("event_time"))),
+                new PaymentTask.Booking(
+                        text(row, "biz_id", overlong),
+                        RowValues.amount(row, row.findColumn("amount_minor")),
+                        row.getString("currency"),
+                        text(row, "effect_key", overlong),
+                        carrier == 0 ? Optional.empty() : Optional.of(new TaskId(carrier)),
+                        info),
+                new PaymentTask.Progress(
+                        status,
+                        WaitReason.of(row.getInt("wait_reason")),
+                        row.getInt("lease_epoch"),
+                        row.getInt("attempts"),
+                        row.getBoolean("is_uncertain"),
+                        Duration.ofMillis(row.getLong("age") / 1000),
+                        trigger),
+                LongIds.text("effect_key", text(row, "carrier_key", null), row.getBytes("carrier_overlong")));
+    }
+
+    /** The full text of an id column. */
+    static String text(ResultSet row, String column, byte @Nullable [] overlong) throws SQLException {
+        byte[] held = row.getBytes(column);
+        return held == null ? "" : LongIds.text(column, new String(held, StandardCharsets.UTF_8), overlong);
+    }
+}

@@ -1,0 +1,16 @@
+package tallygate.gateway.payment;
+
+import java.util.List;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+
+/**
+ * What booking decided for one payment. All of it is committed together.
+ *
+ * @param settled findings of earlier bookings that no longer hold
+ */
+public record BookingResult(
+        Payment payment,
+        List<TaskChange> changes,
+        List<FollowUp> followUps,
+        List<DiscrepancyFinding> findings,
+        List<DiscrepancyFinding> settled) {}

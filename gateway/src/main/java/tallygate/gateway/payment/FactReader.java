@@ -1,0 +1,181 @@
+package tallygate.gateway.payment;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
+import tallygate.callback.PaymentFacts.Mode;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.OrderReference;
+import tallygate.gateway.ledger.OrderReference.Tier;
+import tallygate.gateway.ledger.Report;
+import tallygate.gateway.ledger.Report.Basis;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.TaskStatus;
+
+/** Converts a task's stored flags and columns into a typed fact, whichever version stored them. */
+final class FactReader {
+    private final PaymentTask.Event event;
+    private final PaymentTask.Booking row;
+    private final PaymentTask.Progress progress;
+    private final Optional<PaymentEvent> current;
+    private final Optional<EffectKey> effect;
+
+    /** Version 0.1.0 stored no facts, so they come from the payload where it can still be read. */
+    private final PaymentInfo info;
+
+    FactReader(
+            PaymentTask.Event event,
+            PaymentTask.Booking row,
+            PaymentTask.Progress progress,
+            String carrierKey,
+            Optional<PaymentEvent> current) {
+        this.event = event;
+        this.row = row;
+        this.progress = progress;
+        this.current = current;
+        this.info = current.filter(_ -> !row.info().has(Flag.TRACKED))
+                .map(read -> EventRouting.to(event.route(), false, false)
+                        .route(event.account(), read, EventRouting.Origin.SINGLE)
+                        .getFirst()
+                        .payment())
+                .orElse(row.info());
+        String storedKey = row.effectKey().isEmpty() ? carrierKey : row.effectKey();
+        String key = row.info().has(Flag.LEDGER) || storedKey.isEmpty()
+                ? info.ledger().effect()
+                : EffectKeys.effect(storedKey);
+        this.effect = key.isEmpty() ? Optional.empty() : Optional.of(EffectKey.parse(key));
+    }
+
+    Fact read() {
+        List<String> ids = ids();
+        return new Fact(
+                event.id(),
+                event.account(),
+                ids,
+                effect.map(this::report),
+                reference(ids),
+                event.time(),
+                info.has(Flag.TEST) ? Mode.TEST : info.has(Flag.LIVE) ? Mode.LIVE : Mode.UNKNOWN,
+                source(),
+                Fact.Admission.ADMITTED);
+    }
+
+    private List<String> ids() {
+        if (!info.has(Flag.TRACKED)) {
+            return distinct(Stream.of(
+                    effect.filter(EffectKey::collects).map(EffectKey::reference).orElse(""), event.transactionId()));
+        }
+        return current.map(read -> distinct(Stream.concat(Stream.of(read.facts().paymentId()), info.ids().stream())))
+                .orElse(info.ids());
+    }
+
+    private static List<String> distinct(Stream<String> ids) {
+        return ids.filter(id -> !id.isEmpty()).distinct().toList();
+    }
+
+    private Report report(EffectKey key) {
+        Basis basis = basis();
+        OptionalLong minor = row.amountMinor();
+        String currency = row.currency();
+        if (current.isPresent() && current.get().amountMinor().isPresent()) {
+            minor = current.get().amountMinor();
+            currency = current.get().currency();
+        }
+        boolean isTracked = row.info().has(Flag.TRACKED);
+        boolean isFinal = isEarlierCarrier()
+                && minor.isPresent()
+                && (isTracked ? row.info().has(Flag.BOOKED) : wasSent() && basis != Basis.RUNNING_TOTAL);
+        // Receivers of version 0.1.0 booked "paid" only, so the whole payment's capture has not been counted.
+        boolean isUncounted = row.info().has(Flag.ALREADY_COUNTED)
+                || (!isTracked && basis == Basis.WHOLE_PAYMENT && key.is(EffectKind.CAPTURED));
+        return new Report(
+                key,
+                minor.isPresent()
+                        ? Optional.of(new Money(isFinal && isUncounted ? 0 : minor.getAsLong(), currency))
+                        : Optional.empty(),
+                basis,
+                info.reverses().isEmpty() ? Optional.empty() : Optional.of(EffectKey.parse(info.reverses())),
+                info.has(Flag.OFFSETS_UNCAPTURED) ? Report.RELEASE_ALREADY_OFFSET : info.uncapturedMinor(),
+                isFinal,
+                isEarlierCarrier() && wasSent() ? row.order() : "");
+    }
+
+    private Basis basis() {
+        if (!info.has(Flag.TRACKED)) {
+            return Basis.UNKNOWN;
+        }
+        if (info.has(Flag.RUNNING_TOTAL)) {
+            return Basis.RUNNING_TOTAL;
+        }
+        if (info.has(Flag.LATEST_STATE)) {
+            return Basis.LATEST_STATE;
+        }
+        return info.has(Flag.WHOLE_PAYMENT) ? Basis.WHOLE_PAYMENT : Basis.INCREMENT;
+    }
+
+    private OrderReference reference(List<String> ids) {
+        Tier tier = tier(ids);
+        if (isEarlierCarrier()
+                && wasSent()
+                && !row.order().isEmpty()
+                && effect.filter(EffectKey::collects).isPresent()
+                && tier == Tier.PAYMENT) {
+            return new OrderReference(row.order(), Tier.DELIVERED, PaymentFacts.FIRST_RANK);
+        }
+        if (current.isPresent() && (row.order().isEmpty() || !row.info().has(Flag.TRACKED))) {
+            PaymentFacts facts = current.get().facts();
+            return new OrderReference(facts.inheritsOrder() ? "" : current.get().bizId(), tier, facts.orderRank());
+        }
+        // Version 0.1.0 stored the number of some refunds as their order.
+        boolean isDoubtful = !info.has(Flag.TRACKED) && tier == Tier.MODIFICATION && wasSent();
+        return new OrderReference(
+                isDoubtful ? "" : row.order(), tier, info.ledger().orderRank());
+    }
+
+    private Tier tier(List<String> ids) {
+        if (effect.isEmpty() || effect.get().kind().isEmpty()) {
+            return List.of("refund", "dispute").contains(event.bizType()) ? Tier.MODIFICATION : Tier.PAYMENT;
+        }
+        EffectKey key = effect.get();
+        if (key.is(EffectKind.CAPTURED)) {
+            return ids.isEmpty() || ids.getFirst().equals(key.reference()) ? Tier.PAYMENT : Tier.CAPTURE;
+        }
+        return key.is(EffectKind.PAID) || key.is(EffectKind.AUTHORISED) ? Tier.PAYMENT : Tier.MODIFICATION;
+    }
+
+    private Fact.Source source() {
+        if (!row.info().has(Flag.LEDGER)) {
+            // Version 0.1.0 stored no effect keys for every-event routes; such a task is delivered as it is.
+            boolean isKeyless = row.effectKey().isEmpty() && row.carrier().isEmpty();
+            if (!row.info().has(Flag.TRACKED) && (isFinished() || isKeyless)) {
+                return Fact.Source.UNVERIFIED_HISTORY;
+            }
+            if (isFinished()) {
+                return Fact.Source.HISTORY;
+            }
+        }
+        return info.has(Flag.RECONSTRUCTED) ? Fact.Source.RECOVERED : Fact.Source.WEBHOOK;
+    }
+
+    private boolean isEarlierCarrier() {
+        return !row.info().has(Flag.LEDGER) && !row.effectKey().isEmpty();
+    }
+
+    private boolean isFinished() {
+        return progress.status() != TaskStatus.PENDING && progress.status() != TaskStatus.PROCESSING;
+    }
+
+    /** Whether the receiver, or an operator by hand, may have booked the task. */
+    private boolean wasSent() {
+        return isFinished() || progress.isUncertain();
+    }
+}

@@ -1,0 +1,125 @@
+package tallygate.gateway.payment;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.ledger.Conflict;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.Report;
+
+/** The discrepancies that booking opens. */
+public final class LedgerFindings {
+    /** All events of one endpoint and type share one discrepancy until it is resolved. */
+    public static final String UNBOOKED = "unbooked-event";
+
+    public static final String BOOKING_FAILED = "booking-failed";
+    private static final String FOUND_BY = "ledger";
+
+    private LedgerFindings() {}
+
+    static DiscrepancyFinding of(Conflict conflict, PaymentTask task) {
+        Fact chosen = conflict.chosen();
+        Fact rival = conflict.rival();
+        boolean isOrder = conflict.subject() == Conflict.Subject.ORDER;
+        String detail = isOrder
+                ? "Event %s names order %s, but event %s names order %s. The payment is booked on the first. Assign the right order if that is wrong."
+                        .formatted(
+                                chosen.eventId(),
+                                chosen.reference().order(),
+                                rival.eventId(),
+                                rival.reference().order())
+                : "Events %s and %s report different amounts for one movement. The amount of the first is booked. Void the event that is wrong."
+                        .formatted(chosen.eventId(), rival.eventId());
+        return new DiscrepancyFinding(
+                isOrder ? "order-conflict" : "amount-conflict",
+                chosen.account(),
+                conflict.reference(),
+                FOUND_BY,
+                OptionalLong.of(task.id().value()),
+                chosen.reference().order(),
+                isOrder ? OptionalLong.empty() : minor(chosen),
+                isOrder ? OptionalLong.empty() : minor(rival),
+                isOrder ? "" : amount(chosen).map(Money::currency).orElse(""),
+                detail);
+    }
+
+    private static Optional<Money> amount(Fact fact) {
+        return fact.report().flatMap(Report::amount);
+    }
+
+    private static OptionalLong minor(Fact fact) {
+        return amount(fact).map(money -> OptionalLong.of(money.minor())).orElse(OptionalLong.empty());
+    }
+
+    static DiscrepancyFinding unbooked(PaymentTask task, String order, String cause) {
+        PaymentTask.Event event = task.event();
+        return about(
+                task,
+                UNBOOKED,
+                event.endpoint() + " " + event.type(),
+                order,
+                "Endpoint %s received events of type %s that may have moved money, but %s. The latest is %s%s. Book them by hand; the task list shows all of this type."
+                        .formatted(
+                                event.endpoint(),
+                                event.type(),
+                                cause,
+                                event.id(),
+                                order.isEmpty() ? "" : ", for order " + order));
+    }
+
+    /** The finding as the given group of its kind, for use after the earlier groups were resolved. */
+    public static DiscrepancyFinding numbered(DiscrepancyFinding finding, int group) {
+        return new DiscrepancyFinding(
+                finding.kind(),
+                finding.source(),
+                finding.reference() + " #" + group,
+                finding.statement(),
+                finding.task(),
+                finding.bizId(),
+                finding.oursMinor(),
+                finding.theirsMinor(),
+                finding.currency(),
+                finding.detail());
+    }
+
+    static DiscrepancyFinding lateOrder(PaymentTask task, String order) {
+        return about(
+                task,
+                "order-late",
+                task.id().toString(),
+                order,
+                "The saga of this payment started before any event named order " + order
+                        + ", and cannot be started again. Book the payment by hand, and consider a longer order-wait.");
+    }
+
+    /** The task stays in the booking lane and is tried again. */
+    public static DiscrepancyFinding bookingFailed(String account, long task, String cause) {
+        return new DiscrepancyFinding(
+                BOOKING_FAILED,
+                account,
+                Long.toString(task),
+                FOUND_BY,
+                OptionalLong.of(task),
+                "",
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                "",
+                "The event could not be entered into the ledger and is tried again every minute: " + cause);
+    }
+
+    private static DiscrepancyFinding about(
+            PaymentTask task, String kind, String reference, String order, String detail) {
+        return new DiscrepancyFinding(
+                kind,
+                task.event().account(),
+                reference,
+                FOUND_BY,
+                OptionalLong.of(task.id().value()),
+                order,
+                OptionalLong.empty(),
+                task.booking().amountMinor(),
+                task.booking().currency(),
+                detail);
+    }
+}

@@ -1,0 +1,61 @@
+package tallygate.gateway.payment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.task.TaskId;
+
+/** All that the ledger knows about one payment. It holds no personal data and outlives the payment's tasks. */
+public record Payment(List<Fact> facts, List<Entry> entries, List<Member> members, List<Carrier> carriers) {
+    public static final Payment EMPTY = new Payment(List.of(), List.of(), List.of(), List.of());
+
+    /** The scope of an endpoint's main route. An additional route's is {@code @} and its name. */
+    public static final String MAIN = "";
+
+    /** The scope of the events that the main route does not select. */
+    public static final String IGNORED = "@";
+
+    /**
+     * A task of the payment.
+     *
+     * @param eventId empty for a task that the ledger created
+     */
+    public record Member(TaskId task, String scope, String route, String eventId) {}
+
+    /**
+     * The task that delivers an entry to one route, or that holds the key of an effect whose amount is not known yet.
+     *
+     * @param task empty if the entry ended undelivered
+     */
+    public record Carrier(String scope, EffectKey key, Optional<TaskId> task) {}
+
+    /** Joins two payments that an event has shown to be one. */
+    public Payment merge(Payment other) {
+        return new Payment(
+                concat(facts, other.facts),
+                concat(entries, other.entries),
+                concat(members, other.members),
+                concat(carriers, other.carriers));
+    }
+
+    private static <T> List<T> concat(List<T> one, List<T> other) {
+        List<T> all = new ArrayList<>(one);
+        all.addAll(other);
+        return all;
+    }
+
+    /** The task that delivers the entry to the main route, or else the ignored task that reported it. */
+    public Optional<TaskId> taskOf(Entry entry) {
+        return carrier(MAIN, entry).or(() -> carrier(IGNORED, entry)).flatMap(Carrier::task);
+    }
+
+    private Optional<Carrier> carrier(String scope, Entry entry) {
+        return carriers.stream()
+                .filter(carrier ->
+                        carrier.scope().equals(scope) && carrier.key().equals(entry.key()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,136 @@
+package tallygate.gateway.payment;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tallygate.callback.PaymentEvent;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
+
+/** A task as the ledger sees it. */
+public record PaymentTask(TaskId id, Event event, Booking booking, Progress progress, Fact fact) {
+    /** @param time by the provider's clock, or when the event was stored if it names no time */
+    public record Event(
+            String account,
+            String endpoint,
+            String provider,
+            String route,
+            String bizType,
+            String id,
+            String type,
+            String transactionId,
+            Instant time) {}
+
+    /**
+     * The columns that booking sets.
+     *
+     * @param effectKey with its scope; empty unless the task is a carrier
+     * @param carrier for a sibling, the task that carries its effect
+     */
+    public record Booking(
+            String order,
+            OptionalLong amountMinor,
+            String currency,
+            String effectKey,
+            Optional<TaskId> carrier,
+            PaymentInfo info) {}
+
+    /**
+     * How far the delivery has come.
+     *
+     * @param isUncertain some attempt was not refused for certain, so the receiver may have applied it
+     */
+    public record Progress(
+            TaskStatus status,
+            WaitReason waitReason,
+            int epoch,
+            int attempts,
+            boolean isUncertain,
+            Duration age,
+            Trigger trigger) {
+        static final Progress NEW =
+                new Progress(TaskStatus.PENDING, WaitReason.NONE, 0, 0, false, Duration.ZERO, Trigger.BOOKING_LANE);
+
+        public Progress asOwnAttempt() {
+            return new Progress(status, waitReason, epoch, attempts, isUncertain, age, Trigger.OWN_ATTEMPT);
+        }
+    }
+
+    /** Why the task takes part in a booking. */
+    public enum Trigger {
+        /** Another task of its payment is booked. */
+        NONE,
+        /** It waits in the booking lane, where no worker claims it. */
+        BOOKING_LANE,
+        /** It was held, released, cancelled, voided or assigned, or an attempt was in the way last time. */
+        RECHECK,
+        /** The worker that holds its lease is about to deliver it, and has tried to get its amount. */
+        OWN_ATTEMPT
+    }
+
+    /** A task that intake has just stored in the booking lane. */
+    public static PaymentTask of(NewTask task) {
+        PaymentEvent received = task.event();
+        var event = new Event(
+                task.payment().account(task.source()),
+                task.endpoint(),
+                task.provider(),
+                task.route(),
+                received.bizType(),
+                received.eventId(),
+                received.eventType(),
+                received.providerTxnId(),
+                task.occurredAt().orElseGet(() -> TaskIds.instantOf(task.id())));
+        var booking = new Booking(
+                received.bizId(), received.amountMinor(), received.currency(), "", Optional.empty(), task.payment());
+        return of(task.id(), event, booking, Progress.NEW, "", Optional.empty());
+    }
+
+    /**
+     * @param carrierKey the effect key of a sibling's carrier
+     * @param current the event read again from its payload, or as the provider's API has it
+     */
+    public static PaymentTask of(
+            TaskId id,
+            Event event,
+            Booking booking,
+            Progress progress,
+            String carrierKey,
+            Optional<PaymentEvent> current) {
+        return new PaymentTask(
+                id, event, booking, progress, new FactReader(event, booking, progress, carrierKey, current).read());
+    }
+
+    public PaymentInfo info() {
+        return booking.info();
+    }
+
+    /** The account, then its earlier names. */
+    public List<String> accounts() {
+        List<String> accounts = new ArrayList<>(List.of(event.account()));
+        accounts.addAll(info().formerAccounts());
+        return accounts;
+    }
+
+    /** See {@link Payment#MAIN}. */
+    public String scope() {
+        if (info().has(Flag.IGNORED)) {
+            return Payment.IGNORED;
+        }
+        return info().has(Flag.ADDITIONAL_ROUTE) ? EffectKeys.routeScope("", event.route()) : Payment.MAIN;
+    }
+
+    boolean isHeld() {
+        return progress.status() == TaskStatus.PENDING && progress.waitReason() == WaitReason.HELD;
+    }
+}
