@@ -3,7 +3,7 @@
 # to /data. Run it with a read-only root: docker run --read-only --cap-drop ALL -v tallygate:/data …
 # Pin both images by digest where builds must be repeatable: --build-arg BUILD=eclipse-temurin:25-jdk@sha256:…
 ARG BUILD=eclipse-temurin:25-jdk
-ARG RUNTIME=debian:12-slim
+ARG RUNTIME=debian:13-slim
 
 FROM ${BUILD} AS build
 RUN apt-get update && apt-get install -y --no-install-recommends maven && rm -rf /var/lib/apt/lists/*

@@ -119,6 +119,8 @@
                 <replace dir="${home}/config/deploy" encoding="UTF-8" token="](../../docs/" value="](../docs/"/>
                 <replace dir="${home}/config/docs" includes="*/*.md" encoding="UTF-8" token="](../../" value="](../../../"/>
                 <replace dir="${home}/config/docs" includes="*/*/*.md" encoding="UTF-8" token="](../../../" value="](../../../../"/>
+                <!-- Ant's replace leaves files that only their owner can read. -->
+                <chmod perm="a+r"><fileset dir="${home}"/></chmod>
                 <!-- Alerts of 0.1.0 link to runbooks/NAME.md. Each line PAGE.md#NAME becomes a page that links to that section. -->
                 <copy todir="${home}/config/docs" enablemultiplemappings="true" overwrite="true">
                   <tokens><file file="src/assembly/released-runbooks.txt"/></tokens>
@@ -216,6 +218,67 @@
   </build>
 
   <profiles>
+    <!-- A second archive carries a Java runtime for the platform of the build. -->
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>clear-the-runtime</id>
+                <phase>process-classes</phase>
+                <goals><goal>run</goal></goals>
+                <configuration><target><delete dir="${project.build.directory}/jre"/></target></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>runtime</id>
+                <phase>prepare-package</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>false</skip>
+                  <executable>jlink</executable>
+                  <arguments combine.self="override">
+                    <argument>--no-header-files</argument>
+                    <argument>--no-man-pages</argument>
+                    <argument>--strip-java-debug-attributes</argument>
+                    <argument>--output=${project.build.directory}/jre</argument>
+                    <argument>--add-modules=java.base,java.compiler,java.instrument,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.security.sasl,java.sql,java.xml,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.jfr,jdk.jcmd,jdk.charsets,jdk.zipfs,jdk.localedata</argument>
+                    <argument>--include-locales=en,zh</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>archive-with-java</id>
+                <phase>package</phase>
+                <goals><goal>single</goal></goals>
+                <configuration>
+                  <descriptors><descriptor>src/assembly/archive-with-java.xml</descriptor></descriptors>
+                  <finalName>tallygate-${project.version}-with-java</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <tarLongFileMode>posix</tarLongFileMode>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- What speaks SQL once more, on MySQL; not where tests are named by -Dtest. One class of it: -Dtest=… -Dtallygate.test.on-mysql -->
     <profile>
       <id>on-mysql</id>

@@ -9,11 +9,14 @@
       <directory>${project.build.directory}/tallygate</directory>
       <outputDirectory>.</outputDirectory>
       <excludes><exclude>bin/**</exclude></excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/tallygate/bin</directory>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
 </assembly>

@@ -23,6 +23,11 @@
       <fileMode>0755</fileMode>
     </fileSet>
     <fileSet>
+      <directory>src/distribution</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes><include>Dockerfile</include><include>lib/**</include></includes>
+    </fileSet>
+    <fileSet>
       <directory>${project.build.directory}/licences</directory>
       <outputDirectory>.</outputDirectory>
       <includes><include>THIRD-PARTY.txt</include></includes>

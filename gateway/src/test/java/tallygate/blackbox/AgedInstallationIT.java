@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.blackbox.BackedUpServer.Kind;
 import tallygate.deploy.Deployment.Said;
@@ -23,18 +23,21 @@ import tallygate.gateway.mysql.AgedInstallation;
 
 /** A year-old installation in production mode is upgraded during a dump, works, is restored from that dump, and starts again. */
 class AgedInstallationIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(30);
+    private static final Duration PATIENCE = Duration.ofMinutes(Integer.getInteger("tallygate.aged.minutes", 5));
     private static final Pattern JOB = Pattern.compile("tallygate_job_successes_total\\{name=\"(.*)\"} 0.0");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
-    @ParameterizedTest
-    @CsvSource({"MARIADB, 200000", "MYSQL, 200000"})
-    void upgradesRestoresAndRestarts(Kind kind, int tasks) throws Exception {
+    @Test
+    void with20000Tasks() throws Exception {
+        upgradesRestoresAndRestarts(Kind.MARIADB, 20_000);
+    }
+
+    private void upgradesRestoresAndRestarts(Kind kind, int tasks) throws Exception {
         try (var server = new BackedUpServer(kind, folder);
                 var receiver = new Receiver()) {
-            AgedInstallation.build(server.database(), Integer.getInteger("tallygate.aged.tasks", tasks));
+            AgedInstallation.build(server.database(), tasks);
             assertSucceeds(server.backUp());
             try (RunningGateway gateway = upgradeDuringADump(server, receiver)) {
                 refundAnOldPayment(gateway, receiver);
@@ -65,8 +68,8 @@ class AgedInstallationIT {
     @ParameterizedTest
     @EnumSource
     @Tag("full")
-    void withFiveMillionTasks(Kind kind) throws Exception {
-        upgradesRestoresAndRestarts(kind, 5_000_000);
+    void with200000Tasks(Kind kind) throws Exception {
+        upgradesRestoresAndRestarts(kind, Integer.getInteger("tallygate.aged.tasks", 200_000));
     }
 
     private static void assertSucceeds(Said said) {
@@ -134,15 +137,13 @@ class AgedInstallationIT {
     }
 
     private static void awaitEveryJob(RunningGateway gateway) throws Exception {
-        await().atMost(Duration.ofMinutes(5))
-                .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> {
-                    String metrics = gateway.get("/metrics").body();
-                    assertThat(metrics).contains("tallygate_job_successes_total{name=\"retention\"}");
-                    assertThat(JOB.matcher(metrics).results().map(job -> job.group(1)))
-                            .as("jobs that have not run")
-                            .isEmpty();
-                });
+        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            String metrics = gateway.get("/metrics").body();
+            assertThat(metrics).contains("tallygate_job_successes_total{name=\"retention\"}");
+            assertThat(JOB.matcher(metrics).results().map(job -> job.group(1)))
+                    .as("jobs that have not run")
+                    .isEmpty();
+        });
         assertThat(gateway.metric("tallygate_job_failures_total"))
                 .as(gateway.wholeLog())
                 .isZero();

@@ -27,7 +27,7 @@ class SoakIT {
     @TempDir
     private Path folder;
 
-    private record Sample(long heapBytes, long residentBytes, long threads, long descriptors) {}
+    private record Sample(long events, long heapBytes, long residentBytes, long threads, long descriptors) {}
 
     @Test
     void nothingGrowsUnderASteadyLoad() throws Exception {
@@ -41,7 +41,7 @@ class SoakIT {
                 routes:
                   orders:
                     handler: { kind: http, url: "http://127.0.0.1:%d/events", timeout: 5s }
-                dedup: { cache-bytes: 2MiB }
+                dedup: { cache-bytes: 1MiB }
                 """.formatted(
                                     Sender.SECRET, receiver.getAddress().getPort()))
                     .awaitReady()) {
@@ -56,9 +56,9 @@ class SoakIT {
             receiver.stop(0);
         }
         List<Sample> settled = samples.subList((int) (samples.size() * SETTLED_AFTER), samples.size());
-        assertThat(growth(settled, Sample::heapBytes))
-                .as("heap after a collection")
-                .isLessThan(6 << 20);
+        assertThat(growth(settled, Sample::heapBytes) / growth(settled, Sample::events))
+                .as("bytes of heap retained per event")
+                .isLessThan(250);
         assertThat(growth(settled, Sample::residentBytes))
                 .as("memory of the process")
                 .isLessThan(48 << 20);
@@ -131,6 +131,7 @@ class SoakIT {
         collect(pid);
         collect(pid);
         return new Sample(
+                (long) gateway.metric("tallygate_work_total", "outcome=\"done\""),
                 gateway.get("/metrics")
                         .body()
                         .lines()

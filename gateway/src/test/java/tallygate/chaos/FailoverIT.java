@@ -97,7 +97,6 @@ class FailoverIT {
                         .ignoreExceptions()
                         .until(() -> stored(replica).contains(early));
                 await().atMost(SOON).until(() -> hasBeaten(primary));
-                await().atMost(SOON).until(() -> hasFinishedGapCheck(replica));
                 replica.sql("STOP SLAVE IO_THREAD");
                 String again = send(gateway);
                 String silent = send(gateway);
@@ -128,16 +127,6 @@ class FailoverIT {
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SELECT SUM(heartbeat_at > started_at) FROM node")) {
             return row.next() && row.getInt(1) > 0;
-        }
-    }
-
-    /** A replica cut off during a check keeps its lease, which would delay the next check by ten minutes. */
-    private static boolean hasFinishedGapCheck(MariaDb server) throws Exception {
-        try (Connection connection = server.root();
-                Statement statement = connection.createStatement();
-                ResultSet row =
-                        statement.executeQuery("SELECT 1 FROM event_gap_mark WHERE confirmed_until > '2020-01-01'")) {
-            return row.next();
         }
     }
 

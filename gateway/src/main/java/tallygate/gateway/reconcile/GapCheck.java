@@ -70,6 +70,10 @@ public final class GapCheck {
             return new Checked.Skipped(
                     "the provider of " + target.endpoint() + " has no event list, or credentials are missing");
         }
+        if (isAfterFailover) {
+            // The new server may have a lease whose release it never received. Two checks at once are harmless.
+            store.release(source);
+        }
         Optional<GapStore.Mark> mark = store.lease(source, LEASE);
         if (mark.isEmpty()) {
             return new Checked.Skipped("another node is checking account " + source);
@@ -88,6 +92,10 @@ public final class GapCheck {
         // waits.
         Instant settled = now.minus(SETTLE);
         Instant until = since.isBefore(settled) || target.routing().forwardsOriginals() ? settled : now.plusSeconds(1);
+        if (isAfterFailover) {
+            until = now.plusSeconds(
+                    1); // the newest events are the ones that were lost, and no webhook will come for them
+        }
         if (!since.isBefore(until)) {
             store.confirm(source, mark.get().confirmedUntil());
             return new Checked.Skipped("account " + source + " was configured less than five minutes ago");

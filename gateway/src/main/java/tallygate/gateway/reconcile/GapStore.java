@@ -25,6 +25,9 @@ public interface GapStore {
     /** Leases the checkpoint. Empty while another node holds it. */
     Optional<Mark> lease(String source, Duration lease);
 
+    /** Ends the lease, whoever holds it. */
+    void release(String source);
+
     /** Which of these events the account has. */
     Set<String> known(String source, Collection<String> eventIds);
 

@@ -5,16 +5,13 @@ import static tallygate.gateway.cli.support.Terminal.message;
 import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.text.Language;
 import tallygate.gateway.audit.Actor;
@@ -22,6 +19,7 @@ import tallygate.gateway.bootstrap.Gateway;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.cli.support.OrphanedAccounts;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.task.StoreException;
@@ -40,12 +38,7 @@ final class DatabaseStartup {
     /** About ten minutes. Up to then, waiting for a dump is no outage of the database. */
     private static final int MIGRATION_WAITS_BEFORE_ALERT = 20;
 
-    /** The account of tasks that the shop inserts itself. */
-    private static final String SHOP = "shop";
-
     private static final Actor STARTER = new Actor("serve", "cli");
-
-    private static final Duration ACCOUNT_MEMORY = Duration.ofDays(30);
 
     private final Gateway gateway;
     private final MySqlStores stores;
@@ -111,11 +104,16 @@ final class DatabaseStartup {
             err.println("tallygate: " + message("serve.payload-key", fault.get()));
             return Exit.CONFIG;
         }
-        List<String> strangers =
-                stores.accounts().strangers(accounts(), clock.instant().minus(ACCOUNT_MEMORY));
-        if (!strangers.isEmpty()) {
-            err.println("tallygate: " + message("serve.orphaned-accounts", strangers));
+        var orphans = OrphanedAccounts.find(stores.accounts(), config.endpoints(), clock.instant());
+        if (!orphans.renamed().isEmpty()) {
+            err.println("tallygate: " + message("serve.orphaned-accounts", orphans.renamed()));
             return Exit.CONFIG;
+        }
+        if (!orphans.removed().isEmpty()) {
+            log.warn(
+                    "accounts={} have unfinished or recent tasks, but no endpoint. If one was renamed, set formerly on"
+                            + " its endpoint, or late duplicates are delivered as new",
+                    orphans.removed());
         }
         List<String> changed = SagaDefinitionFactory.changed(stores, config);
         if (!changed.isEmpty()) {
@@ -182,16 +180,6 @@ final class DatabaseStartup {
                 log.warn("{}", line);
             }
         });
-    }
-
-    private Set<String> accounts() {
-        Set<String> accounts = new HashSet<>();
-        accounts.add(SHOP);
-        for (EndpointConfig endpoint : config.endpoints()) {
-            accounts.add(endpoint.account());
-            accounts.addAll(endpoint.formerly());
-        }
-        return accounts;
     }
 
     private static String rootMessage(Throwable problem) {

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -37,6 +38,8 @@ public final class MySqlAccounts {
          LIMIT 1
         """;
 
+    private static final String PROVIDER = "SELECT provider FROM async_task WHERE source = ? LIMIT 1";
+
     private static final int ID_SHIFT = 22;
 
     private final Transactor transactor;
@@ -61,6 +64,19 @@ public final class MySqlAccounts {
                 }
             }
             return strangers;
+        });
+    }
+
+    /** The provider of one of the account's tasks. Empty if it has none, or only tasks that an application inserted. */
+    public Optional<String> provider(String account) {
+        return transactor.run("provider of account", Transactor.Mode.READ, session -> {
+            try (ResultSet row = session.prepare(PROVIDER)
+                    .add(account.getBytes(StandardCharsets.UTF_8))
+                    .query()) {
+                return row.next()
+                        ? Optional.of(row.getString("provider")).filter(name -> !name.isEmpty())
+                        : Optional.empty();
+            }
         });
     }
 

@@ -39,6 +39,8 @@ public final class MySqlGapStore implements GapStore {
          WHERE source = ? AND lease_until <= UTC_TIMESTAMP(3)
         """;
 
+    private static final String RELEASE = "UPDATE event_gap_mark SET lease_until = UTC_TIMESTAMP(3) WHERE source = ?";
+
     private static final String READ = "SELECT confirmed_until, configured_at FROM event_gap_mark WHERE source = ?";
 
     /** The checkpoint never moves backwards. */
@@ -121,6 +123,15 @@ public final class MySqlGapStore implements GapStore {
                 return Optional.of(new Mark(Params.instant(row, 1), Params.instant(row, 2)));
             }
         });
+    }
+
+    @Override
+    public void release(String source) {
+        transactor.run(
+                "release gap checkpoint",
+                Transactor.Mode.AUTOCOMMIT,
+                session ->
+                        session.prepare(RELEASE).add(IdColumns.column(source)).update());
     }
 
     @Override

@@ -264,6 +264,15 @@ class GapCheckTest {
     }
 
     @Test
+    void afterFailoverIgnoresALeaseAndComparesUpToNow() throws Exception {
+        check(NOW.minus(Duration.ofHours(3)), false);
+        assertThat(rig().stores().gaps().lease("acc", Duration.ofMinutes(10))).isPresent();
+
+        assertThat(check(NOW, true)).isInstanceOf(Checked.Whole.class);
+        assertThat(provider.spans.getLast().until()).isAfter(NOW);
+    }
+
+    @Test
     void twoNodesDoNotCompareOneAccountAtOnce() throws Exception {
         assertThat(rig().stores().gaps().lease("acc", Duration.ofMinutes(10))).isPresent();
 
