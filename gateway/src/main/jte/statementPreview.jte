@@ -7,9 +7,15 @@
 !{var preview = job.imported().orElseThrow().preview();}
 @template.layout(context = context, title = text.get("preview.title"), content = @`
 <div class="lead">
-  <div><p class="crumb"><a href="/statements">${text.get("day.title")}</a></p><h1>${text.get("preview.title")}</h1><p>${text.get("preview.lead", job.account(), job.day())}</p></div>
-  <form method="post" action="/statements/jobs/${job.id()}/import"><input type="hidden" name="form" value="${context.formToken()}"><button class="main">${text.get("upload.import")}</button></form>
+  <div><p class="crumb"><a href="/statements">${text.get("day.title")}</a></p><h1>${text.get("preview.title")}</h1><p>${text.get("preview.lead", job.account())}</p></div>
 </div>
+<section class="card" aria-label="${text.get("preview.period")}">
+<header><h2>${text.get("preview.period")}</h2></header>
+<form class="in flow" method="post" action="/statements/jobs/${job.id()}/import"><input type="hidden" name="form" value="${context.formToken()}">
+<p>${text.get(preview.periodStated() ? "preview.period-stated" : "preview.period-confirm")}</p>
+<p class="line"><label><span>${text.get("upload.day")}</span> <input type="date" name="day" value="${preview.periodFrom()}" required></label><label><span>${text.get("upload.through")}</span> <input type="date" name="through" value="${preview.periodThrough()}" required></label><button class="main">${text.get("upload.import")}</button></p>
+</form>
+</section>
 <section class="card" aria-label="${text.get("preview.totals")}">
   <header><h2>${text.get("preview.totals")}</h2></header>
   <div class="in">

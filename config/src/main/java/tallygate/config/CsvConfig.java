@@ -32,7 +32,36 @@ public record CsvConfig(
         String currency,
         Charset charset,
         String separator,
-        String timePattern) {
+        String timePattern,
+        List<String> chargebackWords,
+        List<String> chargebackReversalWords,
+        List<String> feeWords) {
+    /** Without words for chargebacks and fees. */
+    public CsvConfig(
+            Map<String, String> columns,
+            List<String> payWords,
+            List<String> refundWords,
+            List<String> payoutWords,
+            Unit unit,
+            String currency,
+            Charset charset,
+            String separator,
+            String timePattern) {
+        this(
+                columns,
+                payWords,
+                refundWords,
+                payoutWords,
+                unit,
+                currency,
+                charset,
+                separator,
+                timePattern,
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
     /** The unit of the amount column. */
     public enum Unit {
         /** Major units, with decimals. */
@@ -57,10 +86,15 @@ public record CsvConfig(
                     "net",
                     "payout",
                     "test",
-                    "merchant")
-            .map(column -> Key.of(column, Kinds.line(200), Words.of("csv.column." + column))
-                    .orAbsent(Words.of("csv.column.default")))
+                    "merchant",
+                    "net-currency",
+                    "subscription")
+            .map(CsvConfig::column)
             .toList();
+
+    private static final Key<List<String>> CHARGEBACK = words("chargeback-words");
+    private static final Key<List<String>> CHARGEBACK_REVERSAL = words("chargeback-reversal-words");
+    private static final Key<List<String>> FEE = words("fee-words");
     private static final Key<List<String>> PAY = Key.of(
                     "pay-words", Kinds.list(Kinds.line(100), 0, 50), Words.of("csv.pay-words"))
             .or("[]");
@@ -87,9 +121,22 @@ public record CsvConfig(
 
     static final Group GROUP = Group.of("statements.ACCOUNT.csv", Words.of("csv.section"), keys());
 
+    private static Key<String> column(String name) {
+        Key<String> key =
+                Key.of(name, Kinds.line(200), Words.of("csv.column." + name)).orAbsent(Words.of("csv.column.default"));
+        return List.of("net-currency", "subscription").contains(name) ? key.since("0.3.0") : key;
+    }
+
+    private static Key<List<String>> words(String name) {
+        return Key.of(name, Kinds.list(Kinds.line(100), 0, 50), Words.of("csv." + name))
+                .or("[]")
+                .since("0.3.0");
+    }
+
     private static Key<?>[] keys() {
         List<Key<?>> all = new java.util.ArrayList<>(COLUMNS);
-        all.addAll(List.of(PAY, REFUND, PAYOUT, UNIT, CURRENCY, CHARSET, SEPARATOR, TIME));
+        all.addAll(List.of(
+                PAY, REFUND, CHARGEBACK, CHARGEBACK_REVERSAL, FEE, PAYOUT, UNIT, CURRENCY, CHARSET, SEPARATOR, TIME));
         return all.toArray(Key<?>[]::new);
     }
 
@@ -123,7 +170,10 @@ public record CsvConfig(
                 currency.orElse(""),
                 section.value(CHARSET),
                 section.value(SEPARATOR),
-                section.optional(TIME).orElse(""));
+                section.optional(TIME).orElse(""),
+                section.value(CHARGEBACK),
+                section.value(CHARGEBACK_REVERSAL),
+                section.value(FEE));
     }
 
     private static String fieldName(String key) {

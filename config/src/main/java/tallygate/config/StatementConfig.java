@@ -72,7 +72,11 @@ public record StatementConfig(
     }
 
     /** How to interpret ambiguous values. */
-    public record Reading(String dateOrder, String decimalSeparator, List<String> nonPaymentKinds) {}
+    public record Reading(String dateOrder, String decimalSeparator, List<String> nonPaymentKinds, String currency) {
+        public Reading(String dateOrder, String decimalSeparator, List<String> nonPaymentKinds) {
+            this(dateOrder, decimalSeparator, nonPaymentKinds, "");
+        }
+    }
 
     /** Whether to recover a transaction that has no webhook. */
     public enum Recover {
@@ -101,7 +105,17 @@ public record StatementConfig(
 
     private static final Key<String> FORMAT = Key.of(
             "format",
-            Kinds.choice(List.of("wechat", "alipay", "unionpay", "stripe", "paypal", "adyen", "csv")),
+            Kinds.choice(List.of(
+                    "wechat",
+                    "alipay",
+                    "unionpay",
+                    "stripe",
+                    "paypal",
+                    "adyen",
+                    "square",
+                    "mollie",
+                    "razorpay",
+                    "csv")),
             Words.of("statement.format"));
     private static final Key<List<String>> MERCHANTS = Key.of(
                     "merchants", Kinds.list(Kinds.line(100), 0, 100), Words.of("statement.merchants"))
@@ -171,6 +185,13 @@ public record StatementConfig(
             .or("[]")
             .since("0.2.0");
 
+    private static final Key<String> CURRENCY = Key.of(
+                    "currency",
+                    Kinds.choice(List.of("USD", "CAD", "AUD", "GBP", "EUR", "JPY")),
+                    Words.of("statement.currency"))
+            .orAbsent(Words.of("statement.currency.default"))
+            .since("0.3.0");
+
     static final Group GROUP = Group.of(
                     "statements.ACCOUNT",
                     Words.of("statement.section"),
@@ -190,7 +211,8 @@ public record StatementConfig(
                     FEE_FIXED,
                     DATE_ORDER,
                     DECIMAL_SEPARATOR,
-                    NON_PAYMENT_KINDS)
+                    NON_PAYMENT_KINDS,
+                    CURRENCY)
             .with(Group.Branch.one("csv", CsvConfig.GROUP));
 
     public StatementConfig {
@@ -217,7 +239,10 @@ public record StatementConfig(
         int discrepanciesMax = section.value(DISCREPANCIES_MAX);
         Fees fees = new Fees(section.optional(FEE_PERCENT), section.value(FEE_FIXED));
         Reading reading = new Reading(
-                section.value(DATE_ORDER), section.value(DECIMAL_SEPARATOR), section.value(NON_PAYMENT_KINDS));
+                section.value(DATE_ORDER),
+                section.value(DECIMAL_SEPARATOR),
+                section.value(NON_PAYMENT_KINDS),
+                section.optional(CURRENCY).orElse(""));
         if (fees.percent().isEmpty()) {
             section.warnUnused("without fee-percent; for a flat fee write fee-percent: 0", "fee-fixed");
         }

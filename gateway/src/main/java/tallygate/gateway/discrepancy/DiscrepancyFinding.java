@@ -1,5 +1,7 @@
 package tallygate.gateway.discrepancy;
 
+import java.time.LocalDate;
+import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.task.TaskRow;
 
@@ -16,6 +18,8 @@ import tallygate.gateway.task.TaskRow;
  * @param theirsMinor the provider's amount, if any
  * @param currency ISO 4217; empty when no amount is involved
  * @param detail for the operator, without secrets or payload; truncated to 1000 characters
+ * @param day the statement day that it keeps incomplete
+ * @param sentence the detail in any language
  */
 public record DiscrepancyFinding(
         String kind,
@@ -27,7 +31,45 @@ public record DiscrepancyFinding(
         OptionalLong oursMinor,
         OptionalLong theirsMinor,
         String currency,
-        String detail) {
+        String detail,
+        Optional<LocalDate> day,
+        Sentence sentence,
+        Delivery delivery) {
+    /** Whether an operator can have the missing movement delivered. The ordinals are stored. */
+    public enum Delivery {
+        UNAVAILABLE,
+        AVAILABLE,
+        APPROVED
+    }
+
+    /** A finding with an English detail only, which counts for the day of its task. */
+    public DiscrepancyFinding(
+            String kind,
+            String source,
+            String reference,
+            String statement,
+            OptionalLong task,
+            String bizId,
+            OptionalLong oursMinor,
+            OptionalLong theirsMinor,
+            String currency,
+            String detail) {
+        this(
+                kind,
+                source,
+                reference,
+                statement,
+                task,
+                bizId,
+                oursMinor,
+                theirsMinor,
+                currency,
+                detail,
+                Optional.empty(),
+                Sentence.verbatim(detail),
+                Delivery.UNAVAILABLE);
+    }
+
     public DiscrepancyFinding {
         if (kind.isBlank() || kind.length() > 32) {
             throw new IllegalArgumentException("a discrepancy's kind has 1..32 characters, got '" + kind + "'");

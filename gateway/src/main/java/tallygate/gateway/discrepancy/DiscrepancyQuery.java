@@ -1,5 +1,6 @@
 package tallygate.gateway.discrepancy;
 
+import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
 
@@ -9,11 +10,26 @@ import java.util.Set;
  * @param statuses empty for all
  * @param source one provider account
  * @param kind one kind
+ * @param order one order number
+ * @param from the first statement day
+ * @param through the last statement day
  * @param before only ids below; {@link Long#MAX_VALUE} for the first page
  * @param limit 1 to 1000
  */
 public record DiscrepancyQuery(
-        Set<DiscrepancyStatus> statuses, Optional<String> source, Optional<String> kind, long before, int limit) {
+        Set<DiscrepancyStatus> statuses,
+        Optional<String> source,
+        Optional<String> kind,
+        Optional<String> order,
+        Optional<LocalDate> from,
+        Optional<LocalDate> through,
+        long before,
+        int limit) {
+    public DiscrepancyQuery(
+            Set<DiscrepancyStatus> statuses, Optional<String> source, Optional<String> kind, long before, int limit) {
+        this(statuses, source, kind, Optional.empty(), Optional.empty(), Optional.empty(), before, limit);
+    }
+
     public DiscrepancyQuery {
         statuses = Set.copyOf(statuses);
         if (limit < 1 || limit > 1000) {
@@ -29,5 +45,19 @@ public record DiscrepancyQuery(
                 Optional.empty(),
                 Long.MAX_VALUE,
                 limit);
+    }
+
+    public DiscrepancyQuery ofAccount(String account) {
+        return new DiscrepancyQuery(statuses, Optional.of(account), kind, order, from, through, before, limit);
+    }
+
+    public DiscrepancyQuery ofDays(LocalDate first, LocalDate last) {
+        return new DiscrepancyQuery(
+                statuses, source, kind, order, Optional.of(first), Optional.of(last), before, limit);
+    }
+
+    /** Another page of the same selection. */
+    public DiscrepancyQuery page(long idsBelow, int size) {
+        return new DiscrepancyQuery(statuses, source, kind, order, from, through, idsBelow, size);
     }
 }

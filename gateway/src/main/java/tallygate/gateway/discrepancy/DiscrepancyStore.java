@@ -2,6 +2,7 @@ package tallygate.gateway.discrepancy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.StoreException;
 
@@ -66,4 +67,15 @@ public interface DiscrepancyStore {
 
     /** Counts unresolved discrepancies by source and kind. */
     List<Count> counts();
+
+    /** Reads every page of the selection as the stream advances. */
+    default Stream<DiscrepancyRow> stream(DiscrepancyQuery query) {
+        return Stream.iterate(
+                        list(query),
+                        page -> !page.isEmpty(),
+                        page -> page.size() < query.limit()
+                                ? List.of()
+                                : list(query.page(page.getLast().id(), query.limit())))
+                .flatMap(List::stream);
+    }
 }

@@ -51,8 +51,10 @@ import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.reconcile.MySqlFetchStore;
 import tallygate.gateway.mysql.reconcile.MySqlFundStore;
 import tallygate.gateway.mysql.reconcile.MySqlGapStore;
+import tallygate.gateway.mysql.reconcile.MySqlImportedTasks;
 import tallygate.gateway.mysql.reconcile.MySqlInquiryStore;
 import tallygate.gateway.mysql.reconcile.MySqlOrderStore;
+import tallygate.gateway.mysql.reconcile.MySqlReportStore;
 import tallygate.gateway.mysql.reconcile.MySqlStatementStore;
 import tallygate.gateway.mysql.saga.MySqlSagaAdminStore;
 import tallygate.gateway.mysql.saga.MySqlSagaDefinitionStore;
@@ -89,8 +91,10 @@ import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.reconcile.FetchStore;
 import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.GapStore;
+import tallygate.gateway.reconcile.ImportedTasks;
 import tallygate.gateway.reconcile.InquiryStore;
 import tallygate.gateway.reconcile.OrderStore;
+import tallygate.gateway.reconcile.Reconciliation;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.saga.MeasuredTimeouts;
 import tallygate.gateway.saga.SagaAdminStore;
@@ -296,6 +300,14 @@ public final class MySqlStores implements AutoCloseable {
 
     public RetentionStore retention() {
         return new MySqlRetentionStore(pool);
+    }
+
+    public Reconciliation.Stores reconciliation() {
+        return new Reconciliation.Stores(statements(), new MySqlReportStore(pool), funds(), orders(), discrepancies());
+    }
+
+    public ImportedTasks importedTasks() {
+        return new MySqlImportedTasks(pool);
     }
 
     public StatementStore statements() {

@@ -1,5 +1,6 @@
 package tallygate.gateway.reconcile;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
@@ -104,8 +105,12 @@ public record Account(
         return format.fund().map(fund -> new Account(source, fund, zone, merchants, rules, endpoints, options));
     }
 
-    StatementFormat.Day day(LocalDate date) {
+    public StatementFormat.Day day(LocalDate date) {
         return format.day(date, zone);
+    }
+
+    public LocalDate dayOf(Instant time) {
+        return format.dayOf(time, zone);
     }
 
     /** Adyen reports payout batches, for which the day is only a label. */

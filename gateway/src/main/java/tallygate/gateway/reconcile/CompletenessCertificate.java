@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -13,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.IntStream;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /**
@@ -38,8 +41,32 @@ public record CompletenessCertificate(
     /** Results of rows that are left out of the sums. */
     private static final Set<String> EXCLUDED_FROM_SUMS = Set.of("foreign", "reversed", "refund-failed");
 
+    /**
+     * What a run knows about a day besides its totals.
+     *
+     * @param unlisted booked movements that no statement lists
+     */
+    record Outstanding(boolean hasEnded, long unlisted, long openDiscrepancies) {}
+
+    /** Why the day is not complete, from a certificate's JSON. Older certificates have only English text. */
+    public static List<Sentence> reasons(JsonNode certificate) {
+        JsonNode english = certificate.path("incompleteBecause");
+        return IntStream.range(0, english.size())
+                .mapToObj(i -> Sentence.fromJson(
+                        certificate.path("reasons").path(i), english.path(i).asText()))
+                .toList();
+    }
+
+    public static List<Sentence> reasons(String json) {
+        try {
+            return reasons(MAPPER.readTree(json));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a certificate is not valid JSON", e);
+        }
+    }
+
     static CompletenessCertificate of(
-            Account account, String endpoint, LocalDate day, DayTotals totals, long unlisted) {
+            Account account, String endpoint, LocalDate day, DayTotals totals, Outstanding outstanding) {
         List<DayTotals.TaskTotal> own = totals.tasks().stream()
                 .filter(total -> total.endpoint().equals(endpoint))
                 .toList();
@@ -52,12 +79,12 @@ public record CompletenessCertificate(
         counts(root.putObject("events"), own);
         sums(root.putArray("sums"), totals);
         statement(root.putObject("statement"), totals);
-        List<String> open = open(own, totals);
-        if (open.isEmpty() && unlisted > 0) {
-            open.add(unlisted + " tasks: in no statement");
+        List<Sentence> open = open(own, totals, outstanding);
+        ArrayNode english = root.putArray("incompleteBecause");
+        open.forEach(reason -> english.add(reason.english()));
+        if (!open.isEmpty()) {
+            root.putArray("reasons").addAll(open.stream().map(Sentence::toJson).toList());
         }
-        ArrayNode reasons = root.putArray("incompleteBecause");
-        open.forEach(reasons::add);
         root.put("complete", open.isEmpty());
         return new CompletenessCertificate(
                 endpoint, account.source(), day, open.isEmpty(), text(root), digest(text(root)));
@@ -136,37 +163,47 @@ public record CompletenessCertificate(
         }
     }
 
-    private static List<String> open(List<DayTotals.TaskTotal> own, DayTotals totals) {
-        List<String> open = new ArrayList<>();
-        if (totals.files().isEmpty()) {
-            open.add("no statement of this day was taken");
+    private static List<Sentence> open(List<DayTotals.TaskTotal> own, DayTotals totals, Outstanding outstanding) {
+        List<Sentence> open = new ArrayList<>();
+        if (!outstanding.hasEnded()) {
+            open.add(Sentence.of("day.not-ended"));
         }
-        totals.unfinished().forEach(name -> open.add("the import of " + name + " has not finished"));
+        if (totals.files().isEmpty()) {
+            open.add(Sentence.of("day.no-statement"));
+        } else if (!totals.isCovered() && outstanding.hasEnded()) {
+            open.add(Sentence.of("day.not-covered"));
+        }
+        totals.unfinished().forEach(name -> open.add(Sentence.of("day.unfinished-import", name)));
         Map<String, Long> undone = new TreeMap<>();
         for (DayTotals.RowTotal total : totals.rows()) {
             if (!DONE.contains(total.result())) {
-                String result = total.result().isEmpty() ? "not-judged" : total.result();
-                undone.merge(result, total.count(), Long::sum);
+                undone.merge(total.result(), total.count(), Long::sum);
             }
         }
-        undone.forEach((result, count) -> open.add(count + " statement rows: " + result));
+        undone.forEach((result, count) -> open.add(Sentence.of("day.rows", count, MatchResult.label(result))));
         for (String state : new String[] {"open", "parked", "failed"}) {
             long count = count(own, total -> !total.isLinked() && total.state().equals(state));
             if (count > 0) {
-                open.add(count + " tasks: " + state);
+                open.add(Sentence.of("day.tasks-" + state, count));
             }
         }
-        Set<String> differing = new TreeSet<>();
         ArrayNode sums = MAPPER.createArrayNode();
         sums(sums, totals);
-        sums.forEach(sum -> {
+        for (JsonNode sum : sums) {
+            String currency = sum.path("currency").asText();
             if (sum.path("differenceMinor").asLong() != 0) {
-                differing.add("sums differ: " + sum.path("kind").asText() + " "
-                        + sum.path("currency").asText() + " by "
-                        + sum.path("differenceMinor").asLong() + " minor units");
+                open.add(Sentence.of(
+                        "day.sum-" + sum.path("kind").asText(),
+                        Amounts.text(sum.path("theirsMinor").asLong(), currency),
+                        Amounts.text(sum.path("oursMinor").asLong(), currency)));
             }
-        });
-        open.addAll(differing);
+        }
+        if (outstanding.unlisted() > 0) {
+            open.add(Sentence.of("day.unlisted", outstanding.unlisted()));
+        }
+        if (outstanding.openDiscrepancies() > 0) {
+            open.add(Sentence.of("day.discrepancies", outstanding.openDiscrepancies()));
+        }
         return open;
     }
 

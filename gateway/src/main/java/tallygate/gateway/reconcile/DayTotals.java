@@ -1,6 +1,9 @@
 package tallygate.gateway.reconcile;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /**
@@ -8,13 +11,15 @@ import tallygate.gateway.reconcile.statement.RowKind;
  *
  * @param shifted corrections to the task sums, so that each task counts on the day whose statement lists it
  * @param unfinished names of files whose import has not ended
+ * @param isCovered a statement shows the whole day
  */
 public record DayTotals(
         List<TaskTotal> tasks,
         List<RowTotal> rows,
         List<Shifted> shifted,
         List<RowAccounting> files,
-        List<String> unfinished) {
+        List<String> unfinished,
+        boolean isCovered) {
     public DayTotals {
         tasks = List.copyOf(tasks);
         rows = List.copyOf(rows);
@@ -42,5 +47,18 @@ public record DayTotals(
     public record Shifted(String kind, String currency, long sumMinor) {}
 
     /** A group of statement rows. */
-    public record RowTotal(RowKind kind, String currency, String result, long count, long sumMinor) {}
+    public record RowTotal(RowKind kind, String currency, String result, long count, long sumMinor) {
+        /** One total per kind, currency and result, in that order. */
+        public static List<RowTotal> merged(List<RowTotal> totals) {
+            Map<RowTotal, RowTotal> groups = new TreeMap<>(Comparator.comparing(RowTotal::kind)
+                    .thenComparing(RowTotal::currency)
+                    .thenComparing(RowTotal::result));
+            totals.forEach(total -> groups.merge(
+                    total,
+                    total,
+                    (a, b) -> new RowTotal(
+                            a.kind(), a.currency(), a.result(), a.count() + b.count(), a.sumMinor() + b.sumMinor())));
+            return List.copyOf(groups.values());
+        }
+    }
 }

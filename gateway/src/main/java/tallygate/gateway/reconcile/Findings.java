@@ -1,14 +1,22 @@
 package tallygate.gateway.reconcile;
 
 import java.time.LocalDate;
+import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.StatementStore.Pooled;
+import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.TaskId;
 
 /** Turns match results into discrepancy findings. */
 final class Findings {
-    static final String PAYOUT_GAP = new MatchResult.PayoutGap("").code();
+    static final String PAYOUT_GAP = "payout-gap";
+
+    /** Starts the origin of every finding about a row. */
+    static final String OF_STATEMENT = "statement of ";
 
     private final String source;
     private final LocalDate day;
@@ -25,41 +33,104 @@ final class Findings {
                 : row.ids().effects().getFirst();
     }
 
-    DiscrepancyFinding of(StatementRow row, String reference, MatchResult result, String why) {
+    DiscrepancyFinding of(StatementRow row, MatchResult result, Optional<Sentence> why, boolean isDeliverable) {
+        OptionalLong ours = MatchResults.localMinor(result);
+        Sentence sentence = about(row.ids().order(), row.ids().transaction(), describe(row, result));
+        Sentence whole = why.map(sentence::then).orElse(sentence);
+        boolean isOfOurCurrency = !(result instanceof MatchResult.CurrencyOrUnit other)
+                || other.localCurrency().equals(row.currency());
         return new DiscrepancyFinding(
                 result.code(),
                 source,
-                reference,
-                "statement of " + day + ", " + StatementRow.location(row.line()),
-                MatchResults.task(result)
-                        .map(task -> OptionalLong.of(task.value()))
-                        .orElse(OptionalLong.empty()),
+                reference(row),
+                OF_STATEMENT + day + ", " + StatementRow.location(row.line()),
+                MatchResults.task(result).stream().mapToLong(TaskId::value).findAny(),
                 row.ids().order(),
-                MatchResults.localMinor(result),
+                isOfOurCurrency ? ours : OptionalLong.empty(),
                 OptionalLong.of(row.grossMinor()),
                 row.currency(),
-                why.isEmpty() ? result.description() : result.description() + "; " + why);
+                whole.english(),
+                Optional.of(day),
+                whole,
+                isDeliverable ? DiscrepancyFinding.Delivery.AVAILABLE : DiscrepancyFinding.Delivery.UNAVAILABLE);
     }
 
-    DiscrepancyFinding paidOut(FundStore.PaidOut one) {
-        MatchResult gap =
-                new MatchResult.PayoutGap(one.rest().abs().stripTrailingZeros().toPlainString() + " " + one.currency());
-        return new DiscrepancyFinding(
-                gap.code(),
-                source,
-                payouts(day) + one.payout() + ":" + one.currency(),
-                "statement of " + day + ", from " + StatementRow.location(one.line()),
+    private static Sentence about(String order, String transaction, Sentence finding) {
+        return order.isEmpty()
+                ? Sentence.of("finding.of-transaction", transaction, finding)
+                : Sentence.of("finding.of-order", order, finding);
+    }
+
+    private static Sentence describe(StatementRow row, MatchResult result) {
+        String key = "finding." + result.code();
+        String currency = row.currency();
+        String theirs = Amounts.text(row.grossMinor(), currency);
+        return switch (result) {
+            case MatchResult.AmountShort(var _, long ours) -> Sentence.of(key, theirs, Amounts.text(ours, currency));
+            case MatchResult.AmountOver(var _, long ours) -> Sentence.of(key, theirs, Amounts.text(ours, currency));
+            case MatchResult.CurrencyOrUnit(var _, var ours, var ourCurrency) ->
+                Sentence.of(key, theirs, Amounts.text(ours.orElse(0), ourCurrency));
+            case MatchResult.PaidTwice(var first) -> Sentence.of(key, theirs, first);
+            case MatchResult.PaidElsewhere(var _, var account, var transaction) ->
+                Sentence.of(key, theirs, account, transaction);
+            case MatchResult.RefundedTooMuch(long paid, long refunded) ->
+                Sentence.of(key, Amounts.text(refunded, currency), Amounts.text(paid, currency));
+            case MatchResult.Contradiction(var other) -> Sentence.of(key, theirs, other);
+            case MatchResult.RefundUnknown _
+            when row.kind() == RowKind.PAY ->
+                Sentence.of(key, Amounts.text(row.details().refundedMinor(), currency));
+            case MatchResult.DisputeUnknown _
+            when row.kind() == RowKind.PAY ->
+                Sentence.of(key, Amounts.text(row.details().disputedMinor(), currency));
+            default -> Sentence.of(key, theirs, row.status());
+        };
+    }
+
+    DiscrepancyFinding gap(Payout payout) {
+        long rowsMinor = Amounts.minor(payout.expected(), payout.currency());
+        return finding(
+                PAYOUT_GAP,
+                "payout:" + day + payoutSuffix(payout),
+                "payout of " + day,
                 OptionalLong.empty(),
                 "",
-                OptionalLong.empty(),
-                OptionalLong.of(one.payoutMinor()),
-                one.currency(),
-                gap.description());
+                OptionalLong.of(rowsMinor),
+                payout.amount().stream()
+                        .mapToLong(amount -> Amounts.minor(amount, payout.currency()))
+                        .findAny(),
+                payout.currency(),
+                payout.sentence());
     }
 
-    /** The prefix of the references of a day's payouts. */
-    static String payouts(LocalDate day) {
-        return "payout:" + day + ":";
+    private DiscrepancyFinding finding(
+            String kind,
+            String reference,
+            String foundIn,
+            OptionalLong task,
+            String order,
+            OptionalLong ours,
+            OptionalLong theirs,
+            String currency,
+            Sentence sentence) {
+        return new DiscrepancyFinding(
+                kind,
+                source,
+                reference,
+                foundIn,
+                task,
+                order,
+                ours,
+                theirs,
+                currency,
+                sentence.english(),
+                Optional.of(day),
+                sentence,
+                DiscrepancyFinding.Delivery.UNAVAILABLE);
+    }
+
+    /** Ends the reference of a payout, whose day can change as rows arrive. */
+    static String payoutSuffix(Payout payout) {
+        return ":" + payout.id() + ":" + payout.currency();
     }
 
     /**
@@ -70,9 +141,8 @@ final class Findings {
     record Fund(String reference, long line, String name, OptionalLong booked, long movedMinor, String currency) {}
 
     DiscrepancyFinding fund(FundResult result, Fund seen) {
-        return new DiscrepancyFinding(
+        return finding(
                 result.code(),
-                source,
                 seen.reference(),
                 "statements of " + day + ", " + StatementRow.location(seen.line()),
                 OptionalLong.empty(),
@@ -80,13 +150,18 @@ final class Findings {
                 seen.booked(),
                 OptionalLong.of(seen.movedMinor()),
                 seen.currency(),
-                result.description());
+                about(
+                        "",
+                        seen.name(),
+                        Sentence.of(
+                                "finding." + result.code(),
+                                Amounts.text(seen.movedMinor(), seen.currency()),
+                                Amounts.text(seen.booked().orElse(0), seen.currency()))));
     }
 
     DiscrepancyFinding missed(Pooled one, MatchResult miss) {
-        return new DiscrepancyFinding(
+        return finding(
                 miss.code(),
-                source,
                 one.local().effect(),
                 "statements since " + one.day(),
                 OptionalLong.of(one.local().id().value()),
@@ -94,6 +169,14 @@ final class Findings {
                 one.local().amountMinor(),
                 OptionalLong.empty(),
                 one.local().currency(),
-                miss.description());
+                about(
+                        one.local().bizId(),
+                        one.local().transaction(),
+                        Sentence.of(
+                                "finding." + miss.code(),
+                                Amounts.text(
+                                        one.local().amountMinor().orElse(0),
+                                        one.local().currency()),
+                                one.statementCount())));
     }
 }

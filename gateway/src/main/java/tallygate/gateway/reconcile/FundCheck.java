@@ -66,7 +66,7 @@ final class FundCheck {
         for (String code : FundResult.CODES) {
             tracker.references(code).stream()
                     .filter(reference -> checked.contains(reference) && !found.contains(code + reference))
-                    .forEach(reference -> tracker.settle(reference, code::equals, "agrees"));
+                    .forEach(reference -> tracker.settle(reference, code::equals, "agrees", day));
         }
     }
 

@@ -10,18 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.reconcile.statement.RowKind;
 
-/** Queries payouts and movements of the provider balance. */
+/** Queries movements of the provider balance. */
 public interface FundStore {
-    /**
-     * A payout that differs from the sum of its rows.
-     *
-     * @param rest the difference in major units
-     * @param line of its first row
-     */
-    record PaidOut(String payout, String currency, BigDecimal rest, long payoutMinor, long line) {}
-
-    /** The day's payouts that differ from the sum of their rows. */
-    List<PaidOut> payoutGaps(String source, LocalDate day);
 
     /**
      * A movement of the balance.

@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -34,7 +35,7 @@ public sealed interface MatchResult {
     record PaidTwice(String firstTransaction) implements MatchResult {}
 
     /** The order was already paid through another account. */
-    record PaidElsewhere(Optional<TaskId> task, String where) implements MatchResult {}
+    record PaidElsewhere(Optional<TaskId> task, String account, String transaction) implements MatchResult {}
 
     /** Paid after the shop had closed the order. */
     record PaidAfterClose(Optional<TaskId> task) implements MatchResult {}
@@ -82,16 +83,13 @@ public sealed interface MatchResult {
     record DisputeUnknown() implements MatchResult {}
 
     /** Two statements, or a statement and the API, disagree. */
-    record Contradiction(String other) implements MatchResult {}
+    record Contradiction(Sentence other) implements MatchResult {}
 
     /** Matched in the statement of a later day. */
     record LateBooked(TaskId task) implements MatchResult {}
 
     /** A test row, which is left out of all sums. */
     record Environment() implements MatchResult {}
-
-    /** A payout differs from the sum of its rows. */
-    record PayoutGap(String rest) implements MatchResult {}
 
     /** A fee, payout or other non-payment row. */
     record Noted() implements MatchResult {}
@@ -117,6 +115,12 @@ public sealed interface MatchResult {
         ASK,
         /** Open a discrepancy. */
         HOLD
+    }
+
+    /** A few words for a stored result, or the code itself if this version does not know it. */
+    static Sentence label(String code) {
+        String key = "result." + (code.isEmpty() ? "not-judged" : code);
+        return Sentence.isKnown(key) ? Sentence.of(key) : Sentence.verbatim(code);
     }
 
     /** At most 32 characters. */
@@ -151,7 +155,7 @@ public sealed interface MatchResult {
             case Contradiction _ -> "contradiction";
             case LateBooked _ -> "late-booked";
             case Environment _ -> "environment";
-            case PayoutGap _ -> "payout-gap";
+
             case Noted _ -> "noted";
             case NotUnderstood _ -> "not-understood";
             case InPool _ -> "in-pool";
@@ -189,69 +193,9 @@ public sealed interface MatchResult {
                     StatusOver _,
                     DisputeUnknown _,
                     Contradiction _,
-                    PayoutGap _,
                     RefundMiss _,
                     NotUnderstood _,
                     BankMiss _ -> Action.HOLD;
-        };
-    }
-
-    /** The explanation for the operator. */
-    default String description() {
-        return switch (this) {
-            case Matched _ -> "agrees";
-            case CallbackMissing _ -> "the provider booked it, but no callback was stored";
-            case Recovered _ -> "the missing callback was recovered";
-            case TaskFailed _ -> "the provider booked it, but its task failed; retry or resolve the task";
-            case TaskOpen _ -> "the provider booked it, but its task has not finished";
-            case AmountShort _ ->
-                "the statement amount is less than the callback's; check with the provider before changing the order";
-            case AmountOver _ -> "the statement amount is more than the callback's; refund or accept the excess";
-            case CurrencyOrUnit _ -> "currency or unit differs; check the account's settings before anything else";
-            case PaidTwice(var first) -> "the order was paid by transaction " + first + " already; refund one of them";
-            case PaidElsewhere(var _, var where) ->
-                "the order was paid through " + where + " already; refund one of them";
-            case PaidAfterClose _ ->
-                "paid after the shop had closed the order; open it again and deliver, or refund it in full";
-            case EffectMissing _ ->
-                "the task succeeded, but the shop reports the order as open; retry the task if its receiver honours"
-                        + " the idempotency key";
-            case OrderFailed _ -> "booked, but the shop says that the order has failed; deliver or refund";
-            case FeeMismatch(var _, var charged, var agreed) ->
-                "a fee of " + charged + " instead of the agreed " + agreed;
-            case FeeUnknown _ -> "matched; the statement has no fee";
-            case Foreign _ -> "not one of our order numbers";
-            case RefundUnknown _ -> "a refund has no callback; it may have been made in the provider's dashboard";
-            case RefundWithoutPayment _ -> "the refunded payment is in no task or statement";
-            case RefundedTooMuch(var paid, var refunded) ->
-                "refunds of this payment total " + refunded + " minor units, but the payment was " + paid;
-            case StatusOver _ ->
-                "the provider reversed a payment that was delivered; stop fulfilment and check how the callback was"
-                        + " verified";
-            case Reversed _ -> "reversed before it was delivered";
-            case DisputeUnknown _ ->
-                "a chargeback or its reversal has no callback; check the dispute with the provider before its deadline";
-            case RefundSnapshot(var _, var state) ->
-                "the refund has completed; it was " + state + " when the statement was created";
-            case RefundUnderWay(var state) ->
-                "was " + state + " when the statement was created, and no callback has reported its outcome";
-            case RefundFailed(var state) -> "the refund failed (" + state + "); refund the payer another way";
-            case SplitIncomplete(var _, var wanted, var paid) ->
-                "the payments total " + paid + " of " + wanted + " minor units so far";
-            case Contradiction(var other) -> "the provider contradicts itself: " + other;
-            case LateBooked _ -> "matched in the statement of a later day";
-            case Environment _ -> "a test row; check which credentials and account the file came from";
-            case PayoutGap(var rest) ->
-                "the rows of this payout and the payout differ by " + rest + "; ask the provider what is missing";
-            case NotUnderstood(var type) ->
-                "'" + type + "' was not understood; if it holds no payments or refunds, add it to non-payment-kinds";
-            case Noted _ -> "not a payment or refund";
-            case InPool _ -> "not in a statement yet";
-            case RefundMiss(var statementCount) ->
-                statementCount
-                        + " statements have not listed this refund; ask the provider whether the payer received it";
-            case BankMiss(var statementCount) ->
-                statementCount + " statements have not listed this payment; keep the order and contact the provider";
         };
     }
 }

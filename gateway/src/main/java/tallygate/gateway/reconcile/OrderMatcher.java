@@ -36,11 +36,13 @@ final class OrderMatcher {
     /** Checks for an earlier payment through another account, the order's state, and whether it is paid in full. */
     static Optional<MatchResult> checkOrder(
             StatementRow row, RowMatcher.Context known, Optional<TaskId> local, Instant now) {
+        if (row.details().isRecurring()) {
+            return Optional.empty();
+        }
         OrderStore.Elsewhere other = known.elsewhere().get(row.ids().order());
         OptionalLong id = local.map(task -> OptionalLong.of(task.value())).orElse(OptionalLong.empty());
         if (other != null && other.isBefore(id)) {
-            return Optional.of(
-                    new MatchResult.PaidElsewhere(local, "account " + other.source() + " by " + other.transaction()));
+            return Optional.of(new MatchResult.PaidElsewhere(local, other.source(), other.transaction()));
         }
         ShopOrder order = known.orders().get(row.ids().order());
         if (order == null) {

@@ -26,6 +26,10 @@ final class PaymentLinks {
             return sum(EffectKind.REFUNDED) - sum(EffectKind.REFUND_REVERSED);
         }
 
+        long disputedMinor() {
+            return sum(EffectKind.CHARGED_BACK) - sum(EffectKind.CHARGEBACK_REVERSED);
+        }
+
         private long sum(EffectKind kind) {
             return paymentTasks.stream()
                     .filter(task -> task.is(kind))
@@ -51,8 +55,10 @@ final class PaymentLinks {
         this.byOrder = byOrder;
         List<StatementRow> rows = batch.stream()
                 .map(StoredStatementRow::row)
-                .filter(row ->
-                        needsLink(row) || row.refundedMinor() > 0 || (row.kind() == RowKind.REFUND && isUnmatched(row)))
+                .filter(row -> needsLink(row)
+                        || row.details().refundedMinor() > 0
+                        || row.details().disputedMinor() > 0
+                        || (row.kind() == RowKind.REFUND && isUnmatched(row)))
                 .toList();
         this.byPayment = rows.isEmpty()
                 ? Map.of()
@@ -100,6 +106,12 @@ final class PaymentLinks {
         };
     }
 
+    /** A negative row of a table without a kind column. */
+    static boolean mayBeChargeback(StatementRow row) {
+        return row.kind() == RowKind.REFUND
+                && row.ids().effects().contains("charged-back:" + row.ids().transaction());
+    }
+
     private boolean isUnmatched(StatementRow row) {
         return row.ids().effects().stream().noneMatch(byEffect::containsKey);
     }
@@ -108,7 +120,10 @@ final class PaymentLinks {
         return isUnmatched(row)
                 && switch (row.kind()) {
                     case PAY -> RowIds.isStripeCharge(row.ids().transaction());
-                    case REFUND, REFUND_REVERSED -> row.ids().effects().isEmpty();
+                    // A custom table may list a refund under the id of its payment.
+                    case REFUND ->
+                        row.ids().effects().isEmpty() || row.ids().original().isEmpty();
+                    case REFUND_REVERSED -> row.ids().effects().isEmpty();
                     case REVERSED, CHARGEBACK, CHARGEBACK_REVERSED -> true;
                     default -> false;
                 };
@@ -120,11 +135,14 @@ final class PaymentLinks {
         boolean byOrderNumber = ofPayment.isEmpty() && RowIds.isStripeCharge(paymentId(row));
         return (byOrderNumber ? byOrder.getOrDefault(row.ids().order(), List.of()) : ofPayment)
                 .stream()
-                        .filter(task -> fits(row.kind(), task)
-                                && (task.hasAmountOf(row) || (row.kind() == RowKind.PAY && !byOrderNumber)));
+                        .filter(task ->
+                                (fits(row.kind(), task) || (mayBeChargeback(row) && task.is(EffectKind.CHARGED_BACK)))
+                                        && (task.hasAmountOf(row) || (row.kind() == RowKind.PAY && !byOrderNumber)));
     }
 
     private static String paymentId(StatementRow row) {
-        return row.kind() == RowKind.PAY ? row.ids().transaction() : row.ids().original();
+        return row.kind() == RowKind.PAY || row.ids().original().isEmpty()
+                ? row.ids().transaction()
+                : row.ids().original();
     }
 }

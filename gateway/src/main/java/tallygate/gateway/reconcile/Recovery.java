@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.task.EventRouting;
@@ -25,6 +26,9 @@ public final class Recovery {
     /** Prefix of a recovered task's origin, which is stored in place of the remote address. */
     public static final String MARK = RecoveredRequests.MARK;
 
+    /** The origin of statement rows whose delivery an operator has asked for. */
+    static final String OPERATOR = "operator";
+
     private static final Duration LEASE = Duration.ofSeconds(30);
     private static final Duration MEMORY_MARGIN = Duration.ofDays(1);
 
@@ -32,13 +36,24 @@ public final class Recovery {
     private final Supplier<TaskId> ids;
     private final Duration dedupMemory;
     private final InstantSource clock;
+    private final ImportedTasks imported;
 
     /** @param store must not be shared with another caller */
     public Recovery(IntakeStore store, Supplier<TaskId> ids, Duration dedupMemory, InstantSource clock) {
+        this(store, ids, dedupMemory, clock, ImportedTasks.NONE);
+    }
+
+    public Recovery(
+            IntakeStore store,
+            Supplier<TaskId> ids,
+            Duration dedupMemory,
+            InstantSource clock,
+            ImportedTasks imported) {
         this.store = store;
         this.ids = ids;
         this.dedupMemory = dedupMemory;
         this.clock = clock;
+        this.imported = imported;
     }
 
     /** The committed outcome. */
@@ -63,7 +78,8 @@ public final class Recovery {
                 at.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED),
                 at,
                 request(event.content(), at, MARK + origin),
-                false);
+                false,
+                !origin.equals(OPERATOR) && mayBeImported(source, event));
     }
 
     /**
@@ -78,17 +94,28 @@ public final class Recovery {
                 at.routing().route(source, event, EventRouting.Origin.SINGLE),
                 at,
                 request(body, at, RecoveredRequests.FROM_EVENT_LIST),
-                canBeSigned);
+                canBeSigned,
+                mayBeImported(source, event));
+    }
+
+    boolean mayBeImported(String source, PaymentEvent event) {
+        return event.effect().isPresent()
+                && imported.mayHaveBooked(source, event, event.occurredAt().orElse(Instant.EPOCH));
     }
 
     private Result insertAll(
-            List<EventRouting.Routed> tasks, Account.Target at, RawRequest request, boolean canBeSigned) {
+            List<EventRouting.Routed> tasks,
+            Account.Target at,
+            RawRequest request,
+            boolean canBeSigned,
+            boolean isInDoubt) {
+        Function<EventRouting.Routed, NewTask.Start> start = task -> isInDoubt ? new NewTask.Start.Held("an imported task may have booked it already") : start(task, canBeSigned);
         // The main route's task goes last: once it exists the event counts as known and is not recovered again.
-        tasks.subList(1, tasks.size()).forEach(task -> insert(task, at, request, canBeSigned));
-        return insert(tasks.getFirst(), at, request, canBeSigned);
+        tasks.subList(1, tasks.size()).forEach(task -> insert(task, at, request, start.apply(task)));
+return insert(tasks.getFirst(), at, request, start.apply(tasks.getFirst()));
     }
 
-    private Result insert(EventRouting.Routed routed, Account.Target at, RawRequest request, boolean canBeSigned) {
+    private Result insert(EventRouting.Routed routed, Account.Target at, RawRequest request, NewTask.Start start) {
         NewTask task = new NewTask(
                 ids.get(),
                 routed.source(),
@@ -98,7 +125,7 @@ public final class Recovery {
                 routed.event(),
                 routed.effectKey(),
                 request,
-                start(routed, canBeSigned),
+                start,
                 routed.payment());
         return switch (store.insert(List.of(task), 0, LEASE).getFirst()) {
             case Insertion.Fresh fresh -> new Result.Fresh(fresh.task());

@@ -2,9 +2,11 @@ package tallygate.gateway.reconcile;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -19,54 +21,82 @@ final class RecoveryPolicy {
     private RecoveryPolicy() {}
 
     /** Why the row must not be recovered; empty if it may be. */
-    static Optional<String> doubt(Account account, StatementRow row, MatchResult result, RowMatcher.Context known) {
-        if (row.ids().effects().isEmpty()
-                || (row.kind() == RowKind.PAY && result instanceof MatchResult.RefundUnknown)) {
-            return Optional.of("the export lacks the refund's id; import the itemized report");
+    static Optional<Sentence> doubt(
+            Account account,
+            StatementRow row,
+            MatchResult result,
+            RowMatcher.Context known,
+            Supplier<UnlistedAmounts> unlisted) {
+        Optional<Sentence> unidentified = unidentified(account, row, result, known);
+        if (unidentified.isPresent()) {
+            return unidentified;
         }
         if (row.kind() == RowKind.PAY
                 && row.ids().order().isEmpty()
                 && !account.rules().orderPrefix().isEmpty()) {
-            return Optional.of(
-                    "the row has no order number, so it may belong to another system; export the order column");
+            return because("no-order");
+        }
+        // Alipay's callbacks carry running totals, so a later one includes the refunds whose callbacks were lost.
+        if (account.format() instanceof StatementFormat.Alipay && exceedsListedRefunds(row, known)) {
+            return because("running-total");
+        }
+        return account.rules().recoveryMode() == Account.RecoveryMode.STATEMENT
+                ? unconfirmedDoubt(account, row, known, unlisted)
+                : Optional.empty();
+    }
+
+    /** Why the row does not give the effect key of its callback, which would then be booked again. Not even an operator overrides this. */
+    static Optional<Sentence> unidentified(
+            Account account, StatementRow row, MatchResult result, RowMatcher.Context known) {
+        boolean hasIdOfPayment = row.kind() == RowKind.REFUND
+                && row.ids().original().isEmpty()
+                && (known.related().paidMinor().isPresent()
+                        || !known.link().paymentTasks().isEmpty());
+        if (row.ids().effects().isEmpty()
+                || hasIdOfPayment
+                || (row.kind() == RowKind.PAY && !(result instanceof MatchResult.CallbackMissing))) {
+            return because("no-id");
         }
         if (row.kind() == RowKind.PAY
                 && RowIds.isStripeCharge(row.ids().transaction())
                 && account.endpoints().getFirst().provider().equals("stripe")) {
-            return Optional.of("the row names only the charge; export the column payment_intent_id");
+            return because("charge-only");
         }
-        // Alipay's callbacks carry running totals, so a later one includes the refunds whose callbacks were lost.
-        if (account.format() instanceof StatementFormat.Alipay && exceedsListedRefunds(row, known)) {
-            return Optional.of("a later callback may already include this refund");
-        }
-        return account.rules().recoveryMode() == Account.RecoveryMode.STATEMENT
-                ? unconfirmedDoubt(account, row, known)
+        return row.ids().effects().getFirst().startsWith("authorised:")
+                        && account.rules().recoveryMode() != Account.RecoveryMode.ASK
+                ? because("capture-mode")
                 : Optional.empty();
     }
 
+    static Optional<Sentence> because(String reason, Object... arguments) {
+        return Optional.of(Sentence.of("not-recovered." + reason, arguments));
+    }
+
     /** What matters only if the provider's API does not confirm the row. */
-    private static Optional<String> unconfirmedDoubt(Account account, StatementRow row, RowMatcher.Context known) {
+    private static Optional<Sentence> unconfirmedDoubt(
+            Account account, StatementRow row, RowMatcher.Context known, Supplier<UnlistedAmounts> unlisted) {
         boolean succeeded = account.format() instanceof StatementFormat.Mapped
                 ? SUCCESS.matcher(row.status()).matches()
                 : RefundState.of(row.status()) == RefundState.COMPLETED
                         && !row.status().equalsIgnoreCase("reversed");
         if (!succeeded) {
-            return Optional.of("the status '" + row.status() + "' does not show that the money has moved");
+            return because("status", row.status());
         }
-        if (row.ids().effects().getFirst().startsWith("authorised:")) {
-            return Optional.of(
-                    "the effect depends on the capture mode; set capture to automatic or manual on the endpoint");
+        if (PaymentLinks.mayBeChargeback(row) && row.ids().refund().isEmpty()) {
+            return because("kind");
+        }
+        if (account.format() instanceof StatementFormat.Mapped && unlisted.get().mayInclude(row)) {
+            return because("other-id");
         }
         boolean paidUnderAnotherId = row.kind() == RowKind.PAY
+                && !row.details().isRecurring()
                 && known.related().parts().orderMinor() <= row.grossMinor()
                 && known.byOrder().getOrDefault(row.ids().order(), List.of()).stream()
                         .anyMatch(task -> task.collects() && task.hasAmountOf(row));
         // A custom table may not use the ids of the callbacks.
         boolean refundedUnderAnotherId =
                 account.format() instanceof StatementFormat.Mapped && exceedsListedRefunds(row, known);
-        return paidUnderAnotherId || refundedUnderAnotherId
-                ? Optional.of("a callback with another id may already have booked this amount for the order")
-                : Optional.empty();
+        return paidUnderAnotherId || refundedUnderAnotherId ? because("other-id") : Optional.empty();
     }
 
     private static boolean exceedsListedRefunds(StatementRow row, RowMatcher.Context known) {

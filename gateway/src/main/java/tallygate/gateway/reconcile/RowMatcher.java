@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -76,7 +78,7 @@ final class RowMatcher {
 
     private MatchResult payment(StatementRow row, Context known) {
         if (known.related().otherAmount().isPresent()) {
-            return contradiction(known.related());
+            return contradiction(row, known.related());
         }
         Optional<LocalPayment> local = task(row, known);
         if (local.isEmpty() && known.related().parts().isUndone()) {
@@ -90,12 +92,20 @@ final class RowMatcher {
         if (local.isPresent()) {
             MatchResult compared = captured(row, known, local.get());
             return compared instanceof MatchResult.Matched(TaskId task)
-                    ? beyond.orElseGet(() -> known.link().refundedMinor() < row.refundedMinor()
-                            ? new MatchResult.RefundUnknown()
-                            : matched(row, known, task))
+                    ? beyond.orElseGet(() -> missingAfterPayment(row, known).orElseGet(() -> matched(row, known, task)))
                     : compared;
         }
         return isOwnOrder(row) ? beyond.orElseGet(MatchResult.CallbackMissing::new) : new MatchResult.Foreign();
+    }
+
+    /** A payment's row may state what was refunded and charged back since. */
+    private static Optional<MatchResult> missingAfterPayment(StatementRow row, Context known) {
+        if (known.link().refundedMinor() < row.details().refundedMinor()) {
+            return Optional.of(new MatchResult.RefundUnknown());
+        }
+        return known.link().disputedMinor() < row.details().disputedMinor()
+                ? Optional.of(new MatchResult.DisputeUnknown())
+                : Optional.empty();
     }
 
     /** Partial captures of an authorisation are summed, and more may follow. */
@@ -112,9 +122,9 @@ final class RowMatcher {
                 : compared;
     }
 
-    private static MatchResult contradiction(RelatedMovements related) {
-        return new MatchResult.Contradiction("another statement has the same movement with "
-                + related.otherAmount().orElse(0) + " minor units");
+    private static MatchResult contradiction(StatementRow row, RelatedMovements related) {
+        return new MatchResult.Contradiction(Sentence.of(
+                "contradiction.row", Amounts.text(related.otherAmount().orElse(0), row.currency())));
     }
 
     private MatchResult matched(StatementRow row, Context known, TaskId task) {
@@ -146,7 +156,7 @@ final class RowMatcher {
     private MatchResult refund(StatementRow row, Context known) {
         RelatedMovements related = known.related();
         if (related.otherAmount().isPresent()) {
-            return contradiction(related);
+            return contradiction(row, related);
         }
         if (related.paidMinor().isPresent()
                 && related.refundedMinor() > related.paidMinor().getAsLong()) {
@@ -191,15 +201,23 @@ final class RowMatcher {
         };
     }
 
-    private static MatchResult reversed(StatementRow row, Context known) {
+    private MatchResult reversed(StatementRow row, Context known) {
         Optional<LocalPayment> reversal = known.link().task();
         if (reversal.isPresent()) {
             return state(reversal.get());
         }
         Optional<LocalPayment> payment = original(row, known);
-        return payment.filter(local -> local.status() == tallygate.gateway.task.TaskStatus.SUCCESS)
-                .<MatchResult>map(local -> new MatchResult.StatusOver(local.id()))
-                .orElseGet(MatchResult.Reversed::new);
+        if (payment.isEmpty()) {
+            if (known.related().paidMinor().isPresent()) {
+                return new MatchResult.Reversed();
+            }
+            return isOwnOrder(row) ? new MatchResult.RefundWithoutPayment() : new MatchResult.Foreign();
+        }
+        return switch (payment.get().status()) {
+            case SUCCESS -> new MatchResult.StatusOver(payment.get().id());
+            case PENDING, PROCESSING -> new MatchResult.TaskOpen(payment.get().id());
+            case FAILED, COMPENSATED -> new MatchResult.Reversed();
+        };
     }
 
     /** The payment that a refund or a reversal belongs to. */
@@ -283,6 +301,10 @@ final class RowMatcher {
     }
 
     static String bizType(RowKind kind) {
-        return kind == RowKind.REFUND ? "refund" : "payment";
+        return switch (Category.of(kind)) {
+            case REFUNDED -> "refund";
+            case DISPUTED -> "dispute";
+            default -> "payment";
+        };
     }
 }

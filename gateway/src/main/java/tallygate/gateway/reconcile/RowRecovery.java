@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.StateQuery;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
@@ -33,16 +36,23 @@ final class RowRecovery {
     /**
      * The outcome for one row.
      *
-     * @param why an explanation for the operator; may be empty
+     * @param why an explanation for the operator
      * @param isInconclusive the provider's response was inconclusive
      */
-    record Outcome(MatchResult result, String why, boolean isInconclusive) {
-        Outcome(MatchResult result, String why) {
+    record Outcome(MatchResult result, Optional<Sentence> why, boolean isInconclusive) {
+        Outcome(MatchResult result, Optional<Sentence> why) {
             this(result, why, false);
         }
     }
 
-    Outcome tryRecover(StatementRow listed, MatchResult result, RowMatcher.Context known) throws InterruptedException {
+    /** @param isApproved an operator has asked for the delivery, which overrides doubts and the account's mode */
+    Outcome tryRecover(
+            StatementRow listed,
+            MatchResult result,
+            RowMatcher.Context known,
+            Supplier<UnlistedAmounts> unlisted,
+            boolean isApproved)
+            throws InterruptedException {
         long collected =
                 Math.max(0, listed.grossMinor() - known.related().parts().notCapturedMinor());
         StatementRow row = new StatementRow(
@@ -53,16 +63,34 @@ final class RowRecovery {
                 listed.currency(),
                 listed.fee(),
                 listed.status(),
-                listed.occurredAt());
-        Optional<String> doubt = RecoveryPolicy.doubt(account, row, result, known);
-        if (doubt.isPresent()) {
-            return new Outcome(result, "not recovered: " + doubt.get());
+                listed.occurredAt(),
+                listed.settlement(),
+                listed.details());
+        if (isApproved && isDeliverable(row, result, known)) {
+            return store(List.of(event(row)), Recovery.OPERATOR);
         }
-        return switch (account.rules().recoveryMode()) {
-            case NEVER -> new Outcome(result, "recovery is turned off for this account");
-            case STATEMENT -> recover(result, List.of(event(row)), "statement");
-            case ASK -> queryProvider(row, result);
-        };
+        if (result.action() != MatchResult.Action.ASK) {
+            return new Outcome(result, Optional.empty());
+        }
+        if (account.rules().recoveryMode() == Account.RecoveryMode.NEVER) {
+            return new Outcome(result, RecoveryPolicy.because("off"));
+        }
+        Optional<Sentence> doubt = RecoveryPolicy.doubt(account, row, result, known, unlisted);
+        if (doubt.isPresent()) {
+            return new Outcome(result, doubt);
+        }
+        return account.rules().recoveryMode() == Account.RecoveryMode.ASK
+                ? queryProvider(row, result)
+                : recover(row, result, List.of(event(row)), "statement");
+    }
+
+    /** Whether an operator can have the row delivered. Its callback must find the same effect key if it comes after all. */
+    boolean isDeliverable(StatementRow row, MatchResult result, RowMatcher.Context known) {
+        return (result instanceof MatchResult.CallbackMissing
+                        || result instanceof MatchResult.RefundUnknown
+                        || result instanceof MatchResult.DisputeUnknown)
+                && RecoveryPolicy.unidentified(account, row, result, known).isEmpty()
+                && !row.ids().effects().getFirst().startsWith("authorised:");
     }
 
     private Outcome queryProvider(StatementRow row, MatchResult result) throws InterruptedException {
@@ -78,7 +106,7 @@ final class RowRecovery {
                 return handleResponse(row, result, found);
             }
         }
-        return new Outcome(result, "the provider has no status query, or credentials are missing");
+        return new Outcome(result, RecoveryPolicy.because("no-query"));
     }
 
     private Outcome handleResponse(StatementRow row, MatchResult result, StateQuery.Found found) {
@@ -87,14 +115,13 @@ final class RowRecovery {
                 List<PaymentEvent> same = known.events().stream()
                         .filter(event -> isSame(row, event))
                         .toList();
-                yield same.isEmpty() ? other(row, result, known) : recover(result, same, "query");
+                yield same.isEmpty() ? other(row, result, known) : recover(row, result, same, "query");
             }
-            case StateQuery.Found.NoSuch none ->
-                new Outcome(result, "the provider's API does not know it: " + none.detail());
+            case StateQuery.Found.NoSuch none -> new Outcome(result, RecoveryPolicy.because("unknown", none.detail()));
             case StateQuery.Found.NotAskable not ->
-                new Outcome(result, "the provider cannot be queried for this row: " + not.detail());
+                new Outcome(result, RecoveryPolicy.because("not-askable", not.detail()));
             case StateQuery.Found.Failed failed ->
-                new Outcome(result, "the query failed and will be retried: " + failed.why(), true);
+                new Outcome(result, RecoveryPolicy.because("query-failed", failed.why()), true);
         };
     }
 
@@ -103,7 +130,7 @@ final class RowRecovery {
      * outcome.
      */
     private static Outcome other(StatementRow row, MatchResult result, StateQuery.Found.Known known) {
-        String stated = "the provider's API reports " + known.standing() + " without this effect and amount";
+        Optional<Sentence> stated = RecoveryPolicy.because("api-differs", known.standing());
         if (result instanceof MatchResult.RefundUnderWay) {
             return new Outcome(result, stated, true);
         }
@@ -112,8 +139,10 @@ final class RowRecovery {
                         .flatMap(event -> event.effect().stream())
                         .anyMatch(effect -> row.ids().effects().contains(effect.key()));
         return row.kind() == RowKind.PAY && isOfThePayment
-                ? new Outcome(new MatchResult.Contradiction(stated + ", but its statement lists it"), "")
-                : new Outcome(result, stated + ": the statement and the API disagree");
+                ? new Outcome(
+                        new MatchResult.Contradiction(Sentence.of("contradiction.api", known.standing())),
+                        Optional.empty())
+                : new Outcome(result, stated);
     }
 
     /** The inquiry that retries an inconclusive query. */
@@ -143,13 +172,24 @@ final class RowRecovery {
                 && event.currency().equals(row.currency());
     }
 
-    private Outcome recover(MatchResult result, List<PaymentEvent> events, String origin) {
+    private Outcome recover(StatementRow row, MatchResult result, List<PaymentEvent> events, String origin) {
         if (recovered + events.size() > account.rules().recoveredMax()) {
             return new Outcome(
-                    result,
-                    "not recovered: one run recovers at most " + account.rules().recoveredMax()
-                            + "; run the day again to continue");
+                    result, RecoveryPolicy.because("limit", account.rules().recoveredMax()));
         }
+        // The provider's response may name another order than the row, or none.
+        if (Stream.concat(Stream.of(event(row)), events.stream())
+                .distinct()
+                .filter(event -> !event.bizId().isEmpty()
+                        || (row.ids().order().isEmpty()
+                                && events.getFirst().bizId().isEmpty()))
+                .anyMatch(event -> recovery.mayBeImported(account.source(), event))) {
+            return new Outcome(result, RecoveryPolicy.because("imported"));
+        }
+        return store(events, origin);
+    }
+
+    private Outcome store(List<PaymentEvent> events, String origin) {
         List<Recovery.Result> all = events.stream()
                 .map(event ->
                         recovery.recover(account.source(), account.endpoints().getFirst(), event, origin))
@@ -160,7 +200,7 @@ final class RowRecovery {
         MatchResult now = fresh.isEmpty()
                 ? new MatchResult.TaskOpen(all.getFirst().task())
                 : new MatchResult.Recovered(fresh.getFirst().task());
-        return new Outcome(now, "");
+        return new Outcome(now, Optional.empty());
     }
 
     /** Reconstructs the callback's event from the row. */

@@ -101,7 +101,7 @@ public final class StatementFetcher {
                 LocalDate.ofInstant(now.minus(feed.after()), account.zone()).minusDays(1);
         for (LocalDate day = last.minusDays(feed.days() - 1L); !day.isAfter(last); day = day.plusDays(1)) {
             boolean exists = parts.statements().files(account.source(), day).stream()
-                    .anyMatch(StatementStore.StoredFile::isImportedTradeStatement);
+                    .anyMatch(StatementStore.StoredFile::isStatementOfDay);
             if (!exists && parts.wanted().enqueue(new Item(account.source(), day, ""))) {
                 log.info("account={} day={} statement download queued", account.source(), day);
             }
@@ -200,7 +200,13 @@ public final class StatementFetcher {
                         "no statement",
                         sha256("no statement of " + account.source() + " " + day),
                         "fetch"));
-        parts.statements().finishImport(none.id());
+        parts.statements()
+                .finishImport(Map.of(
+                        none.id(),
+                        !parts.tools()
+                                .clock()
+                                .instant()
+                                .isBefore(account.day(day).to())));
         parts.reconciliation().run(account, day, false);
         parts.wanted().end(leased, Outcome.NONE, detail);
         log.info("account={} day={} {}", account.source(), day, detail);

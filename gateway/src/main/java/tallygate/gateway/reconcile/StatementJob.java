@@ -1,10 +1,13 @@
 package tallygate.gateway.reconcile;
 
 import java.time.Duration;
-import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Period;
 
 /** The state of a background import or run. It is kept in memory; the work itself is stored and safe to repeat. */
 public final class StatementJob implements Progress {
@@ -12,17 +15,17 @@ public final class StatementJob implements Progress {
 
     private final String id;
     private final String account;
-    private final LocalDate day;
+    private final Optional<Period> requested;
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile Status status = new Status(Phase.QUEUED, 0, 0);
     private volatile Optional<StatementImport.Imported> imported = Optional.empty();
-    private volatile Optional<RunReport> report = Optional.empty();
+    private volatile List<RunReport> reports = List.of();
     private volatile Optional<Throwable> failure = Optional.empty();
 
-    StatementJob(String id, String account, LocalDate day) {
+    StatementJob(String id, String account, Optional<Period> requested) {
         this.id = id;
         this.account = account;
-        this.day = day;
+        this.requested = requested;
     }
 
     public String id() {
@@ -33,8 +36,9 @@ public final class StatementJob implements Progress {
         return account;
     }
 
-    public LocalDate day() {
-        return day;
+    /** Empty until the file has been read, if no period was requested. */
+    public Optional<Period> period() {
+        return requested.or(() -> imported.map(StatementImport.Imported::period));
     }
 
     public Status status() {
@@ -45,8 +49,9 @@ public final class StatementJob implements Progress {
         return imported;
     }
 
-    public Optional<RunReport> report() {
-        return report;
+    /** One per day; empty until the run has ended. */
+    public List<RunReport> reports() {
+        return reports;
     }
 
     public Optional<Throwable> failure() {
@@ -76,8 +81,19 @@ public final class StatementJob implements Progress {
         imported = Optional.of(result);
     }
 
-    public void setReport(RunReport result) {
-        report = Optional.of(result);
+    public void setReports(List<RunReport> result) {
+        reports = List.copyOf(result);
+    }
+
+    /** What a failed job has done and left undone. */
+    public Optional<Sentence> error() {
+        return failure.map(cause -> cause instanceof BadStatementException refusal
+                ? refusal.reason()
+                : imported.filter(done -> !done.dryRun())
+                        .map(done -> Sentence.of(
+                                "job.run-failed", done.file(), done.days().sentence()))
+                        .orElseGet(() ->
+                                Sentence.of(status.phase() == Phase.IMPORTING ? "job.import-failed" : "job.failed")));
     }
 
     void finish(Optional<Throwable> cause) {

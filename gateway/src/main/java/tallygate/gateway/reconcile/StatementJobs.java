@@ -1,7 +1,6 @@
 package tallygate.gateway.reconcile;
 
 import java.io.IOException;
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -15,6 +14,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Period;
 
 /** Runs statement jobs in the background: in order per account, and at most two at once to leave room for callbacks. */
 public final class StatementJobs {
@@ -38,7 +38,7 @@ public final class StatementJobs {
     }
 
     /** @throws RejectedExecutionException if too many jobs are waiting */
-    public synchronized StatementJob start(String account, LocalDate day, Work work) {
+    public synchronized StatementJob start(String account, Optional<Period> period, Work work) {
         if (jobs.size() >= MAX_JOBS) {
             jobs.remove(jobs.values().stream()
                     .filter(StatementJob::isFinished)
@@ -46,7 +46,7 @@ public final class StatementJobs {
                     .orElseThrow(() -> new RejectedExecutionException(MAX_JOBS + " statement jobs are waiting"))
                     .id());
         }
-        StatementJob job = new StatementJob(HexFormat.of().toHexDigits(random.nextLong()), account, day);
+        StatementJob job = new StatementJob(HexFormat.of().toHexDigits(random.nextLong()), account, period);
         jobs.put(job.id(), job);
         lastByAccount.put(
                 account,
@@ -69,7 +69,12 @@ public final class StatementJobs {
             job.finish(Optional.of(e));
         } catch (IOException | InterruptedException | RuntimeException | Error e) {
             job.finish(Optional.of(e));
-            log.error("account={} day={} job={} statement job failed", job.account(), job.day(), job.id(), e);
+            log.error(
+                    "account={} period={} job={} statement job failed",
+                    job.account(),
+                    job.period().map(Period::toString).orElse(""),
+                    job.id(),
+                    e);
         } finally {
             slots.release();
         }

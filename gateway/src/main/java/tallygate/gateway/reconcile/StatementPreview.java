@@ -5,8 +5,14 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.FileDays;
+import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.RowSink;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
@@ -15,6 +21,8 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  *
  * @param firstDay of its rows, in the account's zone; empty if it has none
  * @param notUnderstood the first rows of unknown type and unread files
+ * @param periodFrom the first day that the file is imported for
+ * @param periodStated the file names its period; otherwise days without sales before the first or after the last row are unknown
  */
 public record StatementPreview(
         String format,
@@ -23,12 +31,16 @@ public record StatementPreview(
         String lastDay,
         List<KindTotal> totals,
         List<SampleRow> firstRows,
-        List<SampleRow> notUnderstood) {
+        List<SampleRow> notUnderstood,
+        String periodFrom,
+        String periodThrough,
+        boolean periodStated) {
     private static final int SAMPLE_ROWS = 10;
 
     /** @param report empty if the file was not recognised */
     public record Member(String name, String report, long rows) {}
 
+    /** @param sumMinor returned payouts and fees are deducted; other rows that are not payments are negative if debited */
     public record KindTotal(String kind, String currency, long rows, long sumMinor) {}
 
     public record SampleRow(
@@ -52,6 +64,9 @@ public record StatementPreview(
         private final List<SampleRow> notUnderstood = new ArrayList<>();
         private Instant first = Instant.MAX;
         private Instant last = Instant.MIN;
+        private final SortedSet<LocalDate> rowDays = new TreeSet<>();
+        private FileDays days = new FileDays(Optional.empty(), Optional.empty());
+        private long unsigned;
         private long rows;
 
         Builder(Account account, String uploadName, Progress progress) {
@@ -71,14 +86,22 @@ public record StatementPreview(
             Member file = files.removeLast();
             files.add(new Member(file.name(), file.report(), file.rows() + 1));
             String kind = row.kind().label();
-            KindTotal total = totals.merge(
-                    kind + " " + row.currency(),
-                    new KindTotal(kind, row.currency(), 1, row.grossMinor()),
-                    (a, b) -> new KindTotal(kind, a.currency(), a.rows() + 1, a.sumMinor() + b.sumMinor()));
-            if (total.sumMinor() < 0) {
+            long minor = row.kind().sign() != 0
+                    ? row.grossMinor()
+                    : row.kind() == RowKind.PAYOUT || row.kind() == RowKind.FEE
+                            ? -row.signedMinor()
+                            : row.signedMinor();
+            try {
+                unsigned = Math.addExact(unsigned, row.grossMinor());
+            } catch (ArithmeticException e) {
                 throw new BadStatementException(
-                        StatementRow.location(row.line()) + ": the amounts are too large to sum");
+                        Sentence.of("file.sum-too-large", StatementRow.position(row.line())), e);
             }
+            totals.merge(
+                    kind + " " + row.currency(),
+                    new KindTotal(kind, row.currency(), 1, minor),
+                    (a, b) -> new KindTotal(kind, a.currency(), a.rows() + 1, a.sumMinor() + b.sumMinor()));
+            rowDays.add(account.dayOf(row.occurredAt()));
             first = row.occurredAt().isBefore(first) ? row.occurredAt() : first;
             last = row.occurredAt().isAfter(last) ? row.occurredAt() : last;
             sample(row, firstRows);
@@ -101,7 +124,20 @@ public record StatementPreview(
             }
         }
 
-        StatementPreview build() {
+        @Override
+        public void finish(FileDays shown) {
+            days = shown;
+        }
+
+        FileDays days() {
+            return days;
+        }
+
+        SortedSet<LocalDate> rowDays() {
+            return rowDays;
+        }
+
+        StatementPreview build(StatementCoverage coverage) {
             return new StatementPreview(
                     account.format().code(),
                     files,
@@ -109,7 +145,10 @@ public record StatementPreview(
                     day(last),
                     List.copyOf(totals.values()),
                     firstRows,
-                    notUnderstood);
+                    notUnderstood,
+                    coverage.period().first().toString(),
+                    coverage.period().last().toString(),
+                    coverage.shown().stated().isPresent());
         }
 
         private String day(Instant time) {

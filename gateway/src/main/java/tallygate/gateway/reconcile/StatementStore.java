@@ -1,12 +1,16 @@
 package tallygate.gateway.reconcile;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -23,6 +27,7 @@ public interface StatementStore {
      * @param isImported false while its import is running or interrupted
      * @param linesDone the last committed line
      * @param rowsKnown rows that the account already had
+     * @param coversDay false if it shows only a part of its day
      */
     record StoredFile(
             long id,
@@ -32,7 +37,9 @@ public interface StatementStore {
             boolean isImported,
             long linesDone,
             long rowsNew,
-            long rowsKnown) {
+            long rowsKnown,
+            boolean coversDay,
+            Optional<Instant> importedAt) {
 
         public boolean isFund() {
             return format.endsWith("-fund");
@@ -41,6 +48,11 @@ public interface StatementStore {
         /** A fully imported trade statement. */
         public boolean isImportedTradeStatement() {
             return isImported && !isFund();
+        }
+
+        /** A trade statement that shows the whole day. */
+        public boolean isStatementOfDay() {
+            return isImportedTradeStatement() && coversDay;
         }
     }
 
@@ -57,6 +69,7 @@ public interface StatementStore {
      * Adds the rows after the last committed line in one transaction. Known movements are only counted.
      *
      * @param belongsToDay selects the rows to take over if another day has them
+     * @throws java.io.UncheckedIOException with a {@link BadStatementException} if too many rows share an id
      */
     void add(StoredFile file, String source, List<StatementRow> rows, Predicate<StatementRow> belongsToDay);
 
@@ -72,11 +85,22 @@ public interface StatementStore {
     /** The rows of this kind that are matched with one of these tasks. */
     List<RowResult> matchesOf(RowKind kind, Collection<TaskId> tasks);
 
-    /** Marks the import as finished. */
-    void finishImport(long file);
+    /** Marks the files of one upload as imported, all or none. */
+    void finishImport(Map<Long, Boolean> coversDayByFile);
 
     /** The day's files, including unfinished imports. */
-    List<StoredFile> files(String source, LocalDate day);
+    default List<StoredFile> files(String source, LocalDate day) {
+        return files(source, Period.of(day));
+    }
+
+    /** Ordered by day. */
+    List<StoredFile> files(String source, Period period);
+
+    /** Rows of any day that have one of these as their id, their payment's id or their order number. */
+    List<StoredStatementRow> rowsNaming(String source, Collection<String> ids);
+
+    /** Corrects a refund or reversal whose callback has shown it to be a chargeback. */
+    void markChargeback(StoredStatementRow row);
 
     /** A page of the day's rows, ordered by file and line. */
     List<StoredStatementRow> rows(String source, LocalDate day, long afterFile, long afterLine, int limit);
@@ -99,8 +123,8 @@ public interface StatementStore {
     /** Adds tasks to the pool. Those already there keep their day. */
     void addToPool(String source, LocalDate day, List<TaskId> tasks);
 
-    /** Removes matched tasks from the pool and returns their number. */
-    int removeMatchedFromPool(String source);
+    /** Removes matched tasks from the pool and returns their days. */
+    Set<LocalDate> removeMatchedFromPool(String source);
 
     /** Oldest first. */
     List<Pooled> pooled(String source, int limit);

@@ -7,6 +7,7 @@ import java.time.LocalDate;
  * A stored certificate.
  *
  * @param digest SHA-256 of the JSON body in hex
+ * @param confirmedAt when a run last came to this result
  */
 public record StoredCertificate(
         String endpoint,
@@ -15,4 +16,5 @@ public record StoredCertificate(
         boolean isComplete,
         String body,
         String digest,
-        Instant madeAt) {}
+        Instant madeAt,
+        Instant confirmedAt) {}

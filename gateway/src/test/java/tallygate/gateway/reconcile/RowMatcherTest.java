@@ -3,6 +3,7 @@ package tallygate.gateway.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tallygate.config.text.Language;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -148,15 +151,16 @@ class RowMatcherTest {
                 .isEqualTo(new MatchResult.StatusOver(TASK));
         assertThat(judge.match(
                         undone, known(RelatedMovements.NOTHING, local("paid:T1", 100, "CNY", TaskStatus.PENDING))))
-                .isEqualTo(new MatchResult.Reversed());
+                .isEqualTo(new MatchResult.TaskOpen(TASK));
+        assertThat(judge.match(undone, known(RelatedMovements.NOTHING)))
+                .isEqualTo(new MatchResult.RefundWithoutPayment());
     }
 
     @Test
     void reportsTwoAmountsForOneMovement() {
         RelatedMovements other = new RelatedMovements(OptionalLong.of(99), "T1", OptionalLong.empty(), 0);
         assertThat(judge.match(paid(100), known(other, local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
-                .isEqualTo(
-                        new MatchResult.Contradiction("another statement has the same movement with 99 minor units"));
+                .isEqualTo(new MatchResult.Contradiction(Sentence.of("contradiction.row", "0.99 CNY")));
     }
 
     @Test
@@ -176,7 +180,7 @@ class RowMatcherTest {
                 new MatchResult.AmountOver(TASK, 1),
                 new MatchResult.CurrencyOrUnit(TASK, OptionalLong.empty(), ""),
                 new MatchResult.PaidTwice("T"),
-                new MatchResult.PaidElsewhere(Optional.of(TASK), "account b"),
+                new MatchResult.PaidElsewhere(Optional.of(TASK), "b", "T"),
                 new MatchResult.PaidAfterClose(Optional.of(TASK)),
                 new MatchResult.EffectMissing(TASK),
                 new MatchResult.OrderFailed(Optional.of(TASK)),
@@ -185,10 +189,9 @@ class RowMatcherTest {
                 new MatchResult.RefundedTooMuch(1, 2),
                 new MatchResult.StatusOver(TASK),
                 new MatchResult.DisputeUnknown(),
-                new MatchResult.Contradiction("1"),
+                new MatchResult.Contradiction(Sentence.verbatim("1")),
                 new MatchResult.RefundUnderWay("PROCESSING"),
                 new MatchResult.RefundFailed("ABNORMAL"),
-                new MatchResult.PayoutGap("1 EUR"),
                 new MatchResult.RefundMiss(3),
                 new MatchResult.NotUnderstood("mystery"),
                 new MatchResult.BankMiss(3));
@@ -201,6 +204,14 @@ class RowMatcherTest {
         assertThat(held)
                 .extracting(MatchResult::action)
                 .doesNotContain(MatchResult.Action.NOTE, MatchResult.Action.WAIT);
-        assertThat(held).extracting(MatchResult::description).doesNotHaveDuplicates();
+        Findings findings = new Findings("shop", LocalDate.EPOCH);
+        assertThat(held)
+                .extracting(result -> findings.of(paid(100), result, Optional.empty(), false)
+                        .sentence()
+                        .in(Language.CHINESE))
+                .doesNotHaveDuplicates();
+        assertThat(held)
+                .extracting(result -> MatchResult.label(result.code()).key())
+                .doesNotContain("");
     }
 }

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -42,6 +43,8 @@ public final class DiscrepanciesApi {
      * @param status open, in_work or resolved
      * @param oursMinor the gateway's amount, if any
      * @param theirsMinor the provider's amount, if any
+     * @param day the statement day that it keeps incomplete
+     * @param delivery of the missing payment by an operator: unavailable, available or approved
      */
     public record DiscrepancyView(
             String id,
@@ -60,8 +63,10 @@ public final class DiscrepanciesApi {
             String resolution,
             String resolvedBy,
             Instant openedAt,
-            Instant seenAt) {
-        static DiscrepancyView of(DiscrepancyRow row) {
+            Instant seenAt,
+            Optional<String> day,
+            String delivery) {
+        public static DiscrepancyView of(DiscrepancyRow row, Language language) {
             return new DiscrepancyView(
                     Long.toString(row.id()),
                     row.version(),
@@ -73,13 +78,15 @@ public final class DiscrepanciesApi {
                     row.finding().oursMinor(),
                     row.finding().theirsMinor(),
                     row.finding().currency(),
-                    row.finding().detail(),
+                    row.finding().sentence().in(language),
                     row.owner(),
                     row.note(),
                     row.resolution(),
                     row.resolvedBy(),
                     row.openedAt(),
-                    row.seenAt());
+                    row.seenAt(),
+                    row.finding().day().map(LocalDate::toString),
+                    row.finding().delivery().name().toLowerCase(Locale.ROOT));
         }
     }
 
@@ -119,6 +126,10 @@ public final class DiscrepanciesApi {
                         .query("status", "open, in_work, resolved; may be repeated")
                         .query("source", "a provider account")
                         .query("kind", "one kind")
+                        .query("order", "one order number")
+                        .query("from", "the first statement day")
+                        .query("through", "the last statement day")
+                        .query("lang", StatementsApi.LANG)
                         .lists(DiscrepancyView.class),
                 AdminRoute.get("/api/v1/discrepancies/{id}", Permission.READ, "discrepancies.get", this::show)
                         .responseType(DiscrepancyView.class),
@@ -135,7 +146,7 @@ public final class DiscrepanciesApi {
                         "/api/v1/discrepancies/{id}/" + verb,
                         Permission.RECONCILE,
                         summary,
-                        call -> AdminResponse.ok(DiscrepancyView.of(transition(call, verb))))
+                        call -> AdminResponse.ok(DiscrepancyView.of(transition(call, verb), Language.ENGLISH)))
                 .body(Step.class)
                 .responseType(DiscrepancyView.class);
     }
@@ -146,17 +157,24 @@ public final class DiscrepanciesApi {
 
     private AdminResponse list(AdminRequest call) {
         int limit = call.limit();
-        List<DiscrepancyView> found = store
-                .list(new DiscrepancyQuery(
-                        statuses(call.queries("status")),
-                        call.query("source"),
-                        call.query("kind"),
-                        before(call),
-                        limit + 1))
-                .stream()
-                .map(DiscrepancyView::of)
-                .toList();
+        List<DiscrepancyView> found =
+                store.list(query(call, statuses(call.queries("status"))).page(before(call), limit + 1)).stream()
+                        .map(row -> DiscrepancyView.of(row, StatementsApi.language(call)))
+                        .toList();
         return AdminResponse.ok(Page.of(found, limit, DiscrepancyView::id));
+    }
+
+    /** The first page of the selection in the query parameters. */
+    public static DiscrepancyQuery query(AdminRequest call, Set<DiscrepancyStatus> statuses) {
+        return new DiscrepancyQuery(
+                statuses,
+                call.query("source"),
+                call.query("kind"),
+                call.query("order").map(String::strip),
+                call.query("from").map(StatementsApi::day),
+                call.query("through").map(StatementsApi::day),
+                Long.MAX_VALUE,
+                1000);
     }
 
     private static Set<DiscrepancyStatus> statuses(List<String> words) {
@@ -181,8 +199,10 @@ public final class DiscrepanciesApi {
     }
 
     private AdminResponse show(AdminRequest call) {
-        return AdminResponse.ok(DiscrepancyView.of(store.find(call.id("id"))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-discrepancy")))));
+        return AdminResponse.ok(DiscrepancyView.of(
+                store.find(call.id("id"))
+                        .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-discrepancy"))),
+                StatementsApi.language(call)));
     }
 
     private DiscrepancyRow transition(AdminRequest call, String verb) {

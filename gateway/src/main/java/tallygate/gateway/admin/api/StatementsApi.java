@@ -11,14 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
+import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.FetchStore;
 import tallygate.gateway.reconcile.InquiryStore;
 import tallygate.gateway.reconcile.RowAccounting;
@@ -29,6 +32,7 @@ import tallygate.gateway.reconcile.StatementPreview;
 import tallygate.gateway.reconcile.StatementService;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.Header;
 
 /** API for importing and downloading statements, reconciling days and listing provider inquiries. */
@@ -37,6 +41,9 @@ public final class StatementsApi {
     private static final Duration RUN_WAIT = Duration.ofSeconds(50);
     /** Uploads have no request timeout. */
     private static final Duration IMPORT_WAIT = Duration.ofHours(6);
+
+    static final String LANG = "zh: sentences in Chinese";
+    private static final String THROUGH = "the last day of a period that starts with day";
 
     private final StatementService statementService;
     private final StatementStore statements;
@@ -84,6 +91,7 @@ public final class StatementsApi {
      * @param pool tasks that no statement lists yet
      * @param notOpened discrepancies beyond the account's limit
      * @param certificates their digests
+     * @param reasons why the day is not complete
      */
     public record Run(
             String account,
@@ -95,8 +103,9 @@ public final class StatementsApi {
             long pool,
             long discrepanciesOpened,
             long notOpened,
-            List<String> certificates) {
-        static Run of(RunReport report) {
+            List<String> certificates,
+            List<String> reasons) {
+        public static Run of(RunReport report, Language language) {
             return new Run(
                     report.source(),
                     report.day().toString(),
@@ -107,7 +116,24 @@ public final class StatementsApi {
                     report.pool(),
                     report.opened(),
                     report.notOpened(),
-                    report.certificates().stream().map(one -> one.digest()).toList());
+                    report.certificates().stream().map(one -> one.digest()).toList(),
+                    report.certificates().stream()
+                            .flatMap(one -> CompletenessCertificate.reasons(one.json()).stream())
+                            .map(reason -> reason.in(language))
+                            .distinct()
+                            .toList());
+        }
+    }
+
+    /** The result of a run over several days. */
+    public record PeriodRun(String account, String day, String through, boolean complete, List<Run> days) {
+        public static PeriodRun of(List<Run> days) {
+            return new PeriodRun(
+                    days.getFirst().account(),
+                    days.getFirst().day(),
+                    days.getLast().day(),
+                    days.stream().allMatch(Run::complete),
+                    days);
         }
     }
 
@@ -125,7 +151,10 @@ public final class StatementsApi {
      * A background import or run.
      *
      * @param state running, done or failed
+     * @param day the first day; empty until a file without a requested period has been read
      * @param totalRows of the current phase; 0 if unknown
+     * @param run the result for a single day
+     * @param runs the result of each day
      */
     public record Job(
             String id,
@@ -137,24 +166,28 @@ public final class StatementsApi {
             long totalRows,
             Optional<Imported> imported,
             Optional<Run> run,
-            Optional<String> error) {
-        public static Job of(StatementJob job) {
+            Optional<String> error,
+            String through,
+            List<Run> runs) {
+        public static Job of(StatementJob job, Language language) {
+            List<Run> runs = job.reports().stream()
+                    .map(report -> Run.of(report, language))
+                    .toList();
             String state = !job.isFinished() ? "running" : job.failure().isPresent() ? "failed" : "done";
             StatementJob.Status status = job.status();
             return new Job(
                     job.id(),
                     job.account(),
-                    job.day().toString(),
+                    job.period().map(period -> period.first().toString()).orElse(""),
                     state,
                     status.phase().name().toLowerCase(Locale.ROOT),
                     status.rows(),
                     status.totalRows(),
                     job.imported().map(Imported::of),
-                    job.report().map(Run::of),
-                    job.failure()
-                            .map(cause -> cause instanceof BadStatementException
-                                    ? cause.getMessage()
-                                    : "The job failed; see the gateway's log. It is safe to repeat."));
+                    runs.size() == 1 ? Optional.of(runs.getFirst()) : Optional.empty(),
+                    job.error().map(error -> error.in(language)),
+                    job.period().map(period -> period.last().toString()).orElse(""),
+                    runs);
         }
     }
 
@@ -187,29 +220,23 @@ public final class StatementsApi {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.post(
-                                "/api/v1/statements/{account}/{day}",
-                                Permission.RECONCILE,
-                                "statements.import",
-                                this::upload)
-                        .uploads()
-                        .query("name", "file name to display")
-                        .query("sha1", "SHA-1 of the uncompressed text, from WeChat Pay's API")
-                        .query("dryRun", "true: validate and preview only")
-                        .query("replace", "true: discard the day's earlier imports")
-                        .query("async", "true: respond 202 with a job that imports the file and reconciles the day")
-                        .responseType(Imported.class),
+                uploadRoute("/api/v1/statements/{account}", "statements.import-period"),
+                uploadRoute("/api/v1/statements/{account}/{day}", "statements.import")
+                        .query("through", THROUGH),
                 AdminRoute.get(
                                 "/api/v1/statement-jobs/{job}",
                                 Permission.RECONCILE,
                                 "statements.job",
-                                call -> AdminResponse.ok(Job.of(job(statementService, call))))
+                                call -> AdminResponse.ok(Job.of(job(statementService, call), language(call))))
+                        .query("lang", LANG)
                         .responseType(Job.class),
                 AdminRoute.post(
                                 "/api/v1/statements/{account}/{day}/run",
                                 Permission.RECONCILE,
                                 "statements.run",
                                 this::run)
+                        .query("through", THROUGH + "; the response then lists the results under days")
+                        .query("lang", LANG)
                         .query("async", "true: respond 202 with a job at once instead of after 50 seconds")
                         .body(Wish.class)
                         .responseType(Run.class),
@@ -227,10 +254,37 @@ public final class StatementsApi {
                         .lists(OpenQuestion.class));
     }
 
+    private AdminRoute uploadRoute(String pattern, String summary) {
+        return AdminRoute.post(pattern, Permission.RECONCILE, summary, this::upload)
+                .uploads()
+                .query("name", "file name to display")
+                .query("sha1", "SHA-1 of the uncompressed text, from WeChat Pay's API")
+                .query("dryRun", "true: validate and preview only")
+                .query("replace", "true: discard the earlier imports of these days")
+                .query("async", "true: respond 202 with a job that imports the file and reconciles its days")
+                .query("lang", LANG)
+                .responseType(Imported.class);
+    }
+
+    /** The language of the sentences in a response. */
+    public static Language language(AdminRequest call) {
+        return call.query("lang").orElse("").equals("zh") ? Language.CHINESE : Language.ENGLISH;
+    }
+
+    /** @throws ProblemException 400 unless the last day is within a year after the first */
+    public static Period period(String first, Optional<String> through) {
+        LocalDate from = day(first);
+        LocalDate last = through.map(StatementsApi::day).orElse(from);
+        if (last.isBefore(from) || new Period(from, last).isTooLong()) {
+            throw ProblemException.badRequest("through", LocalizedText.of("error.invalid-period"));
+        }
+        return new Period(from, last);
+    }
+
     private AdminResponse upload(AdminRequest call) {
         String account = call.path("account");
         var upload = new StatementService.Upload(
-                day(call.path("day")),
+                Optional.ofNullable(call.path().get("day")).map(day -> period(day, call.query("through"))),
                 call.query("name").orElse("api"),
                 call.query("sha1").orElse(""),
                 call.actor().name(),
@@ -242,7 +296,7 @@ public final class StatementsApi {
         StatementJob job = start(() -> statementService.upload(
                         account, upload, step, call.upload().content()))
                 .orElseThrow(() -> unknownAccount(account));
-        return !async && succeedsWithin(job, IMPORT_WAIT)
+        return !async && succeedsWithin(job, IMPORT_WAIT, language(call))
                 ? AdminResponse.ok(Imported.of(job.imported().orElseThrow()))
                 : accepted(job);
     }
@@ -253,7 +307,9 @@ public final class StatementsApi {
 
     private static AdminResponse accepted(StatementJob job) {
         return AdminResponse.json(
-                202, Job.of(job), List.of(new Header("Location", "/api/v1/statement-jobs/" + job.id())));
+                202,
+                Job.of(job, Language.ENGLISH),
+                List.of(new Header("Location", "/api/v1/statement-jobs/" + job.id())));
     }
 
     public interface JobStarter {
@@ -274,19 +330,17 @@ public final class StatementsApi {
     }
 
     /** False if the job is still running. A failure is thrown as its problem response. */
-    public static boolean succeedsWithin(StatementJob job, Duration timeout) {
+    public static boolean succeedsWithin(StatementJob job, Duration timeout, Language language) {
         if (!job.await(timeout)) {
             return false;
         }
+        String error = job.error().map(sentence -> sentence.in(language)).orElse("");
         return switch (job.failure().orElse(null)) {
             case null -> true;
-            case BadStatementException e ->
+            case BadStatementException _ ->
                 throw new ProblemException(Problem.of(
-                        422, "statement-refused", "Refused, nothing was imported", String.valueOf(e.getMessage())));
-            case RuntimeException e -> throw e;
-            default ->
-                throw new ProblemException(Problem.of(
-                        503, "again-later", "Not finished", Job.of(job).error().orElseThrow()));
+                        422, "statement-refused", Sentence.of("job.refused").in(language), error));
+            default -> throw new ProblemException(Problem.of(503, "again-later", "Not finished", error));
         };
     }
 
@@ -295,7 +349,7 @@ public final class StatementsApi {
                 .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-statement-job")));
     }
 
-    private static ProblemException unknownAccount(String account) {
+    static ProblemException unknownAccount(String account) {
         return ProblemException.notFound("Unknown statement account " + account
                 + ": it must be configured under statements and used by an endpoint.");
     }
@@ -303,11 +357,14 @@ public final class StatementsApi {
     private AdminResponse run(AdminRequest call) {
         String account = call.path("account");
         boolean isDry = call.body(Wish.class).dryRun().orElse(false);
-        StatementJob job = start(() -> statementService.run(account, day(call.path("day")), isDry))
+        StatementJob job = start(
+                        () -> statementService.run(account, period(call.path("day"), call.query("through")), isDry))
                 .orElseThrow(() -> unknownAccount(account));
-        return !flag(call, "async") && succeedsWithin(job, RUN_WAIT)
-                ? AdminResponse.ok(Run.of(job.report().orElseThrow()))
-                : accepted(job);
+        if (flag(call, "async") || !succeedsWithin(job, RUN_WAIT, language(call))) {
+            return accepted(job);
+        }
+        List<Run> runs = Job.of(job, language(call)).runs();
+        return AdminResponse.ok(call.query("through").isPresent() ? PeriodRun.of(runs) : runs.getFirst());
     }
 
     private AdminResponse fetch(AdminRequest call) {

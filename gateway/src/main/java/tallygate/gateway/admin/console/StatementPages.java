@@ -1,14 +1,12 @@
 package tallygate.gateway.admin.console;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.console.view.Listing;
@@ -19,13 +17,13 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 
 /** The console page with a day's statements and certificates. */
 public final class StatementPages {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final Views views;
     private final StatementStore store;
@@ -80,13 +78,18 @@ public final class StatementPages {
         return views.page(call, "table", Map.of("list", list));
     }
 
+    static Language language(PageContext context) {
+        return context.isChinese() ? Language.CHINESE : Language.ENGLISH;
+    }
+
     static Messages messages(PageContext context) {
         return context.messages("reconcile");
     }
 
     private static Listing.Row certificate(PageContext context, StoredCertificate one) {
-        List<String> open = new ArrayList<>();
-        read(one.body()).path("incompleteBecause").forEach(reason -> open.add(reason.asText()));
+        List<String> open = CompletenessCertificate.reasons(one.body()).stream()
+                .map(reason -> reason.in(language(context)))
+                .toList();
         return new Listing.Row(
                 one.endpoint(),
                 "/statements/certificates/" + one.day() + "/" + LocalUrls.encode(one.endpoint()),
@@ -98,15 +101,7 @@ public final class StatementPages {
                                         "good", messages(context).get("complete"))
                                 : Listing.Cell.withIcon(
                                         "warn", messages(context).get("incomplete")),
-                        Listing.Cell.of(String.join("; ", open), "SHA-256 " + one.digest())));
-    }
-
-    private static JsonNode read(String body) {
-        try {
-            return MAPPER.readTree(body);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a stored certificate is not valid JSON", e);
-        }
+                        Listing.Cell.of(String.join(" ", open), "SHA-256 " + one.digest())));
     }
 
     private Listing.Row file(PageContext context, String account, StatementStore.StoredFile file) {

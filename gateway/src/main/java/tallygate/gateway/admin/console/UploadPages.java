@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
@@ -22,6 +24,7 @@ import tallygate.gateway.reconcile.StatementJob;
 import tallygate.gateway.reconcile.StatementService;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.Header;
 
 /** Console pages for uploading and previewing statements, following jobs and downloading certificates. */
@@ -65,53 +68,71 @@ public final class UploadPages {
     private AdminResponse upload(AdminRequest call) {
         Map<String, String> fields = call.upload().fields();
         var upload = new StatementService.Upload(
-                StatementsApi.day(fields.getOrDefault("day", "")),
+                period(Optional.ofNullable(fields.get("day")), Optional.ofNullable(fields.get("through"))),
                 call.upload().fileName(),
                 fields.getOrDefault("sha1", "").strip(),
                 call.actor().name(),
                 fields.containsKey("replace"));
-        var step = call.query("preview").isPresent()
+        var step = call.query("preview").isPresent() || upload.period().isEmpty()
                 ? StatementService.Step.PREVIEW
                 : StatementService.Step.IMPORT_AND_RUN;
-        return follow(StatementsApi.start(() -> statementService.upload(
-                        fields.getOrDefault("account", ""),
-                        upload,
-                        step,
-                        call.upload().content()))
-                .orElseThrow(UploadPages::unknownAccount));
+        return follow(
+                call,
+                StatementsApi.start(() -> statementService.upload(
+                                fields.getOrDefault("account", ""),
+                                upload,
+                                step,
+                                call.upload().content()))
+                        .orElseThrow(UploadPages::unknownAccount));
     }
 
     private AdminResponse confirm(AdminRequest call) {
-        return follow(StatementsApi.start(() ->
-                        statementService.confirm(call.path("job"), call.actor().name()))
-                .orElseThrow(() -> ProblemException.notFound(
-                        StatementPages.messages(views.context(call)).get("preview.gone"))));
+        return follow(
+                call,
+                StatementsApi.start(() -> statementService.confirm(
+                                call.path("job"),
+                                period(call.form("day"), call.form("through")),
+                                call.actor().name()))
+                        .orElseThrow(() -> ProblemException.notFound(
+                                StatementPages.messages(views.context(call)).get("preview.gone"))));
     }
 
     private AdminResponse run(AdminRequest call) {
-        return follow(StatementsApi.start(() -> statementService.run(
-                        call.requiredField("account"), StatementsApi.day(call.requiredField("day")), false))
-                .orElseThrow(UploadPages::unknownAccount));
+        return follow(
+                call,
+                StatementsApi.start(() -> statementService.run(
+                                call.requiredField("account"),
+                                StatementsApi.period(call.requiredField("day"), call.form("through")),
+                                false))
+                        .orElseThrow(UploadPages::unknownAccount));
     }
 
     private static ProblemException unknownAccount() {
         return ProblemException.badRequest("account", LocalizedText.of("error.no-statement-settings"));
     }
 
-    private static AdminResponse follow(StatementJob job) {
-        boolean reconciled =
-                StatementsApi.succeedsWithin(job, WAIT) && job.report().isPresent();
-        return AdminResponse.seeOther(reconciled ? "/statements?day=" + job.day() : "/statements/jobs/" + job.id());
+    private static Optional<Period> period(Optional<String> day, Optional<String> through) {
+        return day.filter(text -> !text.isEmpty())
+                .map(first -> StatementsApi.period(first, through.filter(text -> !text.isEmpty())));
+    }
+
+    private AdminResponse follow(AdminRequest call, StatementJob job) {
+        boolean reconciled = StatementsApi.succeedsWithin(job, WAIT, StatementPages.language(views.context(call)))
+                && !job.reports().isEmpty();
+        return AdminResponse.seeOther(
+                reconciled ? "/statements?day=" + job.reports().getFirst().day() : "/statements/jobs/" + job.id());
     }
 
     private AdminResponse job(AdminRequest call) {
         StatementJob job = StatementsApi.job(statementService, call);
-        boolean finished = StatementsApi.succeedsWithin(job, Duration.ZERO);
-        if (finished && job.report().isPresent()) {
-            return follow(job);
-        }
         PageContext page = views.context(call);
-        Map<String, Object> values = Map.of("job", StatementsApi.Job.of(job), "text", StatementPages.messages(page));
+        Language language = StatementPages.language(page);
+        boolean finished = StatementsApi.succeedsWithin(job, Duration.ZERO, language);
+        if (finished && !job.reports().isEmpty()) {
+            return follow(call, job);
+        }
+        Map<String, Object> values =
+                Map.of("job", StatementsApi.Job.of(job, language), "text", StatementPages.messages(page));
         if (finished) {
             return views.page(call, "statementPreview", values);
         }

@@ -23,6 +23,7 @@ import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.StatementJob;
 import tallygate.gateway.reconcile.StatementJobs;
 import tallygate.gateway.reconcile.StatementService;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskId;
 
@@ -44,7 +45,7 @@ public final class LocalStatementService implements StatementService {
         this.stores = stores;
         this.jobs = new StatementJobs(runtime.random());
         this.clock = runtime.clock();
-        this.importer = accounts.importer(stores);
+        this.importer = accounts.importer(stores, runtime.clock());
         this.reconciliation = accounts.reconciliation("reconcile-api", stores, newIds, runtime);
     }
 
@@ -74,7 +75,7 @@ public final class LocalStatementService implements StatementService {
             return Optional.of(start(
                     account.get(),
                     new StatementImport.Request(
-                            file, upload.day(), upload.sha1(), upload.importedBy(), upload.name(), upload.replace()),
+                            file, upload.period(), upload.sha1(), upload.importedBy(), upload.name(), upload.replace()),
                     step));
         } catch (IOException | RuntimeException e) {
             Files.deleteIfExists(file);
@@ -94,7 +95,7 @@ public final class LocalStatementService implements StatementService {
     }
 
     private StatementJob start(Account account, StatementImport.Request request, Step step) {
-        return jobs.start(account.source(), request.day(), job -> {
+        return jobs.start(account.source(), request.period(), job -> {
             try {
                 job.setImported(
                         importer.importFile(account, request, step == Step.VALIDATE || step == Step.PREVIEW, job));
@@ -107,21 +108,32 @@ public final class LocalStatementService implements StatementService {
                 }
             }
             if (step == Step.IMPORT_AND_RUN) {
-                job.setReport(reconciliation.run(account, request.day(), false, job));
+                job.setReports(
+                        reconciliation.run(account, job.imported().orElseThrow().days(), false, job));
             }
         });
     }
 
     @Override
-    public Optional<StatementJob> confirm(String previewId, String importedBy) {
+    public Optional<StatementJob> confirm(String previewId, Optional<Period> period, String importedBy) {
         return job(previewId)
                 .flatMap(preview -> accounts.account(preview.account()))
                 .flatMap(account -> Optional.ofNullable(previews.remove(previewId))
                         .map(file -> start(
                                 account,
                                 new StatementImport.Request(
-                                        file.file(), file.day(), file.sha1(), importedBy, file.name(), file.replace()),
+                                        file.file(),
+                                        period.or(file::period),
+                                        file.sha1(),
+                                        importedBy,
+                                        file.name(),
+                                        file.replace()),
                                 Step.IMPORT_AND_RUN)));
+    }
+
+    @Override
+    public Optional<Account> account(String name) {
+        return accounts.account(name);
     }
 
     @Override
@@ -130,10 +142,12 @@ public final class LocalStatementService implements StatementService {
     }
 
     @Override
-    public Optional<StatementJob> run(String name, LocalDate day, boolean isDry) {
+    public Optional<StatementJob> run(String name, Period period, boolean isDry) {
         return accounts.account(name)
-                .map(account ->
-                        jobs.start(name, day, job -> job.setReport(reconciliation.run(account, day, isDry, job))));
+                .map(account -> jobs.start(
+                        name,
+                        Optional.of(period),
+                        job -> job.setReports(reconciliation.run(account, period, isDry, job))));
     }
 
     @Override

@@ -3,6 +3,7 @@ package tallygate.gateway.bootstrap.factory;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -72,9 +73,9 @@ public final class ReconciliationFactory {
         return statement == null || targets.isEmpty() ? Optional.empty() : Optional.of(account(statement, targets));
     }
 
-    public StatementImport importer(MySqlStores stores) {
+    public StatementImport importer(MySqlStores stores, InstantSource clock) {
         return new StatementImport(
-                stores.statements(), new StatementReader(StatementLimits.standard(), uploadFolder()));
+                stores.statements(), new StatementReader(StatementLimits.standard(), uploadFolder()), clock);
     }
 
     /** @param newIds must use a node number that stays leased during the run */
@@ -85,16 +86,9 @@ public final class ReconciliationFactory {
     /** @param writer names the connection that stores recovered events */
     public Reconciliation reconciliation(
             String writer, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        Recovery recovery = new Recovery(
-                stores.intake(writer, newIds, bookingContext()),
-                newIds,
-                config().dedup().memory(),
-                runtime.clock());
+        Recovery recovery = recovery(writer, stores, newIds, runtime);
         return new Reconciliation(
-                stores.statements(),
-                stores.funds(),
-                stores.orders(),
-                stores.discrepancies(),
+                stores.reconciliation(),
                 recovery,
                 providerClients(runtime),
                 new ReconciliationNotifier(
@@ -105,20 +99,12 @@ public final class ReconciliationFactory {
     }
 
     public GapCheck gapCheck(MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        Recovery recovery = new Recovery(
-                stores.intake("gap-check", newIds, bookingContext()),
-                newIds,
-                config().dedup().memory(),
-                runtime.clock());
+        Recovery recovery = recovery("gap-check", stores, newIds, runtime);
         return new GapCheck(stores.gaps(), recovery, providerClients(runtime), runtime.clock());
     }
 
     public InquiryProcessor inquiryProcessor(MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        Recovery recovery = new Recovery(
-                stores.intake("questioner", newIds, bookingContext()),
-                newIds,
-                config().dedup().memory(),
-                runtime.clock());
+        Recovery recovery = recovery("questioner", stores, newIds, runtime);
         return new InquiryProcessor(
                 new InquiryProcessor.Stores(stores.inquiries(), stores.statements(), stores.discrepancies()),
                 recovery,
@@ -126,6 +112,15 @@ public final class ReconciliationFactory {
                 runtime.alerts(),
                 this::schedule,
                 report -> new StatementFeedFactory(this).enqueue(stores, report));
+    }
+
+    private Recovery recovery(String writer, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
+        return new Recovery(
+                stores.intake(writer, newIds, bookingContext()),
+                newIds,
+                config().dedup().memory(),
+                runtime.clock(),
+                stores.importedTasks());
     }
 
     private InquiryProcessor.Schedule schedule() {
@@ -185,6 +180,9 @@ public final class ReconciliationFactory {
             case "stripe" -> new StatementFormat.Stripe();
             case "paypal" -> new StatementFormat.PayPal();
             case "adyen" -> new StatementFormat.Adyen();
+            case "square" -> new StatementFormat.Square();
+            case "mollie" -> new StatementFormat.Mollie();
+            case "razorpay" -> new StatementFormat.Razorpay();
             case "csv" -> new StatementFormat.Mapped(mapping(statement.csv().orElseThrow(), written));
             default -> throw new IllegalStateException("unknown statement format " + statement.format());
         };
@@ -218,6 +216,9 @@ public final class ReconciliationFactory {
         Map<String, RowKind> kinds = new HashMap<>();
         csv.payWords().forEach(word -> kinds.put(word, RowKind.PAY));
         csv.refundWords().forEach(word -> kinds.put(word, RowKind.REFUND));
+        csv.chargebackWords().forEach(word -> kinds.put(word, RowKind.CHARGEBACK));
+        csv.chargebackReversalWords().forEach(word -> kinds.put(word, RowKind.CHARGEBACK_REVERSED));
+        csv.feeWords().forEach(word -> kinds.put(word, RowKind.FEE));
         csv.payoutWords().forEach(word -> kinds.put(word, RowKind.PAYOUT));
         CsvMapping.Unit unit = switch (csv.unit()) {
             case MAJOR -> CsvMapping.Unit.MAJOR;
@@ -250,7 +251,8 @@ public final class ReconciliationFactory {
                 notation,
                 endpointSetting(statement.account(), "order-field"),
                 capture.size() == 1 ? capture.getFirst() : "",
-                reading.nonPaymentKinds());
+                reading.nonPaymentKinds(),
+                reading.currency());
     }
 
     private List<String> endpointSetting(String account, String key) {

@@ -67,7 +67,7 @@ public final class StatementFeedFactory {
         return new StatementFetcher(new StatementFetcher.Parts(
                 stores.fetches(),
                 stores.statements(),
-                accounts.importer(stores),
+                accounts.importer(stores, runtime.clock()),
                 reconciliation,
                 ReconciliationFactory.tools(runtime),
                 runtime.alerts(),

@@ -23,14 +23,17 @@ import org.slf4j.LoggerFactory;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FetchStore;
+import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.Reconciliation;
 import tallygate.gateway.reconcile.RunReport;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskId;
 
@@ -54,7 +57,7 @@ public final class StatementFolderJob {
         this.accounts = accounts;
         this.stores = stores;
         this.runtime = runtime;
-        this.importer = accounts.importer(stores);
+        this.importer = accounts.importer(stores, runtime.clock());
         this.reconciliation = accounts.reconciliation(stores, newIds, runtime);
     }
 
@@ -131,11 +134,11 @@ public final class StatementFolderJob {
             if (!file.equals(working)) {
                 Files.move(file, working, StandardCopyOption.ATOMIC_MOVE);
             }
-            LocalDate day = day(file.getFileName().toString());
-            StatementImport.Imported imported =
-                    importer.importFile(account, new StatementImport.Request(working, day, "", "folder"), false);
+            String name = file.getFileName().toString();
+            StatementImport.Imported imported = importer.importFile(
+                    account, new StatementImport.Request(working, period(name), "", "folder", name, false), false);
             // The file stays in working/ until its day is reconciled, so that an interrupted run is repeated.
-            RunReport report = reconciliation.run(account, day, false);
+            List<RunReport> reports = reconciliation.run(account, imported.days(), false, Progress.NONE);
             Files.move(
                     working, folder.resolve("taken").resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             if (!hasRefusedDay(folder, account)) {
@@ -144,12 +147,12 @@ public final class StatementFolderJob {
             log.info(
                     "account={} day={} file={} rows={} complete={} recovered={} discrepancies={} statement imported",
                     account.source(),
-                    day,
+                    imported.period(),
                     file.getFileName(),
                     imported.rows(),
-                    report.isComplete(),
-                    report.recovered(),
-                    report.opened());
+                    reports.stream().allMatch(RunReport::isComplete),
+                    reports.stream().mapToLong(RunReport::recovered).sum(),
+                    reports.stream().mapToLong(RunReport::opened).sum());
         } catch (NoSuchFileException e) {
             log.debug("file={} another node took it: {}", file, e.toString());
         } catch (BadStatementException | FileAlreadyExistsException | AccessDeniedException e) {
@@ -166,7 +169,7 @@ public final class StatementFolderJob {
                         .statements()
                         .files(account.source(), day(file.getFileName().toString()))
                         .stream()
-                        .noneMatch(StoredFile::isImportedTradeStatement)) {
+                        .noneMatch(StoredFile::isStatementOfDay)) {
                     return true;
                 }
             }
@@ -190,6 +193,11 @@ public final class StatementFolderJob {
                         Map.of("file", String.valueOf(working.getFileName()), "error", why)));
     }
 
+    /** A name with one day is that day's statement. Any other file shows its period itself. */
+    private static Optional<Period> period(String name) throws BadStatementException {
+        return DAY.matcher(name).results().count() == 1 ? Optional.of(Period.of(day(name))) : Optional.empty();
+    }
+
     /** The first day in a file's name. */
     static LocalDate day(String name) throws BadStatementException {
         Matcher day = DAY.matcher(name);
@@ -199,10 +207,9 @@ public final class StatementFolderJob {
                         Integer.parseInt(day.group(1)), Integer.parseInt(day.group(2)), Integer.parseInt(day.group(3)));
             }
         } catch (DateTimeException e) {
-            throw new BadStatementException("the name " + name + " has a day that does not exist", e);
+            throw new BadStatementException(Sentence.of("file.bad-name-day", name), e);
         }
-        throw new BadStatementException(
-                "the name " + name + " has no statement day in it, such as 2026-03-01 or 20260301");
+        throw new BadStatementException(Sentence.of("file.no-name-day", name));
     }
 
     /** Batch reports have no due date. */
@@ -212,8 +219,8 @@ public final class StatementFolderJob {
         }
         Instant now = runtime.clock().instant();
         LocalDate due = LocalDate.ofInstant(now.minus(LATE), account.zone()).minusDays(1);
-        boolean isThere = stores.statements().files(account.source(), due).stream()
-                .anyMatch(StoredFile::isImportedTradeStatement);
+        boolean isThere =
+                stores.statements().files(account.source(), due).stream().anyMatch(StoredFile::isStatementOfDay);
         if (isThere) {
             runtime.alerts().resolve(MISSED, account.source());
         } else {

@@ -1,21 +1,14 @@
 package tallygate.gateway.cli.reconcile;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.RowAccounting;
+import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Formats a completeness certificate for the terminal. */
 final class CertificateText {
     private CertificateText() {}
-
-    static String of(String json, String digest) {
-        try {
-            return of(new ObjectMapper().readTree(json), digest);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a certificate is not valid JSON", e);
-        }
-    }
 
     static String of(JsonNode certificate, String digest) {
         StringBuilder text = new StringBuilder();
@@ -30,7 +23,8 @@ final class CertificateText {
                 "  from " + certificate.path("from").asText() + " to "
                         + certificate.path("to").asText());
         line(text, certificate.path("complete").asBoolean() ? "  COMPLETE" : "  NOT COMPLETE, because:");
-        certificate.path("incompleteBecause").forEach(reason -> line(text, "    - " + reason.asText()));
+        CompletenessCertificate.reasons(certificate)
+                .forEach(reason -> line(text, "    - " + reason.in(ReconcileMixin.language())));
         StringBuilder events = new StringBuilder("  events:");
         certificate
                 .path("events")
@@ -48,15 +42,18 @@ final class CertificateText {
             RowAccounting rows = new ObjectMapper().convertValue(file, RowAccounting.class);
             line(text, "    " + rows.file() + ": " + rows.describe(ReconcileMixin.messages()));
         }
-        certificate
-                .path("sums")
-                .forEach(sum -> line(
-                        text,
-                        "  " + sum.path("kind").asText() + " "
-                                + sum.path("currency").asText() + ": ours "
-                                + sum.path("oursMinor").asText() + ", theirs "
-                                + sum.path("theirsMinor").asText() + ", difference "
-                                + sum.path("differenceMinor").asText() + " (minor units)"));
+        for (JsonNode sum : certificate.path("sums")) {
+            String currency = sum.path("currency").asText();
+            line(
+                    text,
+                    "  "
+                            + ReconcileMixin.messages()
+                                    .get(
+                                            "certificate.sum-"
+                                                    + sum.path("kind").asText(),
+                                            Amounts.text(sum.path("theirsMinor").asLong(), currency),
+                                            Amounts.text(sum.path("oursMinor").asLong(), currency)));
+        }
         text.append("  digest ").append(digest);
         return text.toString();
     }

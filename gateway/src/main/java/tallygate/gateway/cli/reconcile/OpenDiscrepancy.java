@@ -15,7 +15,7 @@ record OpenDiscrepancy(ObjectNode json) {
                 .put("reference", row.finding().reference())
                 .put("orderId", row.finding().bizId())
                 .put("currency", row.finding().currency())
-                .put("detail", row.finding().detail())
+                .put("detail", row.finding().sentence().in(ReconcileMixin.language()))
                 .put("status", row.status().name().toLowerCase(Locale.ROOT))
                 .put("owner", row.owner())
                 .put("note", row.note())
@@ -48,16 +48,11 @@ record OpenDiscrepancy(ObjectNode json) {
 
     String text() {
         String owner = text("owner");
-        return "#" + text("id") + " " + text("kind") + " " + text("account") + " " + text("reference") + " order "
-                + text("orderId") + " ours " + amount("oursMinor") + " theirs " + amount("theirsMinor") + " "
-                + text("currency") + (owner.isEmpty() ? "" : " owner " + owner) + ": " + text("detail");
+        return "#" + text("id") + " " + text("kind") + " " + text("account") + " " + text("reference")
+                + (owner.isEmpty() ? "" : " owner " + owner) + ": " + text("detail");
     }
 
     private String text(String name) {
         return json.path(name).asText();
-    }
-
-    private String amount(String name) {
-        return json.has(name) ? text(name) : "-";
     }
 }

@@ -144,7 +144,8 @@ public final class ReconcileMixin {
                 }
             };
         } catch (BadStatementException e) {
-            err.println("tallygate: refused, nothing was imported: " + e.getMessage());
+            err.println(
+                    "tallygate: " + messages().get("import.refused", e.reason().in(language())));
             return Exit.DATA;
         } catch (NoSuchFileException e) {
             err.println("tallygate: " + e.getFile() + " does not exist");
@@ -176,7 +177,16 @@ public final class ReconcileMixin {
     }
 
     static Messages messages() {
-        return Messages.of("reconcile", Language.fromEnvironment(System.getenv()));
+        return Messages.of("reconcile", language());
+    }
+
+    static Language language() {
+        return Language.fromEnvironment(System.getenv());
+    }
+
+    /** Asks the API for sentences in the user's language. */
+    static String languageParameter() {
+        return language() == Language.CHINESE ? "lang=zh" : "lang=en";
     }
 
     /** Prints to standard error every ten seconds, unless JSON is requested. */

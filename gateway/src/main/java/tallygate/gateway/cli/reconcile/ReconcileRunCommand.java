@@ -1,26 +1,32 @@
 package tallygate.gateway.cli.reconcile;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
+import tallygate.config.text.Messages;
+import tallygate.gateway.admin.api.StatementsApi;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.ApiAccess;
@@ -30,135 +36,156 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.RunReport;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
 
-/** Reconciles one day. */
+/** Reconciles a day or a period, after importing any files. */
 @Command(name = "run", mixinStandardHelpOptions = true)
 final class ReconcileRunCommand implements Callable<Integer> {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     @Mixin
     @SuppressWarnings("NullAway.Init")
     private ReconcileMixin reconciling;
 
     @Mixin
     @SuppressWarnings("NullAway.Init")
-    private AccountDay accountDay;
+    private AccountPeriod selection;
 
     @Option(names = "--dry-run")
     private boolean dryRun;
 
+    @Parameters(paramLabel = "FILE", arity = "0..*", descriptionKey = "FILE")
+    private List<Path> files = List.of();
+
     @Override
     public Integer call() throws InterruptedException {
-        return reconciling.run(this::queriesProvider, this::compare, this::viaApi);
+        Optional<Period> requested = files.isEmpty() ? Optional.of(selection.requirePeriod()) : selection.period();
+        StatementFiles imports = new StatementFiles(
+                reconciling, requested, selection.account(), files, new StatementFiles.Options("", dryRun, false));
+        return reconciling.run(
+                this::queriesProvider, database -> onDatabase(database, imports), api -> viaApi(api, imports));
     }
 
     private boolean queriesProvider(GatewayConfig config, EndpointConfig endpoint) {
-        StatementConfig statement = config.statements().get(accountDay.account());
+        StatementConfig statement = config.statements().get(selection.account());
         return !dryRun
-                && endpoint.account().equals(accountDay.account())
+                && endpoint.account().equals(selection.account())
                 && statement != null
                 && statement.recover() == StatementConfig.Recover.ASK;
     }
 
-    private int compare(OfflineDatabase database) throws IOException, InterruptedException {
-        Optional<Account> found = reconciling.account(database, accountDay.account());
+    private int onDatabase(OfflineDatabase database, StatementFiles imports) throws IOException, InterruptedException {
+        Optional<Account> found = reconciling.account(database, selection.account());
         if (found.isEmpty()) {
             return Exit.REFUSED;
         }
         RuntimeContext runtime = new RuntimeContext(
                         Clock.systemUTC(), System::nanoTime, new SecureRandom(), new SimpleMeterRegistry())
                 .withOutbound(ClientOptionsLoader.load(database.config().outbound()));
-        RunReport report = new ReconciliationFactory(database.config(), database.bindings())
-                .reconciliation(database.stores(), database.ids()::next, runtime)
-                .run(found.get(), accountDay.day(), dryRun, reconciling.progress());
-        reconciling.out().println(reconciling.asJson() ? json(report) : text(report));
-        return report.dryRun() || report.isComplete() ? Exit.OK : Exit.REFUSED;
+        ReconciliationFactory factory = new ReconciliationFactory(database.config(), database.bindings());
+        imports.importInto(factory.importer(database.stores(), runtime.clock()), found.get());
+        List<RunReport> reports = factory.reconciliation(database.stores(), database.ids()::next, runtime)
+                .run(found.get(), imports.days().orElseGet(selection::requirePeriod), dryRun, reconciling.progress());
+        List<JsonNode> runs = new ArrayList<>();
+        for (RunReport report : reports) {
+            ObjectNode run = JSON.valueToTree(StatementsApi.Run.of(report, ReconcileMixin.language()));
+            ArrayNode certificates = run.putArray("certificates");
+            for (CompletenessCertificate certificate : report.certificates()) {
+                certificates
+                        .addObject()
+                        .put("digest", certificate.digest())
+                        .set("certificate", JSON.readTree(certificate.json()));
+            }
+            runs.add(run);
+        }
+        return print(runs);
     }
 
-    private int viaApi(ApiAccess api) throws ApiAccess.Unreachable, InterruptedException {
-        ApiAccess.Response response = api.postLongRunning(accountDay.path("/run?async=true"), Map.of("dryRun", dryRun));
+    private int viaApi(ApiAccess api, StatementFiles imports)
+            throws ApiAccess.Unreachable, IOException, InterruptedException {
+        int imported = imports.upload(api);
+        if (imported != Exit.OK) {
+            return imported;
+        }
+        Period period = imports.days().orElseGet(selection::requirePeriod);
+        ApiAccess.Response response = api.postLongRunning(
+                "/api/v1/statements/" + LocalUrls.encode(selection.account()) + "/" + period.first()
+                        + "/run?async=true&through=" + period.last(),
+                Map.of("dryRun", dryRun));
         Progress progress = reconciling.progress();
-        while (response.body().path("state").asText().equals("running")) {
+        // Even a job that has finished at once is read again, in the user's language.
+        for (boolean isFirst = response.isSuccess();
+                isFirst || response.body().path("state").asText().equals("running");
+                isFirst = false) {
             JsonNode job = response.body();
             progress.update(
                     Progress.Phase.valueOf(job.path("phase").asText().toUpperCase(Locale.ROOT)),
                     job.path("rows").asLong(),
                     job.path("totalRows").asLong());
             Thread.sleep(Duration.ofMillis(500));
-            response = api.get("/api/v1/statement-jobs/" + job.path("id").asText());
+            response = api.get(
+                    "/api/v1/statement-jobs/" + job.path("id").asText() + "?" + ReconcileMixin.languageParameter());
         }
         return reconciling.handleResponse(response, job -> {
             if (job.hasNonNull("error")) {
                 reconciling.err().println("tallygate: " + job.path("error").asText());
                 return Exit.UNAVAILABLE;
             }
-            JsonNode run = job.path("run");
-            reconciling.out().println(reconciling.asJson() ? run.toString() : text(run));
-            return dryRun || run.path("complete").asBoolean() ? Exit.OK : Exit.REFUSED;
+            return print(job.path("runs").valueStream().toList());
         });
     }
 
-    private static String text(JsonNode body) {
-        StringBuilder text = new StringBuilder(
-                body.path("account").asText() + " " + body.path("day").asText() + ": ");
-        text.append(
-                body.path("dryRun").asBoolean()
-                        ? "dry run"
-                        : body.path("complete").asBoolean() ? "complete" : "NOT COMPLETE");
-        body.path("verdicts")
+    /** @return the exit code */
+    private int print(List<JsonNode> runs) {
+        PrintWriter out = reconciling.out();
+        long complete =
+                runs.stream().filter(run -> run.path("complete").asBoolean()).count();
+        boolean isOneDay = runs.size() == 1;
+        if (reconciling.asJson()) {
+            ObjectNode period = JSON.createObjectNode()
+                    .put("account", selection.account())
+                    .put("day", runs.getFirst().path("day").asText())
+                    .put("through", runs.getLast().path("day").asText())
+                    .put("complete", complete == runs.size());
+            period.putArray("days").addAll(runs);
+            out.println(isOneDay ? runs.getFirst() : period);
+        } else {
+            for (JsonNode run : runs) {
+                out.println(summary(run));
+                if (isOneDay && run.path("certificates").path(0).isObject()) {
+                    run.path("certificates")
+                            .forEach(one -> out.println(CertificateText.of(
+                                    one.path("certificate"), one.path("digest").asText())));
+                } else {
+                    run.path("reasons").forEach(reason -> out.println("    - " + reason.asText()));
+                }
+            }
+            if (!isOneDay && !dryRun) {
+                out.println(ReconcileMixin.messages().get("run.period", complete, runs.size()));
+            }
+        }
+        return dryRun || complete == runs.size() ? Exit.OK : Exit.REFUSED;
+    }
+
+    private String summary(JsonNode run) {
+        Messages text = ReconcileMixin.messages();
+        StringBuilder line = new StringBuilder(
+                run.path("account").asText() + " " + run.path("day").asText() + ": ");
+        line.append(
+                text.get(dryRun ? "run.dry" : run.path("complete").asBoolean() ? "run.complete" : "run.incomplete"));
+        run.path("verdicts")
                 .properties()
-                .forEach(verdict -> text.append(", ")
+                .forEach(verdict -> line.append(", ")
                         .append(verdict.getValue().asLong())
                         .append(' ')
                         .append(verdict.getKey()));
-        return text.append("; recovered ")
-                .append(body.path("recovered").asLong())
-                .append(", new discrepancies ")
-                .append(body.path("discrepanciesOpened").asLong())
-                .append(notOpened(body.path("notOpened").asLong()))
-                .toString();
-    }
-
-    private static String notOpened(long notOpened) {
-        return notOpened == 0
-                ? ""
-                : ", " + notOpened
-                        + " more NOT OPENED (discrepancies-max): check that the account's settings match the file";
-    }
-
-    private static String text(RunReport report) {
-        StringBuilder text = new StringBuilder(report.source() + " " + report.day() + ": ");
-        text.append(report.dryRun() ? "dry run" : report.isComplete() ? "complete" : "NOT COMPLETE");
-        Map<String, Long> rows = new TreeMap<>(report.rows());
-        rows.forEach(
-                (verdict, count) -> text.append(", ").append(count).append(' ').append(verdict));
-        text.append("; recovered ").append(report.recovered());
-        text.append(", new discrepancies ").append(report.opened()).append(notOpened(report.notOpened()));
-        for (CompletenessCertificate certificate : report.certificates()) {
-            text.append(System.lineSeparator()).append(CertificateText.of(certificate.json(), certificate.digest()));
-        }
-        return text.toString();
-    }
-
-    private static String json(RunReport report) throws JsonProcessingException {
-        ObjectMapper mapper = new ObjectMapper();
-        ObjectNode root = mapper.createObjectNode()
-                .put("account", report.source())
-                .put("day", report.day().toString())
-                .put("dryRun", report.dryRun())
-                .put("complete", report.isComplete());
-        ObjectNode rows = root.putObject("verdicts");
-        new TreeMap<>(report.rows()).forEach(rows::put);
-        root.put("recovered", report.recovered())
-                .put("pool", report.pool())
-                .put("discrepanciesOpened", report.opened())
-                .put("notOpened", report.notOpened());
-        ArrayNode certificates = root.putArray("certificates");
-        for (CompletenessCertificate certificate : report.certificates()) {
-            certificates
-                    .addObject()
-                    .put("digest", certificate.digest())
-                    .set("certificate", mapper.readTree(certificate.json()));
-        }
-        return root.toString();
+        line.append("; ")
+                .append(text.get(
+                        "run.counts",
+                        run.path("recovered").asLong(),
+                        run.path("discrepanciesOpened").asLong()));
+        long notOpened = run.path("notOpened").asLong();
+        return notOpened == 0 ? line.toString() : line + ", " + text.get("run.not-opened", notOpened);
     }
 }

@@ -45,7 +45,8 @@ final class ReconcileShowCommand implements Callable<Integer> {
         List<OpenDiscrepancy> found = new ArrayList<>();
         String after = "";
         do {
-            ApiAccess.Response page = api.get("/api/v1/discrepancies?status=open&status=in_work&limit=" + PAGE + after);
+            ApiAccess.Response page = api.get("/api/v1/discrepancies?status=open&status=in_work&"
+                    + ReconcileMixin.languageParameter() + "&limit=" + PAGE + after);
             if (!page.isSuccess()) {
                 return reconciling.handleResponse(page, _ -> Exit.OK);
             }

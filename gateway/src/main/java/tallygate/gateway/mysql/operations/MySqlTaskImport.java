@@ -60,6 +60,16 @@ public final class MySqlTaskImport implements TaskImport {
                     .add(afterId)
                     .add(window.lastId())
                     .update();
+            session.prepare("""
+                INSERT INTO task_import_mark (source, newest_at)
+                SELECT ?, COALESCE(CONVERT_TZ(MAX(l.created_at), ?, '+00:00'), UTC_TIMESTAMP(3)) FROM %s l WHERE l.id > ? AND l.id <= ?
+                    ON DUPLICATE KEY UPDATE newest_at = GREATEST(task_import_mark.newest_at, VALUES(newest_at))
+                """.formatted(table(origin)))
+                    .add(IdColumns.column(origin.source()))
+                    .add(origin.zone())
+                    .add(afterId)
+                    .add(window.lastId())
+                    .update();
             long lost = missing(session, origin, afterId, window.lastId());
             if (lost != 0) {
                 // A key other than the event id collided, or a status is invalid.

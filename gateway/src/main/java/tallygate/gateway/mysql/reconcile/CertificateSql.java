@@ -61,29 +61,21 @@ final class CertificateSql {
          GROUP BY row_kind, t.currency
         """;
 
-    static final String ROW_TOTALS = """
-        SELECT kind, currency, verdict, COUNT(*), SUM(gross_minor)
-          FROM statement_row FORCE INDEX (PRIMARY)
-         WHERE file_id = ? AND line > ? AND line <= ?
-         GROUP BY kind, currency, verdict
-        """;
-
     static final String SAVE = """
         INSERT INTO completeness_certificate (endpoint, source, bill_day, is_complete, body, digest)
         VALUES (?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE confirmed_at = UTC_TIMESTAMP(3)
         """;
 
-    static final String LAST = """
-        SELECT c.endpoint, c.source, c.bill_day, c.is_complete, c.body, LOWER(HEX(c.digest)), c.made_at
+    static final String LATEST = """
+        SELECT c.endpoint, c.source, c.bill_day, c.is_complete, c.body, LOWER(HEX(c.digest)) AS digest_hex, c.made_at, c.confirmed_at
           FROM completeness_certificate c
-         WHERE c.bill_day = ?
-           AND NOT EXISTS (SELECT 1 FROM completeness_certificate later
+         WHERE NOT EXISTS (SELECT 1 FROM completeness_certificate later
                             WHERE later.bill_day = c.bill_day AND later.endpoint = c.endpoint
-                              AND (later.confirmed_at > c.confirmed_at
-                                   OR later.confirmed_at = c.confirmed_at AND later.id > c.id))
-         ORDER BY c.endpoint
+                              AND (later.confirmed_at > c.confirmed_at OR later.confirmed_at = c.confirmed_at AND later.id > c.id))
         """;
+
+    static final String LAST = LATEST + " AND c.bill_day = ? ORDER BY c.endpoint";
 
     private CertificateSql() {}
 }

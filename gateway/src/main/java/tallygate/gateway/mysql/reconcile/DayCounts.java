@@ -4,11 +4,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -29,7 +27,7 @@ final class DayCounts {
 
     record Range(long after, long last) {}
 
-    private interface RowMapper<T> {
+    interface RowMapper<T> {
         T map(ResultSet row) throws SQLException;
     }
 
@@ -39,7 +37,12 @@ final class DayCounts {
 
     private DayCounts() {}
 
-    static DayTotals of(JdbcSession session, String source, LocalDate date, StatementFormat.Day day)
+    static DayTotals of(
+            JdbcSession session,
+            String source,
+            LocalDate date,
+            StatementFormat.Day day,
+            Map<StatementStore.StoredFile, List<DayTotals.RowTotal>> files)
             throws SQLException {
         List<DayTotals.TaskTotal> tasks = new ArrayList<>();
         List<DayTotals.Shifted> shifted = new ArrayList<>();
@@ -54,11 +57,9 @@ final class DayCounts {
         List<DayTotals.RowTotal> rows = new ArrayList<>();
         List<RowAccounting> imported = new ArrayList<>();
         List<String> unfinished = new ArrayList<>();
-        for (StatementStore.StoredFile file : StatementRows.files(session.prepare(StatementSql.FILES)
-                .add(IdColumns.column(source))
-                .add(date.toString()))) {
+        for (StatementStore.StoredFile file : files.keySet()) {
             if (file.isImportedTradeStatement()) {
-                List<DayTotals.RowTotal> ofFile = rows(session, file.id());
+                List<DayTotals.RowTotal> ofFile = files.getOrDefault(file, List.of());
                 rows.addAll(ofFile);
                 imported.add(RowAccounting.of(file, ofFile));
                 for (Range range : rowRanges(session, file.id())) {
@@ -70,38 +71,13 @@ final class DayCounts {
                 unfinished.add(file.name());
             }
         }
-        return new DayTotals(tasks, merged(rows), shifted, imported, unfinished);
-    }
-
-    static List<DayTotals.RowTotal> rows(JdbcSession session, long file) throws SQLException {
-        List<DayTotals.RowTotal> totals = new ArrayList<>();
-        for (Range range : rowRanges(session, file)) {
-            totals.addAll(list(
-                    session.prepare(CertificateSql.ROW_TOTALS)
-                            .add(file)
-                            .add(range.after())
-                            .add(range.last()),
-                    row -> new DayTotals.RowTotal(
-                            RowKind.of(row.getInt(1)),
-                            row.getString(2),
-                            row.getString(3),
-                            row.getLong(4),
-                            row.getLong(5))));
-        }
-        return merged(totals);
-    }
-
-    private static List<DayTotals.RowTotal> merged(List<DayTotals.RowTotal> totals) {
-        Map<DayTotals.RowTotal, DayTotals.RowTotal> groups =
-                new TreeMap<>(Comparator.comparing(DayTotals.RowTotal::kind)
-                        .thenComparing(DayTotals.RowTotal::currency)
-                        .thenComparing(DayTotals.RowTotal::result));
-        totals.forEach(total -> groups.merge(
-                total,
-                total,
-                (a, b) -> new DayTotals.RowTotal(
-                        a.kind(), a.currency(), a.result(), a.count() + b.count(), a.sumMinor() + b.sumMinor())));
-        return List.copyOf(groups.values());
+        return new DayTotals(
+                tasks,
+                DayTotals.RowTotal.merged(rows),
+                shifted,
+                imported,
+                unfinished,
+                files.keySet().stream().anyMatch(StatementStore.StoredFile::isStatementOfDay));
     }
 
     /** Task ids grow with time. A callback can arrive any time after its day, so the last range is open. */
@@ -110,7 +86,7 @@ final class DayCounts {
         return ranges(firstId, () -> session.prepare(CertificateSql.TASK_RANGE_END));
     }
 
-    private static List<Range> rowRanges(JdbcSession session, long file) throws SQLException {
+    static List<Range> rowRanges(JdbcSession session, long file) throws SQLException {
         return ranges(0, () -> session.prepare(CertificateSql.ROW_RANGE_END).add(file));
     }
 
@@ -149,7 +125,7 @@ final class DayCounts {
         return new DayTotals.Shifted(RowKind.of(row.getInt(1)).label(), row.getString(2), row.getLong(3));
     }
 
-    private static <T> List<T> list(Params params, RowMapper<T> mapper) throws SQLException {
+    static <T> List<T> list(Params params, RowMapper<T> mapper) throws SQLException {
         List<T> found = new ArrayList<>();
         try (ResultSet rows = params.query()) {
             while (rows.next()) {

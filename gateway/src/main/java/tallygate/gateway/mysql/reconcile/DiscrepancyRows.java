@@ -4,15 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.jdbc.Params;
 
 /** Maps {@code discrepancy} rows in the column order of {@link DiscrepancySql}. */
@@ -43,7 +46,10 @@ public final class DiscrepancyRows {
                         optional(row, 9),
                         optional(row, 10),
                         row.getString(11),
-                        row.getString(12)),
+                        row.getString(12),
+                        Optional.ofNullable(row.getString("bill_day")).map(LocalDate::parse),
+                        sentence(row),
+                        DiscrepancyFinding.Delivery.values()[row.getInt("delivery")]),
                 DiscrepancyStatus.of(row.getInt(13)),
                 row.getString(14),
                 row.getString(15),
@@ -53,6 +59,21 @@ public final class DiscrepancyRows {
                 Params.instant(row, 19),
                 Params.instant(row, 20),
                 instant(row, 21));
+    }
+
+    /** A node of an older version updates only the English detail, which then prevails. */
+    private static Sentence sentence(ResultSet row) throws SQLException {
+        String detail = row.getString("detail");
+        Sentence stored = Sentence.fromJson(Objects.requireNonNullElse(row.getString("sentence"), "{}"), detail);
+        return stored.english().startsWith(detail) ? stored : Sentence.verbatim(detail);
+    }
+
+    static String text(ResultSet row, String column) throws SQLException {
+        return new String(row.getBytes(column), StandardCharsets.UTF_8);
+    }
+
+    static OptionalLong optional(ResultSet row, String column) throws SQLException {
+        return optional(row, row.findColumn(column));
     }
 
     /** Text of a VARBINARY column that is not null. */

@@ -2,17 +2,18 @@ package tallygate.gateway.mysql.reconcile;
 
 /** SQL for the {@code discrepancy} table. */
 final class DiscrepancySql {
-    private static final String COLUMNS = """
+    static final String COLUMNS = """
         SELECT id, version, kind, source, reference, statement, task_id, biz_id, ours_minor, theirs_minor, currency,
-               detail, status, owner, note, resolution, resolved_by, opened_at, updated_at, seen_at, resolved_at
+               detail, status, owner, note, resolution, resolved_by, opened_at, updated_at, seen_at, resolved_at,
+               bill_day, sentence, delivery
           FROM discrepancy
         """;
 
     /** Affects one row if the discrepancy is new, otherwise none. */
     static final String INSERT = """
-        INSERT INTO discrepancy (kind, source, reference, statement, task_id, biz_id, ours_minor, theirs_minor, currency,
-                                 detail)
-        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+        INSERT INTO discrepancy (kind, source, reference, statement, task_id, biz_id, ours_minor, theirs_minor, currency, detail,
+                                 bill_day, sentence, delivery)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         ON DUPLICATE KEY UPDATE id = id
         """;
 
@@ -26,14 +27,15 @@ final class DiscrepancySql {
     static final String SEEN = """
         UPDATE discrepancy
            SET statement = ?, task_id = ?, ours_minor = ?, theirs_minor = ?, currency = ?, detail = ?,
-               seen_at = UTC_TIMESTAMP(3)
+               bill_day = COALESCE(?, bill_day), sentence = ?, delivery = GREATEST(?, IF(delivery = 2, 2, 0)), seen_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status <> 2
         """;
 
     static final String REOPEN_SEEN = """
         UPDATE discrepancy
            SET statement = ?, task_id = ?, ours_minor = ?, theirs_minor = ?, currency = ?, detail = ?,
-               seen_at = UTC_TIMESTAMP(3), status = 0, resolution = '', resolved_by = '', resolved_at = NULL,
+               bill_day = COALESCE(?, bill_day), sentence = ?, delivery = ?, seen_at = UTC_TIMESTAMP(3),
+               status = 0, resolution = '', resolved_by = '', resolved_at = NULL,
                version = version + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status = 2
         """;
@@ -52,7 +54,7 @@ final class DiscrepancySql {
 
     static final String RESOLVE = """
         UPDATE discrepancy
-           SET status = 2, resolution = ?, resolved_by = ?, resolved_at = UTC_TIMESTAMP(3), version = version + 1,
+           SET status = 2, delivery = LEAST(delivery, 1), resolution = ?, resolved_by = ?, resolved_at = UTC_TIMESTAMP(3), version = version + 1,
                updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status IN (0, 1)
         """;

@@ -2,18 +2,8 @@ package tallygate.gateway.mysql.reconcile;
 
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
-/** SQL for payouts and balance movements. */
+/** SQL for balance movements. */
 final class FundSql {
-    /** Sums each payout's rows. A payout can be checked only if its own row is present. */
-    static final String PAYOUT_GAPS = """
-        SELECT payout, net_currency, SUM(net), COALESCE(SUM(CASE WHEN kind = 6 THEN gross_minor END), 0), MIN(line),
-               COUNT(*) - COUNT(net)
-          FROM statement_row
-         WHERE source = ? AND bill_day = ? AND payout <> ''
-         GROUP BY payout, net_currency
-        HAVING SUM(kind = 6) > 0
-         ORDER BY payout, net_currency
-        """;
 
     static final MultiRowSql ADD = MultiRowSql.of("""
         INSERT INTO fund_row (file_id, line, source, bill_day, flow, business, order_no, kind, amount_minor, balance_minor,

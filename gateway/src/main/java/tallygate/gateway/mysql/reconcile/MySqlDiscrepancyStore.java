@@ -2,10 +2,12 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -68,7 +70,13 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
         return params.add(finding.oursMinor())
                 .add(finding.theirsMinor())
                 .add(finding.currency())
-                .add(TextColumns.truncate(finding.detail(), 1000));
+                .add(TextColumns.truncate(finding.detail(), 1000))
+                .addOrNull(finding.day().map(LocalDate::toString).orElse(null))
+                .addOrNull(
+                        finding.sentence().key().isEmpty() || finding.detail().length() > 1000
+                                ? null
+                                : finding.sentence().toJson().toString())
+                .add(finding.delivery().ordinal());
     }
 
     private static void seen(JdbcSession session, String sql, DiscrepancyRow row, DiscrepancyFinding finding)
@@ -195,6 +203,9 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
         List<String> conditions = new ArrayList<>(List.of("id < ?"));
         query.source().ifPresent(_ -> conditions.add("source = ?"));
         query.kind().ifPresent(_ -> conditions.add("kind = ?"));
+        query.order().ifPresent(_ -> conditions.add("biz_id = ?"));
+        query.from().ifPresent(_ -> conditions.add("COALESCE(bill_day, DATE(opened_at)) >= ?"));
+        query.through().ifPresent(_ -> conditions.add("COALESCE(bill_day, DATE(opened_at)) <= ?"));
         if (!query.statuses().isEmpty()) {
             // At most three enum codes, so there are only a few distinct statements.
             conditions.add(query.statuses().stream()
@@ -209,6 +220,13 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
             }
             if (query.kind().isPresent()) {
                 params.add(query.kind().get());
+            }
+            if (query.order().isPresent()) {
+                params.add(IdColumns.column(query.order().get()));
+            }
+            for (LocalDate day : Stream.concat(query.from().stream(), query.through().stream())
+                    .toList()) {
+                params.add(day.toString());
             }
             return DiscrepancyRows.read(params.add(query.limit()));
         });

@@ -22,7 +22,7 @@ import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** Stores balance movements and checks payouts. */
+/** Stores balance movements . */
 public final class MySqlFundStore implements FundStore {
     private final Transactor transactor;
 
@@ -43,30 +43,6 @@ public final class MySqlFundStore implements FundStore {
                 .add(row.settlement().balanceMinor().orElse(0))
                 .add(row.currency())
                 .add(row.occurredAt());
-    }
-
-    @Override
-    public List<PaidOut> payoutGaps(String source, LocalDate day) {
-        return transactor.run("payouts of a day", Transactor.Mode.READ, session -> {
-            List<PaidOut> found = new ArrayList<>();
-            try (ResultSet rows = session.prepare(FundSql.PAYOUT_GAPS)
-                    .add(IdColumns.column(source))
-                    .add(day.toString())
-                    .query()) {
-                while (rows.next()) {
-                    BigDecimal rest = rows.getBigDecimal(3);
-                    if (rest != null && rest.signum() != 0 && rows.getLong(6) == 0) {
-                        found.add(new PaidOut(
-                                DiscrepancyRows.text(rows, 1),
-                                rows.getString(2),
-                                rest,
-                                rows.getLong(4),
-                                rows.getLong(5)));
-                    }
-                }
-            }
-            return found;
-        });
     }
 
     @Override

@@ -5,11 +5,16 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,9 +29,11 @@ import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.DayTotals;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.RelatedMovements;
+import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -70,14 +77,9 @@ public final class MySqlStatementStore implements StatementStore {
             if (ahead.isEmpty()) {
                 return false;
             }
-            int fresh = insert(session, file, source, ahead);
-            if (fresh < ahead.size() && !file.isFund()) {
-                fresh += moveFromOtherDays(
-                        session,
-                        file,
-                        source,
-                        ahead.stream().filter(belongsToDay).toList());
-            }
+            int fresh = file.isFund()
+                    ? insertFundRows(session, file, source, ahead)
+                    : new StatementRowWriter(session, source, file).write(ahead, belongsToDay);
             int changed = session.prepare(StatementSql.ADDED)
                     .add(ahead.getLast().line())
                     .add(fresh)
@@ -93,18 +95,14 @@ public final class MySqlStatementStore implements StatementStore {
         });
     }
 
-    private static int insert(JdbcSession session, StoredFile file, String source, List<StatementRow> rows)
+    private static int insertFundRows(JdbcSession session, StoredFile file, String source, List<StatementRow> rows)
             throws SQLException {
         int inserted = 0;
         for (int from = 0; from < rows.size(); ) {
             int size = MultiRowSql.roundDown(rows.size() - from);
-            Params params = session.prepare((file.isFund() ? FundSql.ADD : StatementSql.ADD).exactly(size));
+            Params params = session.prepare(FundSql.ADD.exactly(size));
             for (StatementRow row : rows.subList(from, from + size)) {
-                if (file.isFund()) {
-                    MySqlFundStore.bind(params, file, source, row);
-                } else {
-                    StatementRows.bind(params, file, source, row);
-                }
+                MySqlFundStore.bind(params, file, source, row);
             }
             inserted += params.update();
             from += size;
@@ -112,26 +110,11 @@ public final class MySqlStatementStore implements StatementStore {
         return inserted;
     }
 
-    /** A row that was first imported under another day must count for its own, or that day could be complete without it. */
-    private static int moveFromOtherDays(JdbcSession session, StoredFile file, String source, List<StatementRow> rows)
-            throws SQLException {
-        int released = 0;
-        for (List<StatementRow> batch : RelatedMovementQueries.padded(rows)) {
-            Params params = session.prepare(StatementSql.RELEASE_FROM_OTHER_DAYS.exactly(batch.size()))
-                    .add(IdColumns.column(source))
-                    .add(file.day().toString());
-            for (StatementRow row : batch) {
-                params.add(StatementRows.key(row));
-            }
-            released += params.update();
-        }
-        return released == 0 ? 0 : insert(session, file, source, rows);
-    }
-
     @Override
     public void discard(StoredFile file) {
         transactor.run("discard statement", Transactor.Mode.AUTOCOMMIT, session -> {
             session.prepare(StatementSql.RESET_FILE).add(file.id()).update();
+            session.prepare(StatementSql.DELETE_TOTALS).add(file.id()).update();
             int deleted;
             do {
                 deleted = session.prepare(file.isFund() ? StatementSql.DELETE_FUND_ROWS : StatementSql.DELETE_ROWS)
@@ -144,7 +127,12 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public List<DayTotals.RowTotal> rowTotals(long file) {
-        return transactor.run("count statement rows", Transactor.Mode.READ, session -> DayCounts.rows(session, file));
+        return transactor.run(
+                "count statement rows",
+                Transactor.Mode.TRANSACTION,
+                session -> DayTotals.RowTotal.merged(FileTotals.of(session, file).stream()
+                        .map(RowGroup::total)
+                        .toList()));
     }
 
     @Override
@@ -187,21 +175,53 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public void finishImport(long file) {
-        transactor.run(
-                "end statement",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(StatementSql.END).add(file).update());
+    public void finishImport(Map<Long, Boolean> coversDayByFile) {
+        transactor.run("end statement", Transactor.Mode.TRANSACTION, session -> {
+            for (var file : new TreeMap<>(coversDayByFile).entrySet()) {
+                int covers = file.getValue() ? 1 : 0;
+                session.prepare(StatementSql.END)
+                        .add(covers)
+                        .add(file.getKey())
+                        .add(covers)
+                        .update();
+            }
+            return coversDayByFile.size();
+        });
     }
 
     @Override
-    public List<StoredFile> files(String source, LocalDate day) {
+    public List<StoredFile> files(String source, Period period) {
         return transactor.run(
                 "statement files",
                 Transactor.Mode.READ,
                 session -> StatementRows.files(session.prepare(StatementSql.FILES)
                         .add(IdColumns.column(source))
-                        .add(day.toString())));
+                        .add(period.first().toString())
+                        .add(period.last().toString())));
+    }
+
+    @Override
+    public List<StoredStatementRow> rowsNaming(String source, Collection<String> ids) {
+        return transactor.run("statement rows by id", Transactor.Mode.READ, session -> {
+            Set<StoredStatementRow> found = new TreeSet<>(Comparator.comparingLong(StoredStatementRow::file)
+                    .thenComparingLong(stored -> stored.row().line()));
+            for (MultiRowSql query : StatementSql.ROWS_NAMING) {
+                RelatedMovementQueries.forEachRow(
+                        session, query, source, ids, row -> found.add(StatementRows.stored(row)));
+            }
+            return List.copyOf(found);
+        });
+    }
+
+    @Override
+    public void markChargeback(StoredStatementRow row) {
+        transactor.run(
+                "mark chargeback",
+                Transactor.Mode.AUTOCOMMIT,
+                session -> session.prepare(StatementSql.MARK_CHARGEBACK)
+                        .add(row.file())
+                        .add(row.row().line())
+                        .update());
     }
 
     @Override
@@ -276,10 +296,16 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public void saveResults(List<RowResult> results) {
+        if (results.isEmpty()) {
+            return;
+        }
         transactor.run("save match results", Transactor.Mode.TRANSACTION, session -> {
             for (List<RowResult> ofFile : results.stream()
                     .collect(Collectors.groupingBy(RowResult::file))
                     .values()) {
+                session.prepare(StatementSql.OUTDATE_TOTALS)
+                        .add(ofFile.getFirst().file())
+                        .update();
                 for (List<RowResult> batch : RelatedMovementQueries.padded(ofFile)) {
                     Params params = session.prepare(StatementSql.SAVE_RESULTS.exactly(batch.size()));
                     for (RowResult row : batch) {
@@ -331,13 +357,19 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public int removeMatchedFromPool(String source) {
-        return transactor.run(
-                "unpool tasks",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(StatementSql.UNPOOL)
-                        .add(IdColumns.column(source))
-                        .update());
+    public Set<LocalDate> removeMatchedFromPool(String source) {
+        return transactor.run("unpool tasks", Transactor.Mode.AUTOCOMMIT, session -> {
+            Set<LocalDate> days = new TreeSet<>();
+            try (ResultSet rows = session.prepare(StatementSql.POOL_DAYS_MATCHED)
+                    .add(IdColumns.column(source))
+                    .query()) {
+                while (rows.next()) {
+                    days.add(LocalDate.parse(rows.getString("bill_day")));
+                }
+            }
+            session.prepare(StatementSql.UNPOOL).add(IdColumns.column(source)).update();
+            return days;
+        });
     }
 
     @Override
@@ -359,7 +391,12 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public DayTotals dayTotals(String source, LocalDate date, StatementFormat.Day day) {
-        return transactor.run("count a day", Transactor.Mode.READ, session -> DayCounts.of(session, source, date, day));
+        Map<StoredFile, List<DayTotals.RowTotal>> files = new LinkedHashMap<>();
+        files(source, date).stream()
+                .filter(file -> !file.isFund())
+                .forEach(file -> files.put(file, file.isImported() ? rowTotals(file.id()) : List.of()));
+        return transactor.run(
+                "count a day", Transactor.Mode.READ, session -> DayCounts.of(session, source, date, day, files));
     }
 
     @Override
@@ -379,22 +416,22 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public List<StoredCertificate> certificates(LocalDate day) {
-        return transactor.run("certificates", Transactor.Mode.READ, session -> {
-            List<StoredCertificate> found = new ArrayList<>();
-            try (ResultSet rows =
-                    session.prepare(CertificateSql.LAST).add(day.toString()).query()) {
-                while (rows.next()) {
-                    found.add(new StoredCertificate(
-                            rows.getString(1),
-                            DiscrepancyRows.text(rows, 2),
-                            LocalDate.parse(rows.getString(3)),
-                            rows.getInt(4) == 1,
-                            rows.getString(5),
-                            rows.getString(6),
-                            Params.instant(rows, 7)));
-                }
-            }
-            return found;
-        });
+        return transactor.run(
+                "certificates",
+                Transactor.Mode.READ,
+                session -> DayCounts.list(
+                        session.prepare(CertificateSql.LAST).add(day.toString()), MySqlStatementStore::certificate));
+    }
+
+    static StoredCertificate certificate(ResultSet row) throws SQLException {
+        return new StoredCertificate(
+                row.getString("endpoint"),
+                DiscrepancyRows.text(row, "source"),
+                LocalDate.parse(row.getString("bill_day")),
+                row.getBoolean("is_complete"),
+                row.getString("body"),
+                row.getString("digest_hex"),
+                Params.instant(row, row.findColumn("made_at")),
+                Params.instant(row, row.findColumn("confirmed_at")));
     }
 }

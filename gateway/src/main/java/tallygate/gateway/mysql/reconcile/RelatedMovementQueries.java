@@ -2,6 +2,8 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,7 +30,7 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 
 /** Loads what the account's other statement rows say about a batch of rows. */
 public final class RelatedMovementQueries {
-    private record Payment(String transaction, String original, String time, long amount, String currency) {
+    private record Payment(String transaction, String original, Instant time, long amount, String currency) {
         /** Partial captures share the id of their authorisation. */
         String id() {
             return original.isEmpty() ? transaction : original;
@@ -38,7 +40,12 @@ public final class RelatedMovementQueries {
     /** A row that refers to another as its original. */
     private record Dependent(RowKind kind, long amount, String transaction, String status) {}
 
-    private final Map<String, Set<Long>> amountsByMovement = new HashMap<>();
+    private record Listing(long amount, String refund, long file, long line) {}
+
+    /** No subscription bills more often than daily. */
+    private static final Duration RENEWAL = Duration.ofHours(20);
+
+    private final Map<String, List<Listing>> amountsByMovement = new HashMap<>();
     private final Map<String, List<Payment>> paymentsByOrder = new HashMap<>();
     private final Map<String, List<Dependent>> dependents = new HashMap<>();
 
@@ -52,9 +59,9 @@ public final class RelatedMovementQueries {
                 source,
                 rows.stream()
                         .map(StoredStatementRow::row)
-                        .filter(row -> row.kind().isPaymentOrRefund())
+                        .filter(row -> row.kind().isPaymentOrRefund() || row.kind() == RowKind.REVERSED)
                         .toList());
-        return rows.stream().map(stored -> queries.related(stored.row())).toList();
+        return rows.stream().map(stored -> queries.related(stored)).toList();
     }
 
     private void load(JdbcSession session, String source, List<StatementRow> rows) throws SQLException {
@@ -72,13 +79,17 @@ public final class RelatedMovementQueries {
                 source,
                 ids,
                 row -> amountsByMovement
-                        .computeIfAbsent(row.getInt(2) + ":" + DiscrepancyRows.text(row, 1), _ -> new HashSet<>())
-                        .add(row.getLong(3)));
+                        .computeIfAbsent(row.getInt(2) + ":" + DiscrepancyRows.text(row, 1), _ -> new ArrayList<>())
+                        .add(new Listing(
+                                row.getLong(3),
+                                DiscrepancyRows.text(row, "refund_no"),
+                                row.getLong("file_id"),
+                                row.getLong("line"))));
         forEachRow(session, StatementSql.PAYMENTS, source, orders, row -> {
             Payment payment = new Payment(
                     DiscrepancyRows.text(row, 2),
                     DiscrepancyRows.text(row, 3),
-                    row.getString(4),
+                    Params.instant(row, 4),
                     row.getLong(5),
                     row.getString(6));
             paymentsByOrder
@@ -106,7 +117,8 @@ public final class RelatedMovementQueries {
                         RowKind.of(row.getInt(2)), row.getLong(3), DiscrepancyRows.text(row, 4), row.getString(5)));
     }
 
-    private RelatedMovements related(StatementRow row) {
+    private RelatedMovements related(StoredStatementRow stored) {
+        StatementRow row = stored.row();
         RowIds ids = row.ids();
         List<Payment> ofOrder = paymentsByOrder.getOrDefault(ids.order(), List.of());
         long orderTotal = ofOrder.stream()
@@ -118,18 +130,43 @@ public final class RelatedMovementQueries {
                 : isReversed(ids.transaction(), ids.original(), row.grossMinor());
         long captured = sum(ids.original(), RowKind.PAY);
         return new RelatedMovements(
-                amounts(row.kind(), ids.transaction())
-                        .filter(amount -> amount != row.grossMinor())
-                        .findFirst(),
+                otherAmount(stored),
                 ofOrder.stream()
+                        .filter(payment -> !row.details().isRecurring()
+                                || Duration.between(payment.time(), row.occurredAt())
+                                                .abs()
+                                                .compareTo(RENEWAL)
+                                        < 0)
                         .min(Comparator.comparing(Payment::time).thenComparing(Payment::id))
                         .map(Payment::id)
                         .orElse(""),
                 captured > 0
                         ? OptionalLong.of(captured)
-                        : amounts(RowKind.PAY, ids.original()).max(),
+                        : amounts(
+                                        RowKind.PAY,
+                                        ids.original().isEmpty() && row.kind() == RowKind.REFUND
+                                                ? ids.transaction()
+                                                : ids.original())
+                                .max(),
                 refunded(ids.original()),
                 new RelatedMovements.Parts(sum(ids.transaction(), RowKind.NOT_CAPTURED), captured, orderTotal, undone));
+    }
+
+    /** A payment has one row. Refunds that are listed under the id of their payment are separate movements. */
+    private OptionalLong otherAmount(StoredStatementRow stored) {
+        StatementRow row = stored.row();
+        if (row.kind() == RowKind.REFUND
+                && amounts(RowKind.PAY, row.ids().transaction()).findAny().isPresent()) {
+            return OptionalLong.empty();
+        }
+        return amountsByMovement
+                .getOrDefault(row.kind().code() + ":" + row.ids().transaction(), List.of())
+                .stream()
+                .filter(other -> row.kind() == RowKind.PAY
+                        || other.refund().equals(row.ids().refund()))
+                .filter(other -> other.file() != stored.file() || other.line() != row.line())
+                .mapToLong(Listing::amount)
+                .findFirst();
     }
 
     /** Without the refunds that failed. */
@@ -150,8 +187,8 @@ public final class RelatedMovementQueries {
     }
 
     private LongStream amounts(RowKind kind, String transaction) {
-        return amountsByMovement.getOrDefault(kind.code() + ":" + transaction, Set.of()).stream()
-                .mapToLong(Long::longValue);
+        return amountsByMovement.getOrDefault(kind.code() + ":" + transaction, List.of()).stream()
+                .mapToLong(Listing::amount);
     }
 
     private Stream<Dependent> dependents(String original, RowKind kind) {

@@ -1,12 +1,14 @@
 package tallygate.gateway.mysql.reconcile;
 
+import java.util.List;
+import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.reconcile.statement.RowKind;
 
 /** SQL for statement files, their rows and the pool of unmatched tasks. */
 public final class StatementSql {
     private static final String FILE_COLUMNS = """
-        SELECT id, format, file_name, bill_day, status, lines_done, rows_new, rows_known
-          FROM statement_file
+        SELECT id, format, file_name, bill_day, status, lines_done, rows_new, rows_known, covers_day, ended_at FROM statement_file
         """;
 
     static final String BEGIN = """
@@ -17,39 +19,56 @@ public final class StatementSql {
 
     static final String FILE = FILE_COLUMNS + " WHERE source = ? AND sha256 = ? AND bill_day = ?";
 
-    static final String FILES = FILE_COLUMNS + " WHERE source = ? AND bill_day = ? AND status <> 2 ORDER BY id";
+    static final String FILES =
+            FILE_COLUMNS + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> 2 ORDER BY bill_day, id";
 
     /** Serialises concurrent imports of one file. */
     static final String LOCK_FILE = "SELECT lines_done FROM statement_file WHERE id = ? AND status <> 2 FOR UPDATE";
 
     static final String ADDED = """
         UPDATE statement_file
-           SET lines_done = ?, rows_new = rows_new + ?, rows_known = rows_known + ?
+           SET is_summed = 0, lines_done = ?, rows_new = rows_new + ?, rows_known = rows_known + ?
          WHERE id = ? AND lines_done = ?
         """;
 
+    /** A repeated import can show that the file covers its day after all, for example once the day has ended. */
     static final String END = """
-        UPDATE statement_file
-           SET status = 1, ended_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = 0
+        UPDATE statement_file SET covers_day = ?, status = 1, ended_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND (status = 0 OR status = 1 AND covers_day < ?)
         """;
 
-    static final MultiRowSql ADD =
-            MultiRowSql.of("""
+    static final String OUTDATE_TOTALS = "UPDATE statement_file SET is_summed = 0 WHERE id = ?";
+
+    static final String MARK_CHARGEBACK =
+            "UPDATE statement_row SET kind = " + RowKind.CHARGEBACK.code() + " WHERE file_id = ? AND line = ?";
+
+    static final MultiRowSql ADD = MultiRowSql.of("""
                 INSERT INTO statement_row (file_id, line, source, bill_day, row_key, kind, txn, original, order_no, refund_no,
-                                           effects, gross_minor, currency, fee, fee_currency, word, occurred_at, net, net_currency, payout, refunded_minor)
-                VALUES (…)
+                                           effects, gross_minor, currency, fee, fee_currency, word, occurred_at, net, net_currency, payout, refunded_minor,
+                                   movement, disputed_minor, is_recurring, balance_minor, verdict, task_id)
+        VALUES (…)
                 ON DUPLICATE KEY UPDATE line = line
-                """, "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
+        """, "(?" + ", ?".repeat(26) + ")");
 
-    static final String ROWS = """
-        SELECT r.file_id, r.line, r.kind, r.txn, r.original, r.order_no, r.refund_no, r.effects, r.gross_minor, r.currency,
-               r.fee, r.fee_currency, r.word, r.occurred_at, r.net, r.net_currency, r.payout, r.refunded_minor
-          FROM statement_row r FORCE INDEX (k_day)
-         WHERE r.source = ? AND r.bill_day = ? AND (r.file_id > ? OR r.file_id = ? AND r.line > ?)
-         ORDER BY r.file_id, r.line
-         LIMIT ?
+    static final String ROW_COLUMNS = """
+        SELECT r.file_id, r.line, r.bill_day, r.row_key, r.kind, r.txn, r.original, r.order_no, r.refund_no, r.effects, r.gross_minor,
+               r.currency, r.fee, r.fee_currency, r.word, r.occurred_at, r.net, r.net_currency, r.payout, r.refunded_minor,
+               r.movement, r.disputed_minor, r.is_recurring, r.balance_minor, r.verdict, r.task_id
+          FROM statement_row r
         """;
+
+    static final String ROWS = ROW_COLUMNS + """
+         FORCE INDEX (k_day)
+         WHERE r.source = ? AND r.bill_day = ? AND (r.file_id > ? OR r.file_id = ? AND r.line > ?)
+         ORDER BY r.file_id, r.line LIMIT ?
+        """;
+
+    static final List<MultiRowSql> ROWS_NAMING = Stream.of(
+                    "(k_txn) WHERE r.source = ? AND r.txn",
+                    "(k_original) WHERE r.source = ? AND r.original",
+                    "(k_order) WHERE r.source = ? AND r.order_no")
+            .map(condition -> MultiRowSql.of(ROW_COLUMNS + " FORCE INDEX " + condition + " IN ((…)) LIMIT 5000", "?"))
+            .toList();
 
     private static final String TASK_COLUMNS = """
         SELECT t.id, t.endpoint, t.biz_id, t.effect_key, t.provider_txn_id, t.amount_minor, t.currency, t.status,
@@ -71,14 +90,12 @@ public final class StatementSql {
         """ + CertificateSql.IN_DAY_SUMS;
 
     public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of("""
-        SELECT txn, kind, gross_minor
-          FROM statement_row FORCE INDEX (k_txn)
+        SELECT txn, kind, gross_minor, refund_no, file_id, line FROM statement_row FORCE INDEX (k_txn)
          WHERE source = ? AND kind IN (0, 1) AND txn IN ((…))
         """, "?");
 
     public static final MultiRowSql PAYMENTS = MultiRowSql.of("""
-        SELECT order_no, txn, original, occurred_at, gross_minor, currency
-          FROM statement_row FORCE INDEX (k_order)
+        SELECT order_no, txn, original, occurred_at, gross_minor, currency FROM statement_row FORCE INDEX (k_order)
          WHERE source = ? AND kind = 0 AND order_no IN ((…))
         """, "?");
 
@@ -89,16 +106,14 @@ public final class StatementSql {
          WHERE source = ? AND original IN ((…))
         """, "?");
 
-    static final MultiRowSql RELEASE_FROM_OTHER_DAYS = MultiRowSql.of("""
-        DELETE r FROM statement_row r FORCE INDEX (uk_movement)
-         WHERE r.source = ? AND r.bill_day <> ? AND r.row_key IN ((…))
-        """, "?");
-
     /** While its rows are being removed, a file counts as an unfinished import. */
     static final String RESET_FILE =
-            "UPDATE statement_file SET status = 0, lines_done = 0, rows_new = 0, rows_known = 0 WHERE id = ?";
+            "UPDATE statement_file SET status = 0, is_summed = 0, lines_done = 0, rows_new = 0, rows_known = 0 WHERE"
+                    + " id = ?";
 
     static final String DELETE_ROWS = "DELETE FROM statement_row WHERE file_id = ? ORDER BY line LIMIT 2000";
+    static final String DELETE_TOTALS = "DELETE FROM statement_total WHERE file_id = ?";
+
     static final String DELETE_FUND_ROWS = "DELETE FROM fund_row WHERE file_id = ? ORDER BY line LIMIT 2000";
 
     /** Status 2 is replaced. The digest is changed so that the same bytes can be imported again. */
@@ -124,6 +139,11 @@ public final class StatementSql {
         ON DUPLICATE KEY UPDATE task_id = task_id
         """, "(?, ?, ?)");
 
+    static final String POOL_DAYS_MATCHED = """
+        SELECT DISTINCT p.bill_day FROM statement_pool p STRAIGHT_JOIN statement_row r FORCE INDEX (k_task) ON r.task_id = p.task_id
+         WHERE p.source = ?
+        """;
+
     static final String UNPOOL = """
         DELETE p FROM statement_pool p
           STRAIGHT_JOIN statement_row r FORCE INDEX (k_task) ON r.task_id = p.task_id
@@ -134,7 +154,7 @@ public final class StatementSql {
         SELECT t.id, t.endpoint, t.biz_id, t.effect_key, t.provider_txn_id, t.amount_minor, t.currency, t.status,
                t.wait_reason, t.overlong, p.bill_day,
                (SELECT COUNT(DISTINCT f.bill_day) FROM statement_file f
-                 WHERE f.source = p.source AND f.status = 1 AND f.bill_day >= p.bill_day
+                 WHERE f.source = p.source AND f.status = 1 AND f.covers_day = 1 AND f.bill_day >= p.bill_day
                    AND f.format NOT LIKE '%-fund')
           FROM statement_pool p
           JOIN async_task t ON t.id = p.task_id

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Adyen's settlement details report. It covers a payout batch rather than a day, in major units. */
 final class AdyenSettlementParser extends FlatReportParser {
@@ -41,7 +42,7 @@ final class AdyenSettlementParser extends FlatReportParser {
         RowKind kind = kind(cells.keyword("Type"));
         if ((debit != 0 && credit != 0)
                 || (kind.isPaymentOrRefund() && !cells.has(debitColumn) && !cells.has(creditColumn))) {
-            throw new BadRowException("exactly one of " + debitColumn + " and " + creditColumn + " must be filled");
+            throw new BadRowException(Sentence.of("file.debit-or-credit", debitColumn, creditColumn));
         }
         String netCurrency = cells.has("Net Currency") ? cells.currency("Net Currency") : "";
         Settlement settlement = settlement(cells, netCurrency);

@@ -1,5 +1,7 @@
 package tallygate.gateway.reconcile.statement;
 
+import tallygate.gateway.discrepancy.Sentence;
+
 /** Alipay's account bill (账务明细). Fees are separate rows under the trade number. Debits may be signed or unsigned. */
 final class AlipayFundParser extends AlipayParser {
     AlipayFundParser(Columns header) throws BadStatementException {
@@ -11,7 +13,7 @@ final class AlipayFundParser extends AlipayParser {
         long credit = cells.minorOrZero("收入金额(+元)", CNY);
         long debit = Math.abs(cells.minorOrZero("支出金额(-元)", CNY));
         if (credit < 0 || (credit != 0 && debit != 0)) {
-            throw cells.invalid("收入金额(+元)", "a row is either a positive credit or a debit");
+            throw cells.invalid("收入金额(+元)", Sentence.of("file.credit-or-debit"));
         }
         add(debit > 0 ? "支出" : "收入", credit - debit);
         return FundRows.row(

@@ -2,16 +2,20 @@ package tallygate.gateway.reconcile.statement;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** The layout of Alipay's bills. Lines that start with {@code #} state the account, the period, the end and the totals. */
 abstract class AlipayParser implements ReportParser {
     static final String CNY = "CNY";
     private static final Pattern ACCOUNT = Pattern.compile("#账号[：:]\\[(\\d+)]");
     private static final Pattern START = Pattern.compile("#起始日期[：:]\\[([^]]+)]");
+    private static final Pattern END = Pattern.compile("终止日期[：:]\\[([^]]+)]");
     private static final Pattern TOTAL = Pattern.compile("#(交易|退款|收入|支出)合计[：:](\\d{1,12})笔[^共]*共(-?[\\d.,]+)元");
 
     private final Map<String, Long> counts = new HashMap<>();
@@ -48,7 +52,7 @@ abstract class AlipayParser implements ReportParser {
             counts.clear();
             sums.clear();
         } else {
-            throw new BadRowException("unexpected text after the end mark; import each bill as its own file");
+            throw new BadRowException(Sentence.of("file.after-end-mark"));
         }
     }
 
@@ -62,13 +66,8 @@ abstract class AlipayParser implements ReportParser {
             expected.requireMerchant(account.group(1).replaceFirst("(?<=\\d{16})0156$", ""));
         }
         Matcher start = START.matcher(line);
-        if (start.find()
-                && !cells.context()
-                        .times()
-                        .parse(start.group(1), TimeZones.BEIJING)
-                        .toLocalDate()
-                        .equals(expected.day())) {
-            throw new BadRowException("起始日期 is '" + start.group(1) + "': not on the statement day " + expected.day());
+        if (start.find()) {
+            period(cells.context(), start.group(1), END.matcher(line));
         }
         Matcher total = TOTAL.matcher(line);
         if (total.find()) {
@@ -76,8 +75,8 @@ abstract class AlipayParser implements ReportParser {
             BigDecimal sum = BigDecimal.valueOf(sums.getOrDefault(total.group(1), 0L), 2);
             BigDecimal stated = new NumberParser(Notation.Decimal.POINT).parse(total.group(3), CNY);
             if (count != Long.parseLong(total.group(2)) || stated.abs().compareTo(sum.abs()) != 0) {
-                throw new BadRowException(total.group(1) + "合计 states " + total.group(2) + " rows and " + stated
-                        + ", but " + count + " rows sum to " + sum);
+                throw new BadRowException(
+                        Sentence.of("file.alipay-total", total.group(1), total.group(2), stated, count, sum));
             }
         }
     }
@@ -85,7 +84,25 @@ abstract class AlipayParser implements ReportParser {
     @Override
     public final void finish() throws BadStatementException {
         if (!ended) {
-            throw new BadStatementException("the bill ends without its end mark: it is cut off; download it again");
+            throw new BadStatementException(Sentence.of("file.no-end-mark"));
         }
+    }
+
+    /** A bill ends at midnight after its last day, or a second before. */
+    private static void period(ReadContext context, String start, Matcher end) throws BadRowException {
+        LocalDate first = context.times().parse(start, TimeZones.BEIJING).toLocalDate();
+        LocalDate last = end.find()
+                ? context.times()
+                        .parse(end.group(1), TimeZones.BEIJING)
+                        .minusSeconds(1)
+                        .toLocalDate()
+                : first;
+        Period stated = new Period(first, last.isBefore(first) ? first : last);
+        Optional<Period> expected = context.expected().period();
+        if (expected.isPresent() && !expected.get().overlaps(stated)) {
+            throw new BadRowException(
+                    Sentence.of("file.start-date", start, expected.get().sentence()));
+        }
+        context.state(stated);
     }
 }

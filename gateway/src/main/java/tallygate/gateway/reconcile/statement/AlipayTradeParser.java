@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
 import java.util.List;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Alipay's trade bill (业务明细). Amounts are yuan; refunds and charged fees are negative. */
 final class AlipayTradeParser extends AlipayParser {
@@ -15,13 +16,13 @@ final class AlipayTradeParser extends AlipayParser {
         RowKind kind = switch (type) {
             case "交易" -> RowKind.PAY;
             case "退款" -> RowKind.REFUND;
-            default -> throw cells.invalid("业务类型", "expected 交易 or 退款");
+            default -> throw cells.invalid("业务类型", Sentence.of("file.alipay-type"));
         };
         long received = cells.minor("商家实收(元)", CNY);
         add(type, received);
         long amount = cells.minor("订单金额(元)", CNY);
         if (kind == RowKind.PAY && amount < 0) {
-            throw cells.invalid("订单金额(元)", "a payment must not be negative");
+            throw cells.invalid("订单金额(元)", Sentence.of("file.negative-payment"));
         }
         BigDecimal fee = cells.decimalOrZero("服务费(元)", CNY).negate();
         return new StatementRow(

@@ -19,6 +19,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Unpacks one upload within the size limits. Gzip, zip and xlsx are recognised by content, never by name. */
 final class Archives {
@@ -40,7 +41,7 @@ final class Archives {
         void sheet(String name, TableReader table) throws IOException;
 
         /** @param type such as "a PDF document" */
-        void unsupported(String name, String type) throws IOException;
+        void unsupported(String name, Sentence type) throws IOException;
     }
 
     private final StatementLimits limits;
@@ -62,12 +63,9 @@ final class Archives {
         try {
             archives.visit("", archives.upload, 0);
         } catch (EOFException e) {
-            throw new BadStatementException("the file is cut off; download it again", e);
+            throw new BadStatementException(Sentence.of("file.cut-off"), e);
         } catch (ZipException e) {
-            throw new BadStatementException(
-                    "the archive is cut off, damaged or encrypted (" + e.getMessage()
-                            + "); download it again, or unpack it first",
-                    e);
+            throw new BadStatementException(Sentence.of("file.archive-damaged", String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -81,15 +79,14 @@ final class Archives {
 
     private void visit(String name, InputStream raw, int depth) throws IOException {
         if (depth > MAX_DEPTH) {
-            throw new BadStatementException(
-                    "archives are nested more than " + MAX_DEPTH + " deep; unpack the file first");
+            throw new BadStatementException(Sentence.of("file.archive-nested", MAX_DEPTH));
         }
         BufferedInputStream content = new BufferedInputStream(limited(raw), BUFFER);
         switch (signature(content)) {
             case "504b0304" -> unzip(name, content, depth);
-            case "25504446" -> visitor.unsupported(name, "a PDF document");
-            case "d0cf11e0" -> visitor.unsupported(name, "an xls or password-protected Excel workbook");
-            case "52617221", "377abcaf" -> visitor.unsupported(name, "a RAR or 7z archive");
+            case "25504446" -> visitor.unsupported(name, Sentence.of("file.pdf"));
+            case "d0cf11e0" -> visitor.unsupported(name, Sentence.of("file.xls"));
+            case "52617221", "377abcaf" -> visitor.unsupported(name, Sentence.of("file.rar"));
             case String start
             when start.startsWith("1f8b") -> visit(name, new GZIPInputStream(content, BUFFER), depth + 1);
             default -> visitor.text(name, content);
@@ -102,12 +99,10 @@ final class Archives {
         return new MeteredStream(in, bytes -> {
             unpackedBytes += bytes;
             if (unpackedBytes > limits.unpackedBytesMax()) {
-                throw new BadStatementException(
-                        "the file unpacks to more than " + limits.unpackedBytesMax() + " bytes");
+                throw new BadStatementException(Sentence.of("file.too-large", limits.unpackedBytesMax()));
             }
             if (unpackedBytes > RATIO_FREE_BYTES && unpackedBytes / limits.ratioMax() > upload.count()) {
-                throw new BadStatementException("the file unpacks to more than " + limits.ratioMax()
-                        + " times its size and may be a decompression bomb");
+                throw new BadStatementException(Sentence.of("file.bomb", limits.ratioMax()));
             }
         });
     }
@@ -124,7 +119,7 @@ final class Archives {
                     throw tooManyFiles();
                 }
                 if (zip.getEntry("META-INF/manifest.xml") != null) {
-                    visitor.unsupported(name, "an OpenDocument spreadsheet");
+                    visitor.unsupported(name, Sentence.of("file.ods"));
                     return;
                 }
                 boolean isWorkbook = zip.getEntry("[Content_Types].xml") != null;
@@ -171,14 +166,14 @@ final class Archives {
             String xml = new String(block, StandardCharsets.ISO_8859_1);
             held = isSheet && (xml.contains("<row") || xml.contains("<x:row")) ? 0 : held + block.length;
             if (held > max) {
-                throw new BadStatementException((isSheet ? "a row of " : "") + name
-                        + " in the xlsx workbook unpacks to more than " + (max >> 20) + " MiB; use a CSV export");
+                throw new BadStatementException(
+                        Sentence.of(isSheet ? "file.workbook-row" : "file.workbook-part", name, max >> 20));
             }
         }
     }
 
     private BadStatementException tooManyFiles() {
-        return new BadStatementException("the zip has more than " + limits.membersMax() + " files");
+        return new BadStatementException(Sentence.of("file.too-many-files", limits.membersMax()));
     }
 
     /** Many archivers write UTF-8 or GBK names without saying so. */

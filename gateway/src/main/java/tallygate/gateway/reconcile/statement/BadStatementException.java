@@ -1,17 +1,26 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.io.IOException;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** A refused file, of which nothing is imported. The message says where and why, and holds no payer data. */
 public sealed class BadStatementException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    public BadStatementException(String message) {
-        super(message);
+    private final transient Sentence reason;
+
+    public BadStatementException(Sentence reason) {
+        super(reason.english());
+        this.reason = reason;
     }
 
-    public BadStatementException(String message, Throwable cause) {
-        super(message, cause);
+    public BadStatementException(Sentence reason, Throwable cause) {
+        super(reason.english(), cause);
+        this.reason = reason;
+    }
+
+    public Sentence reason() {
+        return reason;
     }
 
     /** Early rows were ambiguous, but later ones showed the file's notation. Reading again with it may succeed. */
@@ -19,8 +28,8 @@ public sealed class BadStatementException extends IOException {
         private static final long serialVersionUID = 1L;
         private final transient Notation notation;
 
-        NotationFoundException(String message, Notation notation) {
-            super(message);
+        NotationFoundException(Sentence reason, Notation notation) {
+            super(reason);
             this.notation = notation;
         }
 

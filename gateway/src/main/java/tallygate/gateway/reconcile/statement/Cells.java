@@ -5,10 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** The typed values of one row. Every error names the column and the value. */
 record Cells(Columns columns, TableReader.Row row, ReadContext context) {
@@ -39,7 +42,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     String id(String column) throws BadRowException {
         String id = text(column);
         if (DAMAGED_ID.matcher(id).matches()) {
-            throw invalid(column, "a spreadsheet has rewritten this id; import the original download");
+            throw invalid(column, Sentence.of("file.id-rewritten"));
         }
         return Normalizer.normalize(id, Normalizer.Form.NFC);
     }
@@ -48,14 +51,14 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     String key(String column) throws BadRowException {
         String id = id(column);
         if (id.indexOf('\n') >= 0 || id.getBytes(StandardCharsets.UTF_8).length > MAX_ID_BYTES) {
-            throw invalid(column, "an id must be one line of at most " + MAX_ID_BYTES + " bytes");
+            throw invalid(column, Sentence.of("file.id-too-long", MAX_ID_BYTES));
         }
         return id;
     }
 
     String requiredKey(String column) throws BadRowException {
         if (!has(column)) {
-            throw new BadRowException(column + " is empty");
+            throw new BadRowException(Sentence.of("file.empty", column));
         }
         return key(column);
     }
@@ -100,7 +103,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         try {
             return major.movePointRight(NumberParser.decimals(currency)).longValueExact();
         } catch (ArithmeticException _) {
-            throw invalid(column, "not a whole number of minor units of " + currency);
+            throw invalid(column, Sentence.of("file.fraction", currency));
         }
     }
 
@@ -109,12 +112,21 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         return parse(column, text -> context.observe(context.times().parse(text, zone)));
     }
 
-    /** A Beijing time that must lie on the statement day. */
+    /** A date and a time of day in separate columns. */
+    Instant time(String dateColumn, String clockColumn, ZoneId zone) throws BadRowException {
+        LocalTime clock = parse(clockColumn, TimeParser::clock);
+        return parse(
+                dateColumn,
+                text -> context.observe(context.times().parse(text, zone).with(clock)));
+    }
+
+    /** A Beijing time that must lie in the expected period. */
     Instant timeOnDay(String column) throws BadRowException {
         Instant time = time(column, TimeZones.BEIJING);
-        LocalDate day = context.expected().day();
-        if (!LocalDate.ofInstant(time, TimeZones.BEIJING).equals(day)) {
-            throw invalid(column, "not on the statement day " + day);
+        LocalDate day = LocalDate.ofInstant(time, TimeZones.BEIJING);
+        Optional<Period> period = context.expected().period();
+        if (period.isPresent() && !period.get().contains(day)) {
+            throw invalid(column, Sentence.of("file.other-day", period.get().sentence()));
         }
         return time;
     }
@@ -126,7 +138,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     /** Checks a control total, if the row has it. */
     void requireTotal(String column, BigDecimal actual) throws BadRowException {
         if (columns.has(column) && decimal(column, "").compareTo(actual) != 0) {
-            throw invalid(column, "the rows sum to " + actual.toPlainString());
+            throw invalid(column, Sentence.of("file.control-total", actual.toPlainString()));
         }
     }
 
@@ -134,7 +146,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         List<String> fields = row.fields();
         if (fields.size() < columns.count()
                 || !fields.subList(columns.count(), fields.size()).stream().allMatch(String::isEmpty)) {
-            throw new BadRowException("has " + fields.size() + " fields, the header has " + columns.count());
+            throw new BadRowException(Sentence.of("file.width", fields.size(), columns.count()));
         }
     }
 
@@ -147,16 +159,16 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         try {
             return parser.parse(text);
         } catch (BadRowException e) {
-            throw new BadRowException(describe(column) + e.getMessage(), e.isAmbiguous());
+            throw new BadRowException(describe(column, e.reason()), e.isAmbiguous());
         }
     }
 
-    BadRowException invalid(String column, String reason) throws BadRowException {
-        return new BadRowException(describe(column) + reason);
+    BadRowException invalid(String column, Sentence reason) throws BadRowException {
+        return new BadRowException(describe(column, reason));
     }
 
-    private String describe(String column) throws BadRowException {
+    private Sentence describe(String column, Sentence reason) throws BadRowException {
         String text = text(column).replaceAll("\\p{Cntrl}", " ");
-        return column + " is '" + (text.length() <= 40 ? text : text.substring(0, 40) + "…") + "': ";
+        return Sentence.of("file.value", column, text.length() <= 40 ? text : text.substring(0, 40) + "…", reason);
     }
 }

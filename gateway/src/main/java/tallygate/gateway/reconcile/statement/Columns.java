@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** A header. Providers reorder their columns, so they are found by name, ignoring case, spacing and character width. */
 final class Columns {
@@ -49,7 +50,7 @@ final class Columns {
     int index(String name) throws BadRowException {
         int index = find(name);
         if (index == DUPLICATE) {
-            throw new BadRowException("the header has the column '" + name + "' twice; remove one");
+            throw new BadRowException(Sentence.of("file.column-twice", name));
         }
         return index;
     }
@@ -75,8 +76,7 @@ final class Columns {
     void require(String... all) throws BadStatementException {
         List<String> missing = Stream.of(all).filter(name -> !has(name)).toList();
         if (!missing.isEmpty()) {
-            throw new BadStatementException(
-                    "the header lacks the columns " + missing + "; export the report with them");
+            throw new BadStatementException(Sentence.of("file.columns-missing", missing));
         }
     }
 

@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** A table whose columns the operator has mapped. */
 final class CustomTableParser extends FlatReportParser {
@@ -36,7 +38,7 @@ final class CustomTableParser extends FlatReportParser {
                     ? DateTimeFormatter.ISO_DATE_TIME
                     : DateTimeFormatter.ofPattern(mapping.timePattern(), Locale.ENGLISH);
         } catch (IllegalArgumentException e) {
-            throw new BadStatementException("the account's csv.time-format is invalid: " + e.getMessage(), e);
+            throw new BadStatementException(Sentence.of("file.time-format", String.valueOf(e.getMessage())), e);
         }
         context.requireDayCovered(MAX_DAYS_LATE);
     }
@@ -51,14 +53,32 @@ final class CustomTableParser extends FlatReportParser {
                         ? cells.currency(mapping.column("currency"))
                         : mapping.currency().toUpperCase(Locale.ROOT);
         long amount = cells.toMinor(amountColumn, major(cells, "amount", currency), currency);
-        RowKind kind = kind(cells, amount);
-        String id = cells.requiredKey(mapping.column("transaction"));
+        boolean isUndated = !cells.has(timeColumn);
+        // Providers list withheld fees without an id or a date.
+        boolean isFee = isUndated && amount < 0 && !cells.has(mapping.column("transaction"));
+        RowKind kind = isFee ? RowKind.FEE : kind(cells, amount);
+        String payout = cells.id(mapping.column("payout"));
+        Instant time = isFee
+                ? cells.context().undated()
+                : cells.parse(timeColumn, text -> cells.context().observe(time(text, cells.context())));
+        String id = kind.isNonPayment() && !cells.has(mapping.column("transaction"))
+                ? derivedId(cells, payout + ":" + time + ":" + amount)
+                : cells.requiredKey(mapping.column("transaction"));
         List<String> effects = switch (kind) {
             case PAY -> List.of("paid:" + id, "captured:" + id);
-            case REFUND -> List.of("refunded:" + id);
+            // The sign alone does not tell a refund from a chargeback.
+            case REFUND ->
+                mapping.columns().containsKey("kind")
+                        ? List.of("refunded:" + id)
+                        : List.of("refunded:" + id, "charged-back:" + id);
             case CHARGEBACK -> List.of("charged-back:" + id);
+            case CHARGEBACK_REVERSED -> List.of("chargeback-reversed:" + id);
             default -> List.of();
         };
+        String settled =
+                cells.has(mapping.column("net-currency")) ? cells.currency(mapping.column("net-currency")) : currency;
+        Fee fee =
+                cells.has(mapping.column("fee")) ? Fee.charged(major(cells, "fee", settled), settled) : Fee.NOT_STATED;
         return new StatementRow(
                 cells.line(),
                 kind,
@@ -70,17 +90,37 @@ final class CustomTableParser extends FlatReportParser {
                         effects),
                 Math.abs(amount),
                 currency,
-                cells.has(mapping.column("fee"))
-                        ? Fee.charged(major(cells, "fee", currency), currency)
-                        : Fee.NOT_STATED,
+                fee,
                 cells.text(mapping.column(kind == RowKind.UNKNOWN ? "kind" : "status")),
-                cells.parse(timeColumn, text -> cells.context().observe(time(text, cells.context()))),
-                cells.has(mapping.column("net"))
-                        ? new Settlement(
-                                Optional.of(major(cells, "net", currency)),
-                                currency,
-                                cells.id(mapping.column("payout")))
-                        : Settlement.NOT_STATED);
+                time,
+                settlement(
+                        cells,
+                        kind,
+                        Amounts.major(amount, currency),
+                        fee,
+                        settled,
+                        kind == RowKind.PAYOUT
+                                        && payout.isEmpty()
+                                        && mapping.columns().containsKey("payout")
+                                ? id
+                                : payout),
+                StatementRow.Details.of("", cells.has(mapping.column("subscription"))));
+    }
+
+    private Settlement settlement(Cells cells, RowKind kind, BigDecimal amount, Fee fee, String settled, String payout)
+            throws BadRowException {
+        if (cells.has(mapping.column("net"))) {
+            return new Settlement(Optional.of(major(cells, "net", settled)), settled, payout);
+        }
+        if (kind == RowKind.TEST || (kind == RowKind.OTHER && payout.isEmpty())) {
+            return Settlement.NOT_STATED;
+        }
+        boolean isDebit = kind.sign() < 0 || kind == RowKind.FEE || kind == RowKind.PAYOUT;
+        return new Settlement(
+                Optional.of((isDebit ? amount.abs().negate() : amount)
+                        .subtract(fee.amount().orElse(BigDecimal.ZERO))),
+                settled,
+                payout);
     }
 
     private RowKind kind(Cells cells, long amount) throws BadRowException {
@@ -90,6 +130,7 @@ final class CustomTableParser extends FlatReportParser {
         RowKind kind = mapping.columns().containsKey("kind")
                 ? kinds.getOrDefault(cells.keyword(mapping.column("kind")), RowKind.UNKNOWN)
                 : amount < 0 ? RowKind.REFUND : RowKind.PAY;
+
         if (kind != RowKind.PAY) {
             return kind;
         }
@@ -123,7 +164,7 @@ final class CustomTableParser extends FlatReportParser {
             try {
                 return context.times().parse(text, mapping.zone());
             } catch (BadRowException e) {
-                throw new BadRowException(e.getMessage() + " (or set csv.time-format)", e.isAmbiguous());
+                throw new BadRowException(Sentence.of("file.or-time-format", e.reason()), e.isAmbiguous());
             }
         }
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * Reads delimited text. Jackson parses one record at a time, because the separator is unknown until the header is found and
@@ -102,8 +103,7 @@ final class DelimitedTableReader implements TableReader {
         while (fields.isEmpty()) {
             String more = lines.next();
             if (more == null || text.length() + more.length() > maxChars) {
-                throw new BadStatementException("line " + start + " has a quote that is misplaced or not closed within "
-                        + maxChars + " characters: the file is damaged or cut off; export it again");
+                throw new BadStatementException(Sentence.of("file.quote", start, maxChars));
             }
             text.append('\n').append(more);
             if (more.replace("\"\"", "").contains("\"")) {

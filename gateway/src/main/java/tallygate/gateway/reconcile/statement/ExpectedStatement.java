@@ -1,18 +1,26 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.time.LocalDate;
+import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * What a file is checked against.
  *
- * @param day the statement day in the account's zone
+ * @param period the statement days in the account's zone; empty if the file is to show them
  * @param merchants the account's merchant numbers; empty accepts any
  * @param sha1 hex digest of the uncompressed text from the provider's API; may be empty
+ * @param today dates the rows that have no year or no date, if there is no period
  */
-public record ExpectedStatement(LocalDate day, Set<String> merchants, String sha1, ReadOptions options) {
+public record ExpectedStatement(
+        Optional<Period> period, Set<String> merchants, String sha1, ReadOptions options, LocalDate today) {
     public ExpectedStatement {
         merchants = Set.copyOf(merchants);
+    }
+
+    public ExpectedStatement(LocalDate day, Set<String> merchants, String sha1, ReadOptions options) {
+        this(Optional.of(Period.of(day)), merchants, sha1, options, day);
     }
 
     public ExpectedStatement(LocalDate day, Set<String> merchants, String sha1) {
@@ -20,12 +28,16 @@ public record ExpectedStatement(LocalDate day, Set<String> merchants, String sha
     }
 
     public ExpectedStatement with(Notation notation) {
-        return new ExpectedStatement(day, merchants, sha1, options.with(notation));
+        return new ExpectedStatement(period, merchants, sha1, options.with(notation), today);
+    }
+
+    LocalDate lastDay() {
+        return period.map(Period::last).orElse(today);
     }
 
     void requireMerchant(String merchant) throws BadRowException {
         if (!merchants.isEmpty() && !merchants.contains(merchant)) {
-            throw new BadRowException("merchant " + merchant + " is not in the account's merchants " + merchants);
+            throw new BadRowException(Sentence.of("file.merchant", merchant, merchants));
         }
     }
 }

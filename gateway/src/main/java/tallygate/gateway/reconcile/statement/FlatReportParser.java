@@ -2,14 +2,19 @@ package tallygate.gateway.reconcile.statement;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** A report with one movement per row and no footer. A totals row added in a spreadsheet serves as a control total. */
 abstract class FlatReportParser implements ReportParser {
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt|合计|总计)[:：]?");
 
+    private static final int COUNTED_MAX = 100_000;
+
     final String timeColumn;
     final String amountColumn;
+    private final Map<String, Integer> occurrences = new HashMap<>();
     private BigDecimal sum = BigDecimal.ZERO;
 
     FlatReportParser(String timeColumn, String amountColumn) {
@@ -36,5 +41,14 @@ abstract class FlatReportParser implements ReportParser {
         StatementRow row = parse(cells);
         sum = sum.add(cells.decimalOrZero(amountColumn, row.currency()));
         cells.context().emit(row);
+    }
+
+    /** An id for a row that has none of its own. Equal rows are numbered, so each counts and another export gives the same ids. */
+    final String derivedId(Cells cells, String description) {
+        String text = description.length() > 150 ? description.substring(0, 150) : description;
+        return text + ":"
+                + (occurrences.size() < COUNTED_MAX
+                        ? occurrences.merge(text, 1, Integer::sum).toString()
+                        : "line " + cells.line());
     }
 }

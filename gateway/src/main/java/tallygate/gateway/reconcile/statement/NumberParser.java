@@ -6,6 +6,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Notation.Decimal;
 
 /** Reads amounts with either decimal separator, and learns the file's separator from values that have only one reading. */
@@ -47,7 +48,7 @@ final class NumberParser {
             digits = -1;
         }
         if (digits < 0) {
-            throw new BadRowException("not an ISO 4217 currency with minor units");
+            throw new BadRowException(Sentence.of("file.currency"));
         }
         return digits;
     }
@@ -79,7 +80,7 @@ final class NumberParser {
         String withPoint = reading == Decimal.COMMA ? text.replace(".", "").replace(',', '.') : text;
         BigDecimal number = new BigDecimal(GROUPING.matcher(withPoint).replaceAll(""));
         if (number.compareTo(LIMIT) >= 0) {
-            throw new BadRowException("too large for an amount");
+            throw new BadRowException(Sentence.of("file.amount-too-large"));
         }
         return number;
     }
@@ -87,7 +88,7 @@ final class NumberParser {
     private Decimal learn(String text) throws BadRowException {
         Decimal reading = POINT.matcher(text).matches() ? Decimal.POINT : Decimal.COMMA;
         if (reading == Decimal.COMMA && !COMMA.matcher(text).matches()) {
-            throw new BadRowException("not an amount");
+            throw new BadRowException(Sentence.of("file.not-an-amount"));
         }
         if (!configured && (text.contains(".") || text.contains(","))) {
             mixed |= separator != Decimal.AUTO && separator != reading;
@@ -106,6 +107,6 @@ final class NumberParser {
         if (isPoint && !mixed) {
             return Decimal.POINT;
         }
-        throw new BadRowException("ambiguous number; set decimal-separator to point or comma for this account", true);
+        throw new BadRowException(Sentence.of("file.ambiguous-number"), true);
     }
 }

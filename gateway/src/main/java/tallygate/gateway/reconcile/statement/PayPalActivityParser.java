@@ -2,136 +2,110 @@ package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneId;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.statement.PayPalVocabulary.Column;
 
-/** PayPal's activity download in English or German. Amounts are signed major units, and dates follow the account's locale. */
+/** PayPal's activity download and monthly statement. Amounts are signed major units, and dates follow the account's locale. */
 final class PayPalActivityParser extends FlatReportParser {
-    /** Event codes of the normalised type names, for downloads without the code column. */
-    private static final Map<String, Pattern> TYPES = Map.of(
-            "T0000",
-                    Pattern.compile(
-                            "(general|website|expresscheckout|mobile|subscription|donation|directcreditcard|virtualterminal|ebayauction|masspay|preapprovedpaymentbilluser)payment|"
-                                + "(allgemeine|website-|(paypal)?express-|handy|abonnement|spenden)zahlung|zahlungimeinzugsverfahrenmitzahlungsrechnung"),
-            "T1107", Pattern.compile("(payment)?refund|rückzahlung"),
-            "T1106", Pattern.compile("paymentreversal"),
-            "T1201", Pattern.compile("chargeback(reversal)?|rückbuchung"),
-            "T0100", Pattern.compile(".*(fee|feereversal|feerefund|gebühr)"),
-            "T0400",
-                    Pattern.compile(
-                            "(general|userinitiated)withdrawal.*|auto-sweep|allgemeineabbuchung.*|vonnutzereingeleiteteabbuchung"),
-            "T0200", Pattern.compile(".*(currencyconversion|währungsumrechnung)"),
-            "T0300",
-                    Pattern.compile(
-                            "bankdeposittoppaccount|general(credit)?card(deposit|withdrawal)|bankgutschriftaufpaypal-konto"),
-            "T1300",
-                    Pattern.compile(
-                            "(general|voidof)authori[sz]ation|allgemeineautorisierung|order|shoppingcartitem|warenkorbartikel|(invoice|request)(sent|received)"),
-            "T2100",
-                    Pattern.compile(
-                            "(payment|paymentreview|reserve|general)(hold|release|holdrelease)|accountholdfor.*|holdon.*|reversalofgeneralaccounthold|cancellationofhold.*"));
+    private static final Set<String> MEMO = Set.of("memo", "mémo", "promemoria", "nota");
 
-    private final Columns header;
-    private final String currencyColumn;
-    private final String idColumn;
-    private final String clockColumn;
+    private final Map<Column, String> names = new EnumMap<>(Column.class);
+    private final String typeColumn;
+    private final boolean hasStatus;
     private final List<String> orderColumns;
 
     PayPalActivityParser(Columns header, ReadContext context) throws BadStatementException {
-        super(header.oneOf("Date", "Datum"), header.oneOf("Gross", "Brutto", "Amount"));
-        this.header = header;
-        currencyColumn = header.oneOf("Currency", "Währung");
-        idColumn = header.oneOf("Transaction ID", "Transaktionscode");
-        clockColumn = header.oneOf("Time", "Uhrzeit");
-        header.require(amountColumn, currencyColumn, idColumn, clockColumn);
-        orderColumns = PayPalRows.orderColumns(
-                context,
-                header.oneOf("Custom Number", "Zollnummer"),
-                header.oneOf("Invoice Number", "Rechnungsnummer"));
+        super(Column.DATE.in(header), Column.GROSS.in(header));
+        for (Column column : Column.values()) {
+            names.put(column, column.in(header));
+        }
+        header.require(amountColumn, name(Column.CURRENCY), name(Column.ID), name(Column.TIME));
+        // The monthly statement lists only completed movements.
+        hasStatus = header.has(name(Column.STATUS));
+        typeColumn = header.oneOf(name(Column.TYPE), name(Column.DESCRIPTION));
+        orderColumns = PayPalRows.orderColumns(context, name(Column.CUSTOM), name(Column.INVOICE));
         context.requireDayCovered(0);
+    }
+
+    /** Empty if the header is not one of these reports. */
+    static Optional<String> reportName(Columns header) {
+        if (!header.has(Column.DATE.in(header), Column.ZONE.in(header))) {
+            return Optional.empty();
+        }
+        if (header.has(Column.TYPE.in(header), Column.STATUS.in(header))) {
+            return Optional.of("PayPal activity download");
+        }
+        return Optional.of("PayPal monthly statement")
+                .filter(_ -> header.has(Column.DESCRIPTION.in(header), Column.ID.in(header)));
+    }
+
+    private String name(Column column) {
+        return names.getOrDefault(column, "");
     }
 
     @Override
     StatementRow parse(Cells cells) throws BadRowException {
-        String currency = cells.currency(currencyColumn);
+        String currency = cells.currency(name(Column.CURRENCY));
         BigDecimal gross = cells.decimal(amountColumn, currency);
-        String typeColumn = header.oneOf("Type", "Typ");
-        RowKind byType = kind(cells, cells.keyword(typeColumn), gross.signum() >= 0);
-        RowKind kind = byType.isNonPayment()
-                ? byType
-                : switch (cells.keyword("Status")) {
-                    case "completed", "cleared", "refunded", "partiallyrefunded", "reversed", "abgeschlossen" -> byType;
-                    case "pending",
-                            "denied",
-                            "failed",
-                            "canceled",
-                            "cancelled",
-                            "expired",
-                            "voided",
-                            "unclaimed",
-                            "ausstehend",
-                            "abgelehnt",
-                            "storniert" -> RowKind.OTHER;
-                    default -> RowKind.UNKNOWN;
-                };
+        String byName = PayPalVocabulary.eventCode(cells.keyword(typeColumn));
+        String code = cells.has(name(Column.CODE)) ? cells.text(name(Column.CODE)) : byName;
+        // Cart items repeat their payment's id and code.
+        boolean isMemo = byName.equals("T1300") || MEMO.contains(cells.keyword(name(Column.IMPACT)));
+        RowKind byType = isMemo ? RowKind.OTHER : PayPalRows.kind(code, gross.signum() >= 0);
+        RowKind kind =
+                byType.isNonPayment() || !hasStatus ? byType : byStatus(byType, cells.keyword(name(Column.STATUS)));
         // A payment's reference may be a billing agreement, which many payments share.
-        String reference = cells.key(header.oneOf("Reference Txn ID", "Zugehöriger Transaktionscode"));
-        RowIds ids = PayPalRows.ids(
-                kind,
-                cells.requiredKey(idColumn),
-                kind == RowKind.PAY && reference.contains("-") ? "" : reference,
-                cells.firstId(orderColumns));
-        String status = cells.text(kind != byType || kind.isPaymentOrRefund() ? "Status" : typeColumn);
+        String reference = cells.key(name(Column.REFERENCE));
+        boolean hasAgreement = kind == RowKind.PAY && reference.contains("-");
+        String id = cells.requiredKey(name(Column.ID));
+        Fee fee = fee(cells, gross, currency);
+        boolean movesBalance = !isMemo && (kind == byType || cells.has(name(Column.IMPACT)));
+        OptionalLong balance = cells.has(name(Column.BALANCE))
+                ? OptionalLong.of(cells.minor(name(Column.BALANCE), currency))
+                : OptionalLong.empty();
         return new StatementRow(
                 cells.line(),
                 kind,
-                ids,
+                PayPalRows.ids(kind, id, hasAgreement ? "" : reference, cells.firstId(orderColumns)),
                 Math.abs(cells.toMinor(amountColumn, gross, currency)),
                 currency,
-                fee(cells, gross, currency),
-                status,
-                time(cells));
+                fee,
+                cells.text(
+                        hasStatus && (kind != byType || kind.isPaymentOrRefund()) ? name(Column.STATUS) : typeColumn),
+                time(cells),
+                movesBalance
+                        ? PayPalRows.settlement(
+                                kind, id, gross.subtract(fee.amount().orElse(BigDecimal.ZERO)), currency, balance)
+                        : Settlement.NOT_STATED,
+                StatementRow.Details.of("", hasAgreement || PayPalRows.isRecurring(code)));
     }
 
-    private RowKind kind(Cells cells, String type, boolean isCredit) throws BadRowException {
-        String byName = TYPES.entrySet().stream()
-                .filter(entry -> entry.getValue().matcher(type).matches())
-                .map(Map.Entry::getKey)
-                .sorted()
-                .findFirst()
-                .orElse("");
-        // Cart items repeat their payment's id and code.
-        if (byName.equals("T1300")
-                || cells.keyword(header.oneOf("Balance Impact", "Auswirkung auf Guthaben"))
-                        .equals("memo")) {
-            return RowKind.OTHER;
+    private static RowKind byStatus(RowKind byType, String status) {
+        if (PayPalVocabulary.COMPLETED.matcher(status).matches()) {
+            return byType;
         }
-        String code = cells.text(header.oneOf("Transaction Event Code", "Transaktionsereigniscode"));
-        return PayPalRows.kind(code.isEmpty() ? byName : code, isCredit);
+        return PayPalVocabulary.NOT_COMPLETED.matcher(status).matches() ? RowKind.OTHER : RowKind.UNKNOWN;
     }
 
     private Fee fee(Cells cells, BigDecimal gross, String currency) throws BadRowException {
-        String feeColumn = header.oneOf("Fee", "Gebühr", "Fees");
-        String netColumn = header.oneOf("Net", "Netto");
-        if (!cells.has(feeColumn)) {
+        if (!cells.has(name(Column.FEE))) {
             return Fee.NOT_STATED;
         }
-        BigDecimal fee = cells.decimal(feeColumn, currency);
-        if (cells.has(netColumn) && gross.add(fee).compareTo(cells.decimal(netColumn, currency)) != 0) {
-            throw cells.invalid(netColumn, "gross and fee sum to " + gross.add(fee));
+        BigDecimal fee = cells.decimal(name(Column.FEE), currency);
+        String net = name(Column.NET);
+        if (cells.has(net) && gross.add(fee).compareTo(cells.decimal(net, currency)) != 0) {
+            throw cells.invalid(net, Sentence.of("file.gross-and-fee", gross.add(fee)));
         }
         return Fee.charged(fee.negate(), currency);
     }
 
     private Instant time(Cells cells) throws BadRowException {
-        ZoneId zone = cells.zone(header.oneOf("TimeZone", "Zeitzone"));
-        LocalTime clock = cells.parse(clockColumn, TimeParser::clock);
-        return cells.parse(
-                timeColumn,
-                text -> cells.context()
-                        .observe(cells.context().times().parse(text, zone).with(clock)));
+        return cells.time(timeColumn, name(Column.TIME), cells.zone(name(Column.ZONE)));
     }
 }

@@ -1,6 +1,9 @@
 package tallygate.gateway.reconcile.statement;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /** Classifies and identifies PayPal transactions for both of its report layouts. */
@@ -37,5 +40,16 @@ final class PayPalRows {
         return context.expected().options().orderKeys("custom", "invoice").stream()
                 .map(key -> key.startsWith("custom") ? custom : key.startsWith("invoice") ? invoice : key)
                 .toList();
+    }
+
+    /** Subscription payments and payments under a billing agreement. */
+    static boolean isRecurring(String code) {
+        return code.equals("T0002") || code.equals("T0003");
+    }
+
+    /** Only a withdrawal names its payout. The other rows get theirs from the order of the balance's movements. */
+    static Settlement settlement(RowKind kind, String id, BigDecimal net, String currency, OptionalLong balanceMinor) {
+        return new Settlement(
+                Optional.of(net), currency, kind == RowKind.PAYOUT && net.signum() < 0 ? id : "", balanceMinor);
     }
 }

@@ -7,6 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * PayPal's settlement (STL) and transaction detail (TRR) reports. The first field is the record type. Amounts are unsigned
@@ -59,15 +62,14 @@ final class PayPalSettlementParser implements ReportParser {
             case "RF" -> report.checkSums(row);
             case "SC" -> section.checkCount(row);
             case "RC" -> report.checkCount(row);
-            default -> throw cells.invalid("CH", "unknown record type");
+            default -> throw cells.invalid("CH", Sentence.of("file.record-type"));
         }
     }
 
     @Override
     public void finish() throws BadStatementException {
         if (!ended) {
-            throw new BadStatementException(
-                    "the report ends without its FF record: it is cut off; download the settlement report (STL) again");
+            throw new BadStatementException(Sentence.of("file.no-ff"));
         }
     }
 
@@ -79,10 +81,13 @@ final class PayPalSettlementParser implements ReportParser {
         }
         LocalDate from = context.times().parse(row.field(1), context.zone()).toLocalDate();
         LocalDate to = context.times().parse(row.field(2), context.zone()).toLocalDate();
-        LocalDate day = context.expected().day();
-        if (day.isBefore(from) || day.isAfter(to)) {
-            throw new BadRowException("SH covers " + from + " to " + to + ", but the statement day is " + day);
+        Period stated = new Period(from, to.isBefore(from) ? from : to);
+        Optional<Period> expected = context.expected().period();
+        if (expected.isPresent() && !expected.get().overlaps(stated)) {
+            throw new BadRowException(
+                    Sentence.of("file.section-days", from, to, expected.get().sentence()));
         }
+        context.state(stated);
     }
 
     private StatementRow parse(Cells cells) throws BadRowException {
@@ -92,7 +97,7 @@ final class PayPalSettlementParser implements ReportParser {
         String currency = cells.currency(CURRENCY);
         BigDecimal hundredths = cells.decimal(AMOUNT, currency);
         if (hundredths.signum() < 0) {
-            throw cells.invalid(AMOUNT, "must not be negative");
+            throw cells.invalid(AMOUNT, Sentence.of("file.negative"));
         }
         boolean isCredit = isCredit(cells, DIRECTION);
         for (Totals totals : List.of(section, report)) {
@@ -106,24 +111,39 @@ final class PayPalSettlementParser implements ReportParser {
         };
         String original =
                 cells.keyword("PayPal Reference ID Type").equals("txn") ? cells.key("PayPal Reference ID") : "";
+        String id = cells.requiredKey("Transaction ID");
+        Fee fee = fee(cells);
+        BigDecimal gross = hundredths.movePointLeft(2);
+        BigDecimal net = (isCredit ? gross : gross.negate())
+                .subtract(fee.amount()
+                        .filter(_ -> fee.currency().equals(currency))
+                        .orElse(BigDecimal.ZERO));
+        boolean movesBalance = !List.of("p", "d").contains(cells.keyword(STATUS)) && !code.startsWith("T13");
         return new StatementRow(
                 cells.line(),
                 kind,
-                PayPalRows.ids(kind, cells.requiredKey("Transaction ID"), original, cells.firstId(orderColumns)),
-                cells.toMinor(AMOUNT, hundredths.movePointLeft(2), currency),
+                PayPalRows.ids(kind, id, original, cells.firstId(orderColumns)),
+                cells.toMinor(AMOUNT, gross, currency),
                 currency,
-                fee(cells),
+                fee,
                 kind == RowKind.PAY && cells.keyword(STATUS).equals("v") ? "Reversed" : code,
                 cells.time(
                         cells.has(COMPLETED) || kind.isPaymentOrRefund() ? COMPLETED : "Transaction Initiation Date",
-                        context.zone()));
+                        context.zone()),
+                movesBalance
+                        ? PayPalRows.settlement(kind, id, net, currency, OptionalLong.empty())
+                        : Settlement.NOT_STATED,
+                StatementRow.Details.of(
+                        "",
+                        PayPalRows.isRecurring(code)
+                                || List.of("sub", "pap").contains(cells.keyword("PayPal Reference ID Type"))));
     }
 
     private static boolean isCredit(Cells cells, String column) throws BadRowException {
         return switch (cells.keyword(column)) {
             case "cr" -> true;
             case "dr" -> false;
-            default -> throw cells.invalid(column, "expected CR or DR");
+            default -> throw cells.invalid(column, Sentence.of("file.cr-or-dr"));
         };
     }
 
@@ -167,8 +187,8 @@ final class PayPalSettlementParser implements ReportParser {
                             .parse(footer.field(field), "")
                             .compareTo(actual)
                     != 0) {
-                throw new BadRowException(footer.field(0) + " " + what + " is '" + footer.field(field)
-                        + "': the rows sum to " + actual.toPlainString());
+                throw new BadRowException(
+                        Sentence.of("file.footer", footer.field(0), what, footer.field(field), actual.toPlainString()));
             }
         }
     }

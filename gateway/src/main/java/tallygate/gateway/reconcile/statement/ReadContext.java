@@ -7,6 +7,8 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** The state of reading one upload: its notation, the days it covers and the problems found so far. */
 final class ReadContext {
@@ -16,7 +18,7 @@ final class ReadContext {
     private final RowSink sink;
     private final NumberParser numbers;
     private final TimeParser times;
-    private final List<String> problems = new ArrayList<>();
+    private final List<Sentence> problems = new ArrayList<>();
     private String location = "";
     private int fileIndex = -1;
     private long rows;
@@ -24,6 +26,8 @@ final class ReadContext {
     private LocalDate firstDay = LocalDate.MAX;
     private LocalDate lastDay = LocalDate.MIN;
     private int maxDaysLate = -1;
+    private Optional<Period> stated = Optional.empty();
+    private Optional<Instant> latest = Optional.empty();
 
     ReadContext(ExpectedStatement expected, ZoneId defaultZone, int maxProblems, RowSink sink) {
         this.expected = expected;
@@ -66,6 +70,9 @@ final class ReadContext {
 
     void emit(StatementRow row) throws IOException {
         rows++;
+        if (latest.isEmpty() || row.occurredAt().isAfter(latest.get())) {
+            latest = Optional.of(row.occurredAt());
+        }
         if (problems.isEmpty()) {
             sink.row(row);
         }
@@ -74,7 +81,7 @@ final class ReadContext {
     /** Records that the file covers this time's day, both as written and in the account's zone. */
     Instant observe(ZonedDateTime time) throws BadRowException {
         if (time.getYear() < 1970 || time.getYear() > 2999) {
-            throw new BadRowException("the year is out of range");
+            throw new BadRowException(Sentence.of("file.year"));
         }
         for (LocalDate day : List.of(time.toLocalDate(), LocalDate.ofInstant(time.toInstant(), zone))) {
             firstDay = day.isBefore(firstDay) ? day : firstDay;
@@ -98,29 +105,54 @@ final class ReadContext {
             action.run();
         } catch (BadRowException e) {
             if (!(ambiguous && e.isAmbiguous())) {
-                problems.add(location + ", line " + line + ": " + e.getMessage());
+                problems.add(Sentence.of("file.at-line", location, line, e.reason()));
             }
             ambiguous |= e.isAmbiguous();
             if (problems.size() >= maxProblems) {
-                throw new BadStatementException(String.join("; ", problems) + "; reading stopped here");
+                throw new BadStatementException(Sentence.of("file.stopped", Sentence.clauses(problems)));
             }
         }
     }
 
     void finish() throws BadStatementException {
         if (!problems.isEmpty()) {
-            String message = String.join("; ", problems);
+            Sentence message = Sentence.clauses(problems);
             Notation learned = new Notation(times.order(), numbers.separator());
             throw ambiguous && !learned.equals(expected.options().notation())
                     ? new BadStatementException.NotationFoundException(message, learned)
                     : new BadStatementException(message);
         }
-        LocalDate day = expected.day();
-        if (maxDaysLate >= 0
-                && !firstDay.isAfter(lastDay)
-                && (day.isBefore(firstDay) || day.isAfter(lastDay.plusDays(maxDaysLate)))) {
-            throw new BadStatementException("the rows are dated " + firstDay + " to " + lastDay
-                    + ", but the statement day is " + day + "; check the day and the account's zone (" + zone + ")");
+        Optional<Period> observed = days().rows();
+        Optional<Period> period = expected.period();
+        // A longer period may start or end with days without sales, but it needs a row of its own.
+        if (observed.isPresent()
+                && period.isPresent()
+                && (maxDaysLate >= 0 || !period.get().isOneDay())
+                && !observed.get().widened(0, Math.max(0, maxDaysLate)).overlaps(period.get())) {
+            throw new BadStatementException(Sentence.of(
+                    "file.other-days", observed.get().sentence(), period.get().sentence(), zone));
         }
+    }
+
+    /** Records a period that the file names. */
+    void state(Period period) {
+        stated = Optional.of(stated.map(period::span).orElse(period));
+    }
+
+    FileDays days() {
+        return new FileDays(
+                stated, firstDay.isAfter(lastDay) ? Optional.empty() : Optional.of(new Period(firstDay, lastDay)));
+    }
+
+    /** The time of a row that has none: that of the latest row so far, or the start of the period's last day. */
+    Instant undated() {
+        return latest.orElseGet(() -> expected.lastDay().atStartOfDay(zone).toInstant());
+    }
+
+    /** A report of payouts is the statement of their day. */
+    void paidOutOn(LocalDate day) {
+        lastDay = expected.period().filter(period -> period.contains(day)).isPresent() && day.isAfter(lastDay)
+                ? day
+                : lastDay;
     }
 }

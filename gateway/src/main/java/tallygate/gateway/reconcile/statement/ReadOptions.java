@@ -12,18 +12,29 @@ import java.util.regex.Pattern;
  * @param orderFields the endpoints' {@code order-field}; empty for the provider's default
  * @param capture the Adyen endpoint's {@code capture}; empty if it is not set
  * @param nonPaymentKinds row types and archive members that the operator declares irrelevant; {@code *} matches any text
+ * @param currency of reports that show only a symbol; may be empty
  */
 public record ReadOptions(
         Optional<ZoneId> zone,
         Notation notation,
         List<String> orderFields,
         String capture,
-        List<String> nonPaymentKinds) {
+        List<String> nonPaymentKinds,
+        String currency) {
+    public ReadOptions(
+            Optional<ZoneId> zone,
+            Notation notation,
+            List<String> orderFields,
+            String capture,
+            List<String> nonPaymentKinds) {
+        this(zone, notation, orderFields, capture, nonPaymentKinds, "");
+    }
+
     public static final ReadOptions DEFAULT =
             new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of());
 
     public ReadOptions with(Notation other) {
-        return new ReadOptions(zone, other, orderFields, capture, nonPaymentKinds);
+        return new ReadOptions(zone, other, orderFields, capture, nonPaymentKinds, currency);
     }
 
     /** The last segment of each order field, which is what reports name their columns after. */

@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.io.IOException;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Turns the rows of one table into statement rows and checks its control totals. */
 interface ReportParser {
@@ -11,7 +12,7 @@ interface ReportParser {
                 .filter(field -> field.chars().anyMatch(Character::isDigit))
                 .count();
         if (numeric >= 3 && cells.row().fields().size() >= cells.columns().count()) {
-            throw new BadRowException("looks like a data row above the header; move the header to the top");
+            throw new BadRowException(Sentence.of("file.row-above-header"));
         }
     }
 

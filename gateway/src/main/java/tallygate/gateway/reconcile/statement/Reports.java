@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Recognises a report by its header, including reports that cannot be reconciled, so that a refusal can name them. */
 final class Reports {
@@ -33,6 +34,7 @@ final class Reports {
             report("stripe", "Stripe payouts report", null, "payout_id", "payout_status"),
             report("stripe", "Stripe itemized report", StripeBalanceParser::new, "reporting_category"),
             report("stripe", "Stripe balance export", StripeBalanceParser::new, "id", "Type", "Source", "Amount"),
+            report("stripe", "Stripe payout export", StripePayoutParser::new, "Type", "ID", "Fees", "Net", "Amount"),
             report("stripe", "Stripe payments export", StripePaymentsParser::new, "id", "Amount Refunded"),
             report("stripe", "Stripe payments export", StripePaymentsParser::new, "id", "Created date (UTC)", "Status"),
             report("stripe", "Stripe payouts export", null, "id", "Arrival Date (UTC)"),
@@ -46,23 +48,26 @@ final class Reports {
             report("paypal", "PayPal settlement report", PayPalSettlementParser::new, "CH", "Transaction Event Code"),
             report("paypal", "PayPal subscription agreement report", null, "CH", "Subscription ID"),
             report(
-                    "paypal",
-                    "PayPal activity download",
-                    PayPalActivityParser::new,
-                    "Date",
-                    "TimeZone",
-                    "Type",
-                    "Status"),
+                    "square",
+                    "Square transactions export",
+                    SquareParser::new,
+                    "Total Collected",
+                    "Net Total",
+                    "Payment ID"),
+            report("square", "Square item details export", null, "Price Point Name", "Payment ID"),
             report(
-                    "paypal",
-                    "PayPal activity download",
-                    PayPalActivityParser::new,
-                    "Datum",
-                    "Zeitzone",
-                    "Typ",
-                    "Status"),
-            report("paypal", "PayPal monthly statement", null, "Date", "TimeZone", "Description", "Transaction ID"),
-            report("paypal", "PayPal monthly statement", null, "Datum", "Beschreibung", "Transaktionscode"),
+                    "mollie",
+                    "Mollie settlement export",
+                    MollieParser::new,
+                    "Settlement reference",
+                    "Settlement amount"),
+            report(
+                    "razorpay",
+                    "Razorpay settlement reconciliation report",
+                    RazorpayParser::new,
+                    "entity_id",
+                    "settlement_id",
+                    "debit"),
             report("adyen", "Adyen payment accounting report", null, "Psp Reference", "Record Type", "Main Amount"),
             report("adyen", "Adyen dispute report", null, "Psp Reference", "Dispute Reason"),
             report("adyen", "Adyen received payment details report", null, "Psp Reference", "Risk Scoring", "Amount"),
@@ -89,26 +94,15 @@ final class Reports {
         }
         return KNOWN.stream()
                 .filter(report -> report.signature().stream().allMatch(header::has))
-                .findFirst();
+                .findFirst()
+                .or(() -> PayPalActivityParser.reportName(header)
+                        .map(name -> report("paypal", name, PayPalActivityParser::new)));
     }
 
     /** What to upload instead. */
-    static String wanted(StatementFormat format) {
-        return switch (format) {
-            case StatementFormat.Wechat _ -> "WeChat Pay's merchant trade bill (交易账单)";
-            case StatementFormat.WechatFund _ -> "WeChat Pay's fund bill (资金账单) on its own";
-            case StatementFormat.Alipay _ -> "Alipay's merchant trade bill (业务明细)";
-            case StatementFormat.AlipayFund _ -> "Alipay's account bill (账务明细) on its own";
-            case StatementFormat.UnionPay _ -> "UnionPay's ZM file, with records of 607 bytes";
-            case StatementFormat.Stripe _ ->
-                "Stripe's itemized report 'Balance change from activity' with all columns, or the dashboard's balance"
-                        + " or payments export";
-            case StatementFormat.PayPal _ ->
-                "PayPal's settlement report (STL), or its activity download in English or German";
-            case StatementFormat.Adyen _ -> "Adyen's settlement details report";
-            case StatementFormat.Mapped(var mapping) ->
-                "a table with the columns " + new TreeSet<>(mapping.columns().values())
-                        + ", or correct the account's csv settings";
-        };
+    static Sentence wanted(StatementFormat format) {
+        return format instanceof StatementFormat.Mapped(var mapping)
+                ? Sentence.of("upload.csv", new TreeSet<>(mapping.columns().values()))
+                : Sentence.of("upload." + format.code());
     }
 }

@@ -53,6 +53,15 @@ public enum RowKind {
         return this == PAY || this == REFUND;
     }
 
+    /** 1 if the merchant collects money, -1 if a payer gets it back, otherwise 0. */
+    public int sign() {
+        return switch (this) {
+            case PAY, CHARGEBACK_REVERSED, REFUND_REVERSED -> 1;
+            case REFUND, REVERSED, CHARGEBACK, NOT_CAPTURED -> -1;
+            case FEE, PAYOUT, OTHER, TEST, UNKNOWN, UNREAD_FILE -> 0;
+        };
+    }
+
     public boolean isNonPayment() {
         return this == FEE || this == PAYOUT || this == OTHER || this == TEST;
     }

@@ -14,4 +14,7 @@ public interface RowSink {
      * @param report the recognised report; empty if the file cannot be read
      */
     default void startFile(String name, String report) {}
+
+    /** Reports the upload's days after its last row. */
+    default void finish(FileDays days) {}
 }

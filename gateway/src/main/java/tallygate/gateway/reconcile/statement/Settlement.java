@@ -9,11 +9,14 @@ import java.util.OptionalLong;
  *
  * @param net in major units after fees; negative for a debit
  * @param payout the id of its payout; may be empty
- * @param balanceMinor the balance after the row, in fund statements only
+ * @param balanceMinor the balance after the row, if the report states it
  */
 public record Settlement(Optional<BigDecimal> net, String currency, String payout, OptionalLong balanceMinor) {
 
     public static final Settlement NOT_STATED = new Settlement(Optional.empty(), "", "");
+
+    /** Starts the id of a payout that its file does not name. The id of its first row follows. */
+    public static final String UNNAMED_PAYOUT = "with-";
 
     public Settlement(Optional<BigDecimal> net, String currency, String payout) {
         this(net, currency, payout, OptionalLong.empty());

@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile.statement;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -25,6 +26,15 @@ public sealed interface StatementFormat {
 
     /** Adyen's settlement details. */
     record Adyen() implements StatementFormat {}
+
+    /** Square's transactions export. */
+    record Square() implements StatementFormat {}
+
+    /** Mollie's settlement export. */
+    record Mollie() implements StatementFormat {}
+
+    /** Razorpay's settlement reconciliation report. */
+    record Razorpay() implements StatementFormat {}
 
     /** WeChat Pay's fund bill. */
     record WechatFund() implements StatementFormat {}
@@ -51,6 +61,9 @@ public sealed interface StatementFormat {
             case Stripe _ -> "stripe";
             case PayPal _ -> "paypal";
             case Adyen _ -> "adyen";
+            case Square _ -> "square";
+            case Mollie _ -> "mollie";
+            case Razorpay _ -> "razorpay";
             case WechatFund _ -> "wechat-fund";
             case AlipayFund _ -> "alipay-fund";
             case Mapped _ -> "csv";
@@ -62,7 +75,16 @@ public sealed interface StatementFormat {
         return switch (this) {
             case Wechat _ -> Optional.of(new WechatFund());
             case Alipay _ -> Optional.of(new AlipayFund());
-            case UnionPay _, Stripe _, PayPal _, Adyen _, Mapped _, WechatFund _, AlipayFund _ -> Optional.empty();
+            case UnionPay _,
+                    Stripe _,
+                    PayPal _,
+                    Adyen _,
+                    Square _,
+                    Mollie _,
+                    Razorpay _,
+                    Mapped _,
+                    WechatFund _,
+                    AlipayFund _ -> Optional.empty();
         };
     }
 
@@ -70,7 +92,9 @@ public sealed interface StatementFormat {
     default ZoneId zone() {
         return switch (this) {
             case Wechat _, Alipay _, UnionPay _, WechatFund _, AlipayFund _ -> TimeZones.BEIJING;
-            case Stripe _, Adyen _ -> ZoneOffset.UTC;
+            case Stripe _, Adyen _, Square _ -> ZoneOffset.UTC;
+            case Mollie _ -> ZoneId.of("Europe/Amsterdam");
+            case Razorpay _ -> ZoneId.of("Asia/Kolkata");
             case PayPal _ -> ZoneId.of("America/Los_Angeles");
             case Mapped(var mapping) -> mapping.zone();
         };
@@ -90,12 +114,28 @@ public sealed interface StatementFormat {
     /** How many statements may lack a payment by default. Settlement reports come days later. */
     default int poolBills() {
         return switch (this) {
-            case Wechat _, Alipay _, UnionPay _, Stripe _, PayPal _, Mapped _, WechatFund _, AlipayFund _ -> 3;
-            case Adyen _ -> 10;
+            case Wechat _, Alipay _, UnionPay _, Stripe _, PayPal _, Square _, Mapped _, WechatFund _, AlipayFund _ ->
+                3;
+            case Adyen _, Mollie _, Razorpay _ -> 10;
         };
     }
 
     default boolean isFund() {
         return this instanceof WechatFund || this instanceof AlipayFund;
+    }
+
+    /** The statement day that contains the time. */
+    default LocalDate dayOf(Instant time, ZoneId zone) {
+        LocalDateTime local = LocalDateTime.ofInstant(time, zone);
+        return (this instanceof UnionPay ? local.plusHours(1) : local).toLocalDate();
+    }
+
+    /** How many days after its last row a statement can be dated. */
+    default int daysLate() {
+        return switch (this) {
+            case Wechat _, Alipay _, UnionPay _, PayPal _, Square _, WechatFund _, AlipayFund _ -> 0;
+            case Stripe _ -> 1;
+            case Adyen _, Mollie _, Razorpay _, Mapped _ -> 7;
+        };
     }
 }

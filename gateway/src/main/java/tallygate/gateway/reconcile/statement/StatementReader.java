@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Reads and validates a statement upload in any supported format and container. */
 public final class StatementReader {
@@ -49,6 +50,7 @@ public final class StatementReader {
         Upload upload = new Upload(format, context);
         Archives.unpack(file, limits, scratch, upload);
         upload.finish();
+        sink.finish(context.days());
         return context.rows();
     }
 
@@ -69,7 +71,7 @@ public final class StatementReader {
     private final class Upload implements Archives.Visitor {
         private final StatementFormat format;
         private final ReadContext context;
-        private final Map<String, String> unread = new LinkedHashMap<>();
+        private final Map<String, Sentence> unread = new LinkedHashMap<>();
         private boolean found;
         private boolean headerOnly;
 
@@ -90,8 +92,7 @@ public final class StatementReader {
                 String actual =
                         HexFormat.of().formatHex(digested.getMessageDigest().digest());
                 if (!actual.equalsIgnoreCase(expected)) {
-                    throw new BadStatementException(
-                            "the text's SHA-1 is " + actual + ", expected " + expected + "; download it again");
+                    throw new BadStatementException(Sentence.of("file.sha1", actual, expected));
                 }
             }
         }
@@ -117,14 +118,14 @@ public final class StatementReader {
         @Override
         public void sheet(String name, TableReader table) throws IOException {
             if (!context.expected().sha1().isEmpty()) {
-                throw new BadStatementException("a SHA-1 applies to the provider's original text, not to a workbook");
+                throw new BadStatementException(Sentence.of("file.sha1-workbook"));
             }
             readTable(name, table);
         }
 
         @Override
-        public void unsupported(String name, String type) throws IOException {
-            skip(name, "is " + type + ", not CSV or xlsx");
+        public void unsupported(String name, Sentence type) throws IOException {
+            skip(name, Sentence.of("file.is-type", subject(name), type));
         }
 
         private boolean readTable(String name, TableReader table) throws IOException {
@@ -132,7 +133,9 @@ public final class StatementReader {
                 return findAndParse(name, table);
             } catch (BadStatementException e) {
                 String message = String.valueOf(e.getMessage());
-                throw message.startsWith(name) ? e : new BadStatementException(name + ": " + message, e);
+                throw message.startsWith(name)
+                        ? e
+                        : new BadStatementException(Sentence.of("file.in", name, e.reason()), e);
             }
         }
 
@@ -147,7 +150,7 @@ public final class StatementReader {
                 }
                 Reports.ParserFactory factory = report.parser();
                 if (factory == null || !report.format().equals(format.code())) {
-                    skip(name, "is the " + report.name());
+                    skip(name, Sentence.of("file.is-report", subject(name), report.name()));
                     return false;
                 }
                 found = true;
@@ -170,7 +173,7 @@ public final class StatementReader {
             if (!isNotes
                     && !preamble.isEmpty()
                     && !ALIPAY_SUMMARY.matcher(preamble.getFirst().label()).matches()) {
-                skip(name, "has no known header");
+                skip(name, Sentence.of("file.no-header", subject(name)));
             }
             return false;
         }
@@ -190,8 +193,12 @@ public final class StatementReader {
             parser.finish();
         }
 
-        private void skip(String name, String reason) throws BadStatementException {
-            unread.put(name.isEmpty() ? "the file" : name, reason);
+        private static Sentence subject(String name) {
+            return name.isEmpty() ? Sentence.of("file.the-file") : Sentence.verbatim(name);
+        }
+
+        private void skip(String name, Sentence reason) throws BadStatementException {
+            unread.put(name, reason);
             if (name.isEmpty()) {
                 throw wrongFile();
             }
@@ -203,7 +210,9 @@ public final class StatementReader {
                 throw wrongFile();
             }
             context.finish();
-            LocalDate day = context.expected().day();
+            Instant time = context.undated();
+            LocalDate day =
+                    context.expected().period().map(Period::last).orElse(LocalDate.ofInstant(time, context.zone()));
             for (String name : unread.keySet()) {
                 context.startFile(name, "");
                 context.emit(new StatementRow(
@@ -214,19 +223,15 @@ public final class StatementReader {
                         "",
                         Fee.NOT_STATED,
                         name,
-                        day.atStartOfDay(context.zone()).toInstant()));
+                        time));
             }
         }
 
         private BadStatementException wrongFile() {
-            String what = unread.isEmpty()
-                    ? "the file is empty or only a summary"
-                    : unread.entrySet().stream()
-                            .limit(5)
-                            .map(file -> file.getKey() + " " + file.getValue())
-                            .collect(Collectors.joining(", "));
-            return new BadStatementException(
-                    what + "; for format " + format.code() + ", upload " + Reports.wanted(format));
+            Sentence what = unread.isEmpty()
+                    ? Sentence.of("file.nothing")
+                    : Sentence.clauses(unread.values().stream().limit(5).toList());
+            return new BadStatementException(Sentence.of("file.wrong", what, format.code(), Reports.wanted(format)));
         }
     }
 

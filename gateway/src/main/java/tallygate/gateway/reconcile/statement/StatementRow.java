@@ -1,6 +1,8 @@
 package tallygate.gateway.reconcile.statement;
 
+import java.math.BigDecimal;
 import java.time.Instant;
+import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * One movement of a statement, independent of its format.
@@ -8,7 +10,6 @@ import java.time.Instant;
  * @param line the line number, plus {@link #LINES_PER_FILE} for each earlier file of the same archive
  * @param grossMinor what the payer paid or got back, in minor units; never negative
  * @param status the provider's type or status
- * @param refundedMinor the total refunded so far, if a payment's row states it; otherwise 0
  */
 public record StatementRow(
         long line,
@@ -20,7 +21,23 @@ public record StatementRow(
         String status,
         Instant occurredAt,
         Settlement settlement,
-        long refundedMinor) {
+        Details details) {
+    /**
+     * What only some reports state.
+     *
+     * @param movement the id that the provider's other reports use for the same movement; may be empty
+     * @param refundedMinor the total refunded of a payment so far
+     * @param disputedMinor the total charged back of a payment so far
+     * @param isRecurring a subscription's payment, whose order number repeats
+     */
+    public record Details(String movement, long refundedMinor, long disputedMinor, boolean isRecurring) {
+        public static final Details NONE = new Details("", 0, 0, false);
+
+        static Details of(String movement, boolean isRecurring) {
+            return new Details(movement, 0, 0, isRecurring);
+        }
+    }
+
     static final long LINES_PER_FILE = 10_000_000_000L;
 
     public StatementRow {
@@ -39,7 +56,7 @@ public record StatementRow(
             String status,
             Instant occurredAt,
             Settlement settlement) {
-        this(line, kind, ids, grossMinor, currency, fee, status, occurredAt, settlement, 0);
+        this(line, kind, ids, grossMinor, currency, fee, status, occurredAt, settlement, Details.NONE);
     }
 
     public StatementRow(
@@ -55,8 +72,33 @@ public record StatementRow(
     }
 
     /** Describes a value of {@link #line} for people. */
+    public static Sentence position(long line) {
+        return line < LINES_PER_FILE
+                ? Sentence.of("text.line", line)
+                : Sentence.of("text.line-of-file", line % LINES_PER_FILE, line / LINES_PER_FILE + 1);
+    }
+
     public static String location(long line) {
-        return "line " + line % LINES_PER_FILE
-                + (line < LINES_PER_FILE ? "" : " of file " + (line / LINES_PER_FILE + 1));
+        return position(line).english();
+    }
+
+    /** Whether another line of the same upload is in the same archive member or sheet. */
+    public boolean sharesTableWith(long otherLine) {
+        return line / LINES_PER_FILE == otherLine / LINES_PER_FILE;
+    }
+
+    /** The gross amount with the direction of the money, as far as the row shows it. */
+    public long signedMinor() {
+        int sign = kind.sign() != 0
+                ? kind.sign()
+                : settlement
+                        .net()
+                        .map(BigDecimal::signum)
+                        .orElse(kind == RowKind.FEE || kind == RowKind.PAYOUT ? -1 : 1);
+        return sign < 0 ? -grossMinor : grossMinor;
+    }
+
+    public StatementRow at(long otherLine, Instant time) {
+        return new StatementRow(otherLine, kind, ids, grossMinor, currency, fee, status, time, settlement, details);
     }
 }

@@ -1,8 +1,11 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Stripe's balance transactions: the itemized reports and the dashboard's balance export. */
 final class StripeBalanceParser extends StripeParser {
@@ -37,21 +40,17 @@ final class StripeBalanceParser extends StripeParser {
                 && cells.has("net")
                 && platformFee.signum() == 0
                 && gross.subtract(fee).compareTo(net) != 0) {
-            throw new BadRowException("gross " + gross + " less fee " + fee + " is not net " + net);
+            throw new BadRowException(Sentence.of("file.net", gross, fee, net));
         }
         // Callbacks state what the customer paid, before conversion.
         boolean converted = cells.has(FACING_AMOUNT) && cells.has(FACING_CURRENCY);
         String currency = converted ? cells.currency(FACING_CURRENCY) : settled;
         long amount = Math.abs(cells.minor(converted ? FACING_AMOUNT : amountColumn, currency));
-        RowKind kind = kind(cells, gross.signum()).withSign(gross.signum());
+        RowKind kind = kind(cells.keyword(typeColumn), cells.text(sourceColumn), gross.signum());
         if (kind == RowKind.PAY && currency.equals(settled) && amount != cells.minor(amountColumn, settled)) {
-            throw cells.invalid(FACING_AMOUNT, "differs from " + amountColumn + " " + gross + " in the same currency");
+            throw cells.invalid(FACING_AMOUNT, Sentence.of("file.facing-amount", amountColumn, gross));
         }
-        String payout = cells.id(
-                kind == RowKind.PAYOUT && !cells.has("automatic_payout_id") ? sourceColumn : "automatic_payout_id");
-        // A payout can be checked only if the report says which rows belong to it.
-        Settlement settlement =
-                new Settlement(Optional.of(net), settled, cells.columns().has("automatic_payout_id") ? payout : "");
+        Settlement settlement = new Settlement(Optional.of(net), settled, payout(cells));
         return new StatementRow(
                 cells.line(),
                 kind,
@@ -61,12 +60,36 @@ final class StripeBalanceParser extends StripeParser {
                 cells.has("fee") ? Fee.charged(fee, settled) : Fee.NOT_STATED,
                 cells.text(typeColumn),
                 time(cells),
-                cells.has("net") ? settlement : Settlement.NOT_STATED);
+                cells.has("net") ? settlement : Settlement.NOT_STATED,
+                // Every report names a payment's charge, and the balance transaction of anything else.
+                StatementRow.Details.of(cells.key(kind == RowKind.PAY ? sourceColumn : idColumn), isRecurring(cells)));
     }
 
-    private RowKind kind(Cells cells, int sign) throws BadRowException {
-        String type = cells.keyword(typeColumn);
-        return switch (type) {
+    /** A payout that has failed returns to the balance and is part of a later one. */
+    private String payout(Cells cells) throws BadRowException {
+        String source = cells.id(sourceColumn);
+        if (cells.keyword(typeColumn).equals("payout") && !source.isEmpty()) {
+            return source;
+        }
+        String effective = cells.columns().oneOf("automatic_payout_effective_at_utc", "automatic_payout_effective_at");
+        if (cells.has(effective)
+                && cells.context().expected().period().filter(Period::isOneDay).isPresent()) {
+            // The report of one day's payouts lists the transactions of earlier days.
+            Instant paidOut = cells.parse(
+                    effective,
+                    text -> cells.context()
+                            .times()
+                            .parse(text, cells.context().zone())
+                            .toInstant());
+            cells.context()
+                    .paidOutOn(LocalDate.ofInstant(paidOut, cells.context().zone()));
+        }
+        String payout = cells.id(cells.columns().oneOf("automatic_payout_id", "Transfer"));
+        return payout.equals(source) ? "" : payout;
+    }
+
+    static RowKind kind(String type, String source, int sign) {
+        RowKind kind = switch (type) {
             case "charge", "payment" -> RowKind.PAY;
             case "refund", "payment_refund" -> RowKind.REFUND;
             case "charge_failure", "payment_failure_refund", "payment_reversal" -> RowKind.REVERSED;
@@ -75,13 +98,14 @@ final class StripeBalanceParser extends StripeParser {
             case "dispute" -> RowKind.CHARGEBACK;
             case "dispute_reversal" -> RowKind.CHARGEBACK_REVERSED;
             case "adjustment" ->
-                !cells.text(sourceColumn).matches("(dp|du|ch|py)_.*")
+                !source.matches("(dp|du|ch|py)_.*")
                         ? RowKind.UNKNOWN
                         : sign < 0 ? RowKind.CHARGEBACK : RowKind.CHARGEBACK_REVERSED;
             case "fee", "tax", "network_cost", "stripe_fee", "stripe_fx_fee", "tax_fee" -> RowKind.FEE;
             case "payout", "payout_reversal", "payout_cancel", "payout_failure" -> RowKind.PAYOUT;
             default -> NON_PAYMENT.matcher(type).matches() ? RowKind.OTHER : RowKind.UNKNOWN;
         };
+        return kind.withSign(sign);
     }
 
     private RowIds ids(Cells cells, RowKind kind) throws BadRowException {

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 /** What Stripe's reports and dashboard exports share. Their amounts are major units. */
 abstract class StripeParser extends FlatReportParser {
+    static final int PAYOUT_DAYS_LATE = 90;
+
     private final List<String> orderColumns;
 
     private final ZoneId zone;
@@ -25,7 +27,12 @@ abstract class StripeParser extends FlatReportParser {
                 .filter(header::has)
                 .toList();
         // A payout report lists the earlier transactions that the payout settles. Others may book a day late.
-        context.requireDayCovered(header.has("automatic_payout_id") ? 90 : 1);
+        context.requireDayCovered(header.has("automatic_payout_id") ? PAYOUT_DAYS_LATE : 1);
+    }
+
+    /** Subscriptions bill through invoices, whose payments may all carry the same order number. */
+    final boolean isRecurring(Cells cells) throws BadRowException {
+        return cells.has("subscription_id") || cells.keyword("Description").startsWith("subscription");
     }
 
     final String order(Cells cells) throws BadRowException {

@@ -1,6 +1,8 @@
 package tallygate.gateway.reconcile.statement;
 
-/** The dashboard's payments export. It lists attempts too, and shows refunds only as a total per payment. */
+import tallygate.gateway.discrepancy.Sentence;
+
+/** The dashboard's payments export. It lists attempts too, and shows refunds and disputes only as totals per payment. */
 final class StripePaymentsParser extends StripeParser {
     StripePaymentsParser(Columns header, ReadContext context) throws BadStatementException {
         super(header, context);
@@ -28,8 +30,29 @@ final class StripePaymentsParser extends StripeParser {
                 fee,
                 cells.text("Status"),
                 time(cells),
-                Settlement.NOT_STATED,
-                Math.abs(cells.minorOrZero("Amount Refunded", currency)));
+                kind == RowKind.PAY
+                                && cells.has("Converted Amount")
+                                && fee.amount().isPresent()
+                        ? Settlement.of(
+                                cells.decimal("Converted Amount", feeCurrency)
+                                        .subtract(fee.amount().get()),
+                                feeCurrency)
+                        : Settlement.NOT_STATED,
+                new StatementRow.Details(
+                        kind == RowKind.PAY ? charge : "",
+                        Math.abs(cells.minorOrZero("Amount Refunded", currency)),
+                        disputed(cells, currency),
+                        isRecurring(cells)));
+    }
+
+    /** An inquiry withdraws nothing, and a dispute that was won has been paid back. */
+    private static long disputed(Cells cells, String currency) throws BadRowException {
+        String status = cells.keyword("Dispute Status");
+        if (status.startsWith("warning") || status.equals("won") || status.equals("prevented")) {
+            return 0;
+        }
+        boolean lacksAmount = !status.isEmpty() && !cells.has("Disputed Amount");
+        return Math.abs(cells.minorOrZero(lacksAmount ? "Amount" : "Disputed Amount", currency));
     }
 
     private static RowKind kind(Cells cells) throws BadRowException {
@@ -37,11 +60,18 @@ final class StripePaymentsParser extends StripeParser {
             return RowKind.TEST;
         }
         return switch (cells.keyword("Status").replace("_", "")) {
-            case "paid", "succeeded", "refunded", "partiallyrefunded", "partialrefund" ->
+            case "paid",
+                    "succeeded",
+                    "refunded",
+                    "partiallyrefunded",
+                    "partialrefund",
+                    "disputed",
+                    "disputelost",
+                    "disputewon" ->
                 switch (cells.keyword("Captured")) {
                     case "", "true", "wahr", "1" -> RowKind.PAY;
                     case "false", "falsch", "0" -> RowKind.OTHER;
-                    default -> throw cells.invalid("Captured", "expected true or false");
+                    default -> throw cells.invalid("Captured", Sentence.of("file.true-or-false"));
                 };
             case "failed",
                     "canceled",

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * Reads lines of bounded length. A byte order mark or a configured charset decides the encoding. Otherwise it is detected at
@@ -70,7 +71,7 @@ final class TextLines {
             }
             for (; c >= 0 && c != '\n' && c != '\r'; c = read()) {
                 if (line.length() == maxChars) {
-                    throw new BadStatementException("line " + number + " is longer than " + maxChars + " characters");
+                    throw new BadStatementException(Sentence.of("file.line-too-long", number, maxChars));
                 }
                 allBits |= c;
                 line.append((char) c);
@@ -82,10 +83,7 @@ final class TextLines {
             String text = detectsCharset && allBits > 0x7f ? decode(line.toString()) : line.toString();
             return text.startsWith("\uFEFF") ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
-            throw new BadStatementException(
-                    "line " + number + " or a later one is not encoded in " + charset
-                            + ": the file is cut off or mixes charsets; export it again",
-                    e);
+            throw new BadStatementException(Sentence.of("file.charset", number, String.valueOf(charset)), e);
         }
     }
 

@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile.statement;
 
 import java.text.Normalizer;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -11,6 +12,7 @@ import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Notation.DateOrder;
 
 /** Reads the date and time spellings of providers and spreadsheets. It never guesses the order of day and month. */
@@ -28,9 +30,12 @@ final class TimeParser {
             Pattern.compile("(?<month>[A-Za-z]{3,9}) (?<day>\\d\\d?),? (?<year>\\d{4})");
     private static final Pattern COMPACT = Pattern.compile("(20\\d\\d)(\\d\\d)(\\d\\d)(?:(\\d\\d)(\\d\\d)(\\d\\d))?");
     private static final Pattern SERIAL = Pattern.compile("[3-7]\\d{4}([.,]\\d{1,20})?");
+    /** Seconds or milliseconds since 1970, up to the year 2039. */
+    private static final Pattern EPOCH = Pattern.compile("(1\\d|2[01])\\d{8}(\\d{3})?");
+
     private static final Pattern DAY_FRACTION = Pattern.compile("0([.,]\\d{1,30})?");
     private static final LocalDateTime SERIAL_EPOCH = LocalDateTime.of(1899, 12, 30, 0, 0);
-    private static final String INVALID = "not a date and time such as 2026-03-01 09:30:00";
+    private static final Sentence INVALID = Sentence.of("file.not-a-time");
 
     private DateOrder order;
     private int serialOffsetDays;
@@ -56,6 +61,11 @@ final class TimeParser {
                 return date(parts.group("date"))
                         .atTime(clock(parts.group("clock")))
                         .atZone(TimeZones.parse(parts.group("zone"), zone));
+            }
+            if (EPOCH.matcher(text).matches()) {
+                long number = Long.parseLong(text);
+                return (text.length() == 10 ? Instant.ofEpochSecond(number) : Instant.ofEpochMilli(number))
+                        .atZone(zone);
             }
             if (SERIAL.matcher(text).matches()) {
                 return serial(text).plusDays(serialOffsetDays).atZone(zone);
@@ -84,7 +94,7 @@ final class TimeParser {
         }
         Matcher clock = CLOCK.matcher(text);
         if (!clock.matches() || number(clock, 1) > 23 || number(clock, 2) > 59 || number(clock, 3) > 59) {
-            throw new BadRowException("not a time such as 09:30:00");
+            throw new BadRowException(Sentence.of("file.clock"));
         }
         int hour = clock.group(5) == null
                 ? number(clock, 1)
@@ -122,11 +132,10 @@ final class TimeParser {
     private boolean isDayFirst(int first, int second) throws BadRowException {
         DateOrder shown = first > 12 ? DateOrder.DAY_FIRST : second > 12 ? DateOrder.MONTH_FIRST : order;
         if (shown == DateOrder.AUTO) {
-            throw new BadRowException(
-                    "ambiguous date; set date-order to day-first or month-first for this account", true);
+            throw new BadRowException(Sentence.of("file.ambiguous-date"), true);
         }
         if (order != DateOrder.AUTO && order != shown) {
-            throw new BadRowException("the order of day and month contradicts other rows or the account's date-order");
+            throw new BadRowException(Sentence.of("file.date-order"));
         }
         order = shown;
         return order == DateOrder.DAY_FIRST;

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Resolves zone ids, offsets and abbreviations. Java's own short ids are unsuitable: its BST is Bangladesh. */
 final class TimeZones {
@@ -40,9 +41,7 @@ final class TimeZones {
         try {
             return abbreviated != null ? abbreviated : ZoneId.of(text);
         } catch (DateTimeException _) {
-            throw new BadRowException(
-                    "unknown or ambiguous time zone; set zone for this account to the report's, such as"
-                            + " America/Chicago");
+            throw new BadRowException(Sentence.of("file.zone"));
         }
     }
 

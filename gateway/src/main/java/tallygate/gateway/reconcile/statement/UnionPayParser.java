@@ -14,7 +14,9 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** UnionPay's ZM file: fixed-width records of 607 GBK bytes without header or totals. Amounts are fen, and times have no year. */
 final class UnionPayParser {
@@ -90,14 +92,13 @@ final class UnionPayParser {
         // Without totals or an end mark, the record length is the only sign that a file was cut off.
         if (line.length < RECORD_BYTES
                 || !new String(line, RECORD_BYTES, line.length - RECORD_BYTES, StandardCharsets.ISO_8859_1).isBlank()) {
-            throw new BadRowException("has " + line.length + " bytes, a record has " + RECORD_BYTES
-                    + ": it is cut off, edited or has lost its trailing blanks; import the original download");
+            throw new BadRowException(Sentence.of("file.record-length", line.length, RECORD_BYTES));
         }
         String merchant = Field.MERCHANT.of(line);
         context.expected().requireMerchant(merchant);
         String id = Field.QUERY_ID.of(line);
         if (id.isEmpty()) {
-            throw new BadRowException("查询流水号 is empty");
+            throw new BadRowException(Sentence.of("file.no-query-id"));
         }
         String type = Field.TYPE.of(line);
         RowKind kind = merchant.startsWith(TEST_MERCHANT_PREFIX)
@@ -133,22 +134,28 @@ final class UnionPayParser {
         };
     }
 
+    /** The year is the latest one that puts the time on or before the period's last day. */
     private static Instant time(String text, ReadContext context) throws BadRowException {
-        LocalDate day = context.expected().day();
+        LocalDate last = context.expected().lastDay();
         try {
             TemporalAccessor parsed = TIME.parse(text);
-            for (LocalDate candidate : List.of(day, day.minusDays(1))) {
-                if (MonthDay.from(candidate).equals(MonthDay.from(parsed))) {
-                    ZonedDateTime time =
-                            candidate.atTime(LocalTime.from(parsed)).atZone(TimeZones.BEIJING);
-                    context.observe(time.plusHours(1)); // the clearing day starts at 23:00
-                    return context.observe(time);
-                }
+            MonthDay monthDay = MonthDay.from(parsed);
+            int year = monthDay.isAfter(MonthDay.from(last)) ? last.getYear() - 1 : last.getYear();
+            LocalDate day = monthDay.atYear(year);
+            Optional<Period> period = context.expected().period();
+            if (!monthDay.isValidYear(year)
+                    || period.filter(days -> !days.widened(1, 0).contains(day)).isPresent()) {
+                throw new BadRowException(Sentence.of(
+                        "file.unionpay-day",
+                        text,
+                        period.orElse(Period.of(last)).sentence()));
             }
+            ZonedDateTime time = day.atTime(LocalTime.from(parsed)).atZone(TimeZones.BEIJING);
+            context.observe(time.plusHours(1)); // the clearing day starts at 23:00
+            return context.observe(time);
         } catch (DateTimeException _) {
-            throw new BadRowException("交易传输时间 is '" + text + "': expected MMddHHmmss");
+            throw new BadRowException(Sentence.of("file.unionpay-time", text));
         }
-        throw new BadRowException("交易传输时间 is '" + text + "': not on the statement day " + day);
     }
 
     /** D is charged, C is refunded. */
@@ -160,13 +167,13 @@ final class UnionPayParser {
         return switch (text.charAt(0)) {
             case 'D' -> Fee.charged(amount, "CNY");
             case 'C' -> Fee.charged(amount.negate(), "CNY");
-            default -> throw new BadRowException("商户手续费 is '" + text + "': must start with C or D");
+            default -> throw new BadRowException(Sentence.of("file.unionpay-fee", text));
         };
     }
 
     private static long fen(String field, String text) throws BadRowException {
         if (!text.matches("[0-9]{12}")) {
-            throw new BadRowException(field + " is '" + text + "': expected twelve digits");
+            throw new BadRowException(Sentence.of("file.twelve-digits", field, text));
         }
         return Long.parseLong(text);
     }

@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
 import java.util.List;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** WeChat Pay's fund bill. Fees are separate rows, and a refunded fee is deducted from its refund's row. */
 final class WechatFundParser extends WechatParser {
@@ -15,7 +16,7 @@ final class WechatFundParser extends WechatParser {
         long amount = cells.minor("收支金额(元)", CNY);
         String direction = cells.text("收支类型");
         if (amount < 0 || !List.of("收入", "支出").contains(direction)) {
-            throw cells.invalid("收支类型", "expected 收入 or 支出 with an unsigned amount");
+            throw cells.invalid("收支类型", Sentence.of("file.fund-direction"));
         }
         add(BigDecimal.ONE, direction + "笔数");
         add(BigDecimal.valueOf(amount, 2), direction + "金额");

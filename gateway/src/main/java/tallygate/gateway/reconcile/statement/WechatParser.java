@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** The layout of WeChat Pay's bills: details, a summary header and one summary row. Several bills may follow each other. */
 abstract class WechatParser implements ReportParser {
@@ -42,7 +43,7 @@ abstract class WechatParser implements ReportParser {
     public final void row(Cells cells) throws BadRowException, IOException {
         if (ended) {
             if (!cells.columns().isRepeatedBy(cells.row())) {
-                throw new BadRowException("unexpected text after the summary; import each bill as its own file");
+                throw new BadRowException(Sentence.of("file.after-summary"));
             }
             ended = false;
             summary = null;
@@ -73,7 +74,7 @@ abstract class WechatParser implements ReportParser {
     @Override
     public final void finish() throws BadStatementException {
         if (!ended) {
-            throw new BadStatementException("the bill ends without its summary: it is cut off; download it again");
+            throw new BadStatementException(Sentence.of("file.no-summary"));
         }
     }
 }

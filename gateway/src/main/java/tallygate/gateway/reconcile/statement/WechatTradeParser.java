@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** WeChat Pay's trade bill. Amounts are yuan, and refunds are positive in their own columns. Old bills use other names. */
 final class WechatTradeParser extends WechatParser {
@@ -63,14 +64,14 @@ final class WechatTradeParser extends WechatParser {
                         fee,
                         state,
                         time);
-            default -> throw cells.invalid("交易状态", "expected SUCCESS, REFUND or REVOKED");
+            default -> throw cells.invalid("交易状态", Sentence.of("file.wechat-status"));
         };
     }
 
     private long amount(Cells cells, String column, String... totals) throws BadRowException {
         long fen = cells.minorOrZero(column, CNY);
         if (fen < 0) {
-            throw cells.invalid(column, "must not be negative");
+            throw cells.invalid(column, Sentence.of("file.negative"));
         }
         add(BigDecimal.valueOf(fen, 2), totals);
         return fen;

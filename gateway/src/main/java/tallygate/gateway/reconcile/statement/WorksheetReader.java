@@ -12,6 +12,7 @@ import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.jspecify.annotations.Nullable;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Streams one sheet of an xlsx workbook. Dates come out as serial numbers, which {@link TimeParser} reads. */
 final class WorksheetReader implements TableReader {
@@ -105,7 +106,7 @@ final class WorksheetReader implements TableReader {
         try {
             return call.call();
         } catch (IOException | RuntimeException e) {
-            throw new BadStatementException("the xlsx workbook is damaged; export it again or save it as CSV", e);
+            throw new BadStatementException(Sentence.of("file.workbook-damaged"), e);
         }
     }
 }

@@ -84,7 +84,8 @@ abstract class ReconcileRig {
     }
 
     StatementImport importer() {
-        return new StatementImport(rig().stores().statements(), new StatementReader(StatementLimits.standard()));
+        return new StatementImport(
+                rig().stores().statements(), new StatementReader(StatementLimits.standard()), Clock.systemUTC());
     }
 
     StatementImport.Imported importStatement(LocalDate day, List<String> rows, String... sums) throws IOException {
@@ -102,13 +103,7 @@ abstract class ReconcileRig {
     Reconciliation reconciliation() {
         Recovery recovery = recovery("reconcile");
         return new Reconciliation(
-                rig().stores().statements(),
-                rig().stores().funds(),
-                rig().stores().orders(),
-                rig().stores().discrepancies(),
-                recovery,
-                new OneAnswer(answer),
-                new RecordingListener());
+                rig().stores().reconciliation(), recovery, new OneAnswer(answer), new RecordingListener());
     }
 
     final List<String> capped = new ArrayList<>();
@@ -138,7 +133,11 @@ abstract class ReconcileRig {
 
     Recovery recovery(String writer) {
         return new Recovery(
-                rig().stores().intake(writer, ids::next), ids::next, Duration.ofDays(400), Clock.systemUTC());
+                rig().stores().intake(writer, ids::next),
+                ids::next,
+                Duration.ofDays(400),
+                Clock.systemUTC(),
+                rig().stores().importedTasks());
     }
 
     /** A provider with a fixed response and no event list. */

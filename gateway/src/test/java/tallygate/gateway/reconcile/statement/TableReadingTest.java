@@ -123,7 +123,7 @@ class TableReadingTest {
     void readsTheOrderFromTheEndpointsOrderField() {
         var options = new ReadOptions(Optional.empty(), Notation.AUTO, List.of("metadata.cart"), "", List.of());
         String file = HEADER.strip() + ",payment_metadata[cart]\n" + ROW.strip() + ",C-7";
-        assertThat(Read.rows(STRIPE, file, new ExpectedStatement(DAY.day(), Set.of(), "", options)))
+        assertThat(Read.rows(STRIPE, file, new ExpectedStatement(DAY.lastDay(), Set.of(), "", options)))
                 .extracting(row -> row.ids().order())
                 .containsExactly("C-7");
     }

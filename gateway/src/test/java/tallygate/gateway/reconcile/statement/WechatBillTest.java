@@ -71,12 +71,14 @@ class WechatBillTest {
                 .formatHex(java.security.MessageDigest.getInstance("SHA-1").digest(text));
 
         assertThat(Read.rows(
-                        WECHAT, StatementFixtures.gzip(text), new ExpectedStatement(DAY.day(), DAY.merchants(), sha1)))
+                        WECHAT,
+                        StatementFixtures.gzip(text),
+                        new ExpectedStatement(DAY.lastDay(), DAY.merchants(), sha1)))
                 .hasSize(2);
         Read.refusal(
                         WECHAT,
                         StatementFixtures.gzip(text),
-                        new ExpectedStatement(DAY.day(), DAY.merchants(), "00" + sha1.substring(2)))
+                        new ExpectedStatement(DAY.lastDay(), DAY.merchants(), "00" + sha1.substring(2)))
                 .hasMessageContaining("SHA-1 is " + sha1);
     }
 

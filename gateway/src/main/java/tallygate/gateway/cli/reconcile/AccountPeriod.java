@@ -1,0 +1,44 @@
+package tallygate.gateway.cli.reconcile;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import tallygate.gateway.reconcile.statement.Period;
+
+/** The account and period options of the {@code reconcile} subcommands. */
+final class AccountPeriod {
+    @Option(names = "--account", paramLabel = "ACCOUNT", required = true)
+    private String account = "";
+
+    @Option(names = "--day", paramLabel = "DAY")
+    private Optional<LocalDate> day = Optional.empty();
+
+    @Option(names = "--through", paramLabel = "DAY")
+    private Optional<LocalDate> through = Optional.empty();
+
+    @Spec(Spec.Target.MIXEE)
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    String account() {
+        return account;
+    }
+
+    /** @throws ParameterException unless --through is within a year after --day */
+    Optional<Period> period() {
+        if (through.isPresent()
+                && day.filter(first -> !through.get().isBefore(first) && !new Period(first, through.get()).isTooLong())
+                        .isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--through must be within a year after --day");
+        }
+        return day.map(first -> new Period(first, through.orElse(first)));
+    }
+
+    Period requirePeriod() {
+        return period().orElseThrow(
+                        () -> new ParameterException(spec.commandLine(), "Missing required option: '--day=DAY'"));
+    }
+}

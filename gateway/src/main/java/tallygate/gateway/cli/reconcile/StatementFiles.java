@@ -1,0 +1,140 @@
+package tallygate.gateway.cli.reconcile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tallygate.config.text.Messages;
+import tallygate.gateway.admin.api.StatementsApi;
+import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.cli.support.ApiAccess;
+import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.StatementPreview;
+import tallygate.gateway.reconcile.statement.Period;
+
+/** Imports the files of a command one after the other, directly or through the API, and prints each result. */
+final class StatementFiles {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** @param replace applies to the first file, so that the others are added to it */
+    record Options(String sha1, boolean dryRun, boolean replace) {}
+
+    private final ReconcileMixin reconciling;
+    private final Optional<Period> requested;
+    private final String account;
+    private final List<Path> files;
+    private final Options options;
+    private final List<StatementsApi.Imported> done = new ArrayList<>();
+
+    StatementFiles(
+            ReconcileMixin reconciling, Optional<Period> requested, String account, List<Path> files, Options options) {
+        this.reconciling = reconciling;
+        this.requested = requested;
+        this.account = account;
+        this.files = files;
+        this.options = options;
+    }
+
+    /** The days of the files imported so far. */
+    Optional<Period> days() {
+        return done.stream()
+                .map(StatementsApi.Imported::preview)
+                .map(preview ->
+                        new Period(LocalDate.parse(preview.periodFrom()), LocalDate.parse(preview.periodThrough())))
+                .reduce(Period::span);
+    }
+
+    void importInto(StatementImport importer, Account owner) throws IOException {
+        try {
+            for (Path file : files) {
+                var request = new StatementImport.Request(
+                        file,
+                        requested,
+                        options.sha1(),
+                        "cli",
+                        String.valueOf(file.getFileName()),
+                        options.replace() && done.isEmpty());
+                print(StatementsApi.Imported.of(
+                        importer.importFile(owner, request, options.dryRun(), reconciling.progress())));
+            }
+        } finally {
+            reportPartialImport();
+        }
+    }
+
+    /** @return the exit code */
+    int upload(ApiAccess api) throws ApiAccess.Unreachable, IOException {
+        try {
+            for (Path file : files) {
+                String path = "/api/v1/statements/" + LocalUrls.encode(account)
+                        + requested
+                                .map(period -> "/" + period.first() + "?through=" + period.last() + "&")
+                                .orElse("?")
+                        + "name=" + LocalUrls.encode(String.valueOf(file.getFileName())) + "&sha1="
+                        + LocalUrls.encode(options.sha1()) + "&dryRun=" + options.dryRun()
+                        + "&replace=" + (options.replace() && done.isEmpty()) + "&"
+                        + ReconcileMixin.languageParameter();
+                int exit = reconciling.handleResponse(api.upload(path, file), body -> {
+                    print(JSON.convertValue(body, StatementsApi.Imported.class));
+                    return Exit.OK;
+                });
+                if (exit != Exit.OK) {
+                    return exit;
+                }
+            }
+            return Exit.OK;
+        } finally {
+            reportPartialImport();
+        }
+    }
+
+    private void reportPartialImport() {
+        if (!done.isEmpty() && done.size() < files.size() && !options.dryRun()) {
+            reconciling
+                    .err()
+                    .println(ReconcileMixin.messages()
+                            .get(
+                                    "import.before-refusal",
+                                    done.stream()
+                                            .map(StatementsApi.Imported::file)
+                                            .collect(Collectors.joining(", "))));
+        }
+    }
+
+    private void print(StatementsApi.Imported imported) {
+        done.add(imported);
+        if (reconciling.asJson()) {
+            reconciling.out().println(JSON.<JsonNode>valueToTree(imported));
+            return;
+        }
+        String outcome = imported.dryRun()
+                ? "valid, nothing stored (dry run)"
+                : imported.known()
+                        ? "already imported, nothing changed"
+                        : imported.rowsNew() + " new, " + imported.rowsKnown() + " known already";
+        reconciling.out().println(imported.file() + ": " + imported.rows() + " rows, " + outcome);
+        Messages text = ReconcileMixin.messages();
+        StatementPreview preview = imported.preview();
+        if (requested.isEmpty()) {
+            reconciling
+                    .out()
+                    .println("  "
+                            + text.get(
+                                    preview.periodStated() ? "import.period" : "import.period-unstated",
+                                    preview.periodFrom(),
+                                    preview.periodThrough()));
+        }
+        PreviewPrinter printer = new PreviewPrinter(reconciling.out(), text);
+        if (imported.dryRun()) {
+            printer.print(preview);
+        }
+        printer.printRows("preview.not-understood", preview.notUnderstood());
+    }
+}

@@ -1,0 +1,55 @@
+package tallygate.gateway.mysql.reconcile;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import tallygate.callback.PaymentEvent;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.reconcile.ImportedTasks;
+
+/** Finds imported tasks, which have no endpoint. */
+public final class MySqlImportedTasks implements ImportedTasks {
+    /** A day's margin allows for a table that was imported with the wrong zone. */
+    private static final String BY_ORDER = """
+        SELECT 1 FROM async_task FORCE INDEX (k_biz)
+         WHERE biz_id IN (?, ?, ?) AND source = ? AND endpoint = '' AND created_at >= CAST(? AS DATETIME(3)) - INTERVAL 1 DAY LIMIT 1
+        """;
+
+    private static final String BY_TIME =
+            "SELECT 1 FROM task_import_mark WHERE source = ? AND newest_at >= CAST(? AS DATETIME(3)) - INTERVAL 1 DAY";
+
+    private final Transactor transactor;
+
+    public MySqlImportedTasks(Transactor transactor) {
+        this.transactor = transactor;
+    }
+
+    @Override
+    public boolean mayHaveBooked(String source, PaymentEvent event, Instant occurredAt) {
+        List<String> ids = Stream.of(
+                        event.bizId(), event.providerTxnId(), event.facts().paymentId(), event.eventId())
+                .filter(id -> !id.isEmpty())
+                .toList();
+        return transactor.run("imported tasks", Transactor.Mode.READ, session -> {
+            Params byOrder = session.prepare(BY_ORDER);
+            for (int i = 0; i < 3; i++) {
+                byOrder.add(IdColumns.column(ids.get(Math.min(i, ids.size() - 1))));
+            }
+            return exists(byOrder.add(IdColumns.column(source)).add(occurredAt))
+                    || (event.bizId().isEmpty()
+                            && exists(session.prepare(BY_TIME)
+                                    .add(IdColumns.column(source))
+                                    .add(occurredAt)));
+        });
+    }
+
+    private static boolean exists(Params query) throws SQLException {
+        try (ResultSet rows = query.query()) {
+            return rows.next();
+        }
+    }
+}

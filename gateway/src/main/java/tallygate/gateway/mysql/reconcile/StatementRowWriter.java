@@ -1,0 +1,253 @@
+package tallygate.gateway.mysql.reconcile;
+
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.reconcile.StatementStore.StoredFile;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.RowIds;
+import tallygate.gateway.reconcile.statement.SameMovement;
+import tallygate.gateway.reconcile.statement.Settlement;
+import tallygate.gateway.reconcile.statement.StatementRow;
+
+/** Stores a batch of one file's rows in the caller's transaction. A movement that the account has already is only completed. */
+final class StatementRowWriter {
+    private static final int SAME_ID_MAX = 1000;
+
+    private static final MultiRowSql BY_TRANSACTION = MultiRowSql.of(
+            StatementSql.ROW_COLUMNS + " FORCE INDEX (k_txn) WHERE r.source = ? AND r.txn IN ((…))", "?");
+    private static final MultiRowSql BY_KEY = MultiRowSql.of(
+            StatementSql.ROW_COLUMNS + " FORCE INDEX (uk_movement) WHERE r.source = ? AND r.row_key IN ((…))", "?");
+    private static final String SAME_UPLOAD =
+            "SELECT f.id FROM statement_file f JOIN statement_file own ON own.source = f.source AND own.sha256 ="
+                    + " f.sha256 WHERE own.id = ?";
+    private static final MultiRowSql DELETE =
+            MultiRowSql.of("DELETE FROM statement_row WHERE file_id = ? AND line IN ((…))", "?");
+
+    /** A stored row, or one of this batch. */
+    private static final class Known {
+        private final StoredStatementRow stored;
+        private final byte[] key;
+
+        Known(StoredStatementRow stored, byte[] key) {
+            this.stored = stored;
+            this.key = key;
+        }
+
+        StoredStatementRow stored() {
+            return stored;
+        }
+
+        byte[] key() {
+            return key;
+        }
+    }
+
+    private final JdbcSession session;
+    private final String source;
+    private final StoredFile file;
+    private final Map<String, Set<Known>> byId = new HashMap<>();
+    private final Set<Long> sameUpload = new HashSet<>();
+    private final Map<Long, List<Long>> removed = new TreeMap<>();
+    private final List<Known> added = new ArrayList<>();
+
+    StatementRowWriter(JdbcSession session, String source, StoredFile file) {
+        this.session = session;
+        this.source = source;
+        this.file = file;
+    }
+
+    /** @return how many rows now count for this file */
+    int write(List<StatementRow> rows, Predicate<StatementRow> belongsToDay) throws SQLException {
+        load(rows);
+
+        for (StatementRow row : rows) {
+            List<Known> candidates = ids(row).flatMap(id -> byId.getOrDefault(id, Set.of()).stream())
+                    .distinct()
+                    .toList();
+            if (candidates.size() > SAME_ID_MAX) {
+                throw new UncheckedIOException(new BadStatementException(
+                        Sentence.of("file.same-id", SAME_ID_MAX, row.ids().transaction())));
+            }
+            Optional<Known> same = candidates.stream()
+                    .filter(known -> isSame(known.stored(), row))
+                    .findFirst();
+            if (same.isEmpty()) {
+                byte[] key = StatementRows.key(row);
+                boolean isTaken = candidates.stream()
+                        .anyMatch(known -> Arrays.equals(known.key(), key)
+                                && known.stored().row().kind() == row.kind());
+                add(new Known(
+                        new StoredStatementRow(file.id(), file.day(), row),
+                        isTaken ? StatementRows.distinctKey(row) : key));
+                continue;
+            }
+            StoredStatementRow before = same.get().stored();
+            StatementRow merged = merge(before.row(), row);
+            if (!before.day().equals(file.day()) && !sameUpload.contains(before.file()) && belongsToDay.test(row)) {
+                // A row that was first imported under another day must count for its own, or that day could be complete
+                // without it.
+                replace(
+                        same.get(),
+                        new StoredStatementRow(file.id(), file.day(), merged.at(row.line(), row.occurredAt())));
+            } else if (before.file() != file.id() && !merged.equals(before.row())) {
+                replace(
+                        same.get(),
+                        new StoredStatementRow(before.file(), before.day(), merged, before.result(), before.task()));
+            }
+        }
+        for (var ofFile : removed.entrySet()) {
+            session.prepare(StatementSql.OUTDATE_TOTALS).add(ofFile.getKey()).update();
+            for (List<Long> lines : RelatedMovementQueries.padded(ofFile.getValue())) {
+                Params params = session.prepare(DELETE.exactly(lines.size())).add(ofFile.getKey());
+                for (long line : lines) {
+                    params.add(line);
+                }
+                params.update();
+            }
+        }
+        // Rows that were only completed keep their own file.
+        return insert()
+                - (int) added.stream()
+                        .filter(known -> known.stored().file() != file.id())
+                        .count();
+    }
+
+    private void load(List<StatementRow> rows) throws SQLException {
+        try (ResultSet files = session.prepare(SAME_UPLOAD).add(file.id()).query()) {
+            while (files.next()) {
+                sameUpload.add(files.getLong("id"));
+            }
+        }
+        Map<ByteBuffer, Known> found = new HashMap<>();
+        RelatedMovementQueries.RowHandler collect = row -> found.put(
+                ByteBuffer.wrap(row.getBytes("row_key")),
+                new Known(StatementRows.stored(row), row.getBytes("row_key")));
+        RelatedMovementQueries.forEachRow(
+                session,
+                BY_TRANSACTION,
+                source,
+                rows.stream().flatMap(StatementRowWriter::ids).distinct().toList(),
+                collect);
+        List<byte[]> keys = rows.stream()
+                .filter(row -> !row.details().movement().isEmpty())
+                .map(StatementRows::key)
+                .toList();
+        for (List<byte[]> batch : RelatedMovementQueries.padded(keys)) {
+            Params params = session.prepare(BY_KEY.exactly(batch.size())).add(IdColumns.column(source));
+            for (byte[] key : batch) {
+                params.add(key);
+            }
+            try (ResultSet stored = params.query()) {
+                while (stored.next()) {
+                    collect.handle(stored);
+                }
+            }
+        }
+        found.values().forEach(this::index);
+    }
+
+    private static Stream<String> ids(StatementRow row) {
+        return Stream.of(row.ids().transaction(), row.details().movement()).filter(id -> !id.isEmpty());
+    }
+
+    private boolean isSame(StoredStatementRow stored, StatementRow row) {
+        boolean inSameTable = sameUpload.contains(stored.file())
+                && row.sharesTableWith(stored.row().line());
+        return SameMovement.test(stored.row(), row, inSameTable, !file.format().equals("csv"));
+    }
+
+    /** Keeps what is stored and adds what only the new row knows, such as its PaymentIntent or its payout. */
+    private static StatementRow merge(StatementRow stored, StatementRow row) {
+        RowIds old = stored.ids();
+        boolean hasBetterIds = (old.effects().isEmpty() && !row.ids().effects().isEmpty())
+                || (RowIds.isStripeCharge(old.transaction())
+                        && !RowIds.isStripeCharge(row.ids().transaction()));
+        RowIds ids = hasBetterIds ? row.ids() : old;
+        Settlement known = stored.settlement();
+        String payout = row.settlement().payout();
+        boolean namesPayout = !payout.isEmpty()
+                && !payout.equals(known.payout())
+                && (known.payout().isEmpty() || !payout.startsWith(Settlement.UNNAMED_PAYOUT));
+        boolean hasBetterSettlement =
+                row.settlement().net().isPresent() && (known.net().isEmpty() || namesPayout);
+        return new StatementRow(
+                stored.line(),
+                stored.kind(),
+                new RowIds(
+                        ids.transaction(),
+                        ids.original(),
+                        old.order().isEmpty() ? row.ids().order() : old.order(),
+                        old.refund(),
+                        ids.effects()),
+                stored.grossMinor(),
+                stored.currency(),
+                stored.fee().amount().isEmpty()
+                                || (hasBetterSettlement && row.fee().amount().isPresent())
+                        ? row.fee()
+                        : stored.fee(),
+                stored.status(),
+                stored.occurredAt(),
+                hasBetterSettlement ? row.settlement() : known,
+                new StatementRow.Details(
+                        stored.details().movement().isEmpty()
+                                ? row.details().movement()
+                                : stored.details().movement(),
+                        Math.max(stored.details().refundedMinor(), row.details().refundedMinor()),
+                        Math.max(stored.details().disputedMinor(), row.details().disputedMinor()),
+                        stored.details().isRecurring() || row.details().isRecurring()));
+    }
+
+    private void index(Known known) {
+        ids(known.stored().row())
+                .forEach(id ->
+                        byId.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(known));
+    }
+
+    private void add(Known known) {
+        index(known);
+        added.add(known);
+    }
+
+    private void replace(Known before, StoredStatementRow after) {
+        ids(before.stored().row())
+                .forEach(id -> byId.getOrDefault(id, new HashSet<>()).remove(before));
+        added.remove(before);
+        removed.computeIfAbsent(before.stored().file(), _ -> new ArrayList<>())
+                .add(before.stored().row().line());
+        add(new Known(after, before.key()));
+    }
+
+    private int insert() throws SQLException {
+        int inserted = 0;
+        for (int from = 0; from < added.size(); ) {
+            int size = MultiRowSql.roundDown(added.size() - from);
+            Params params = session.prepare(StatementSql.ADD.exactly(size));
+            for (Known known : added.subList(from, from + size)) {
+                StatementRows.bind(params, source, known.stored(), known.key());
+            }
+            inserted += params.update();
+            from += size;
+        }
+        return inserted;
+    }
+}

@@ -1,0 +1,44 @@
+package tallygate.gateway.reconcile.statement;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Currency;
+
+/** Converts between minor and major units. */
+public final class Amounts {
+    private Amounts() {}
+
+    /** An unknown currency has no decimals. */
+    public static int decimals(String currency) {
+        try {
+            return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
+        } catch (IllegalArgumentException _) {
+            return 0;
+        }
+    }
+
+    public static BigDecimal major(long minor, String currency) {
+        return BigDecimal.valueOf(minor, decimals(currency));
+    }
+
+    public static long minor(BigDecimal major, String currency) {
+        return major.setScale(decimals(currency), RoundingMode.HALF_UP)
+                .unscaledValue()
+                .longValue();
+    }
+
+    /** With the currency's decimals, and more only where a provider states fractions of a minor unit. */
+    public static BigDecimal scaled(BigDecimal major, String currency) {
+        BigDecimal stripped = major.stripTrailingZeros();
+        return stripped.setScale(Math.max(stripped.scale(), decimals(currency)));
+    }
+
+    /** Such as {@code 25.00 EUR}. */
+    public static String text(long minor, String currency) {
+        return text(major(minor, currency), currency);
+    }
+
+    public static String text(BigDecimal major, String currency) {
+        return (scaled(major, currency).toPlainString() + " " + currency).strip();
+    }
+}

@@ -1,0 +1,94 @@
+package tallygate.gateway.reconcile.statement;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Mollie's settlement export. The id's prefix shows a row's kind; withheld fees have neither an id nor a date. */
+final class MollieParser extends FlatReportParser {
+    private static final Pattern PAYMENT = Pattern.compile("tr_\\w+");
+
+    MollieParser(Columns header, ReadContext context) throws BadStatementException {
+        super("Date", "Amount");
+        header.require(timeColumn, amountColumn, "Currency", "ID", "Status");
+        context.requireDayCovered(StripeParser.PAYOUT_DAYS_LATE);
+    }
+
+    @Override
+    StatementRow parse(Cells cells) throws BadRowException {
+        String currency = cells.currency("Currency");
+        String settled = cells.has("Settlement currency") ? cells.currency("Settlement currency") : currency;
+        long amount = cells.minor(amountColumn, currency);
+        String id = cells.key("ID");
+        String payout = cells.text("Settlement reference");
+        RowKind kind = kind(cells, id, amount);
+        Instant time = id.isEmpty() && !cells.has(timeColumn)
+                ? cells.context().undated()
+                : cells.time(timeColumn, cells.context().zone());
+        Matcher payment = PAYMENT.matcher(id + " " + cells.text("Description"));
+        String original = payment.find() ? payment.group() : "";
+        RowIds ids;
+        if (kind == RowKind.PAY) {
+            ids = RowIds.of(id, "", "", "paid:" + id);
+        } else if (id.startsWith("re_") || id.startsWith("chb_")) {
+            ids = RowIds.of(
+                    id,
+                    original,
+                    "",
+                    (kind == RowKind.REFUND
+                                    ? "refunded:"
+                                    : kind == RowKind.CHARGEBACK
+                                            ? "charged-back:"
+                                            : kind == RowKind.REFUND_REVERSED
+                                                    ? "refund-reversed:"
+                                                    : "chargeback-reversed:")
+                            + id);
+        } else {
+            ids = RowIds.of(derivedId(cells, payout + ":" + id + ":" + amount), original, "");
+        }
+        // Other providers, such as PayPal, settle their methods themselves.
+        BigDecimal net = cells.decimalOrZero("Settlement amount", settled);
+        BigDecimal deducted = Amounts.major(amount, currency).subtract(net);
+        Fee fee = kind.sign() != 0 && currency.equals(settled) && net.signum() != 0
+                ? Fee.charged(deducted, settled)
+                : Fee.NOT_STATED;
+        return new StatementRow(
+                cells.line(),
+                kind,
+                ids,
+                Math.abs(amount),
+                currency,
+                fee,
+                cells.text(id.isEmpty() ? "Description" : "Status"),
+                time,
+                new Settlement(Optional.of(net), settled, payout));
+    }
+
+    private static RowKind kind(Cells cells, String id, long amount) throws BadRowException {
+        if (id.isEmpty()) {
+            return amount < 0 ? RowKind.FEE : RowKind.UNKNOWN;
+        }
+        if (id.startsWith("re_")) {
+            return amount > 0 ? RowKind.REFUND_REVERSED : RowKind.REFUND;
+        }
+        if (id.startsWith("chb_")) {
+            return amount > 0 ? RowKind.CHARGEBACK_REVERSED : RowKind.CHARGEBACK;
+        }
+        if (!id.startsWith("tr_")) {
+            return RowKind.UNKNOWN;
+        }
+        String status = cells.keyword("Status").replace("_", "");
+        if (amount < 0) {
+            return status.startsWith("charge")
+                    ? RowKind.CHARGEBACK
+                    : status.contains("refund") ? RowKind.REFUND : RowKind.UNKNOWN;
+        }
+        return switch (status) {
+            case "paid", "paidout", "settled", "refunded", "chargedback" -> RowKind.PAY;
+            case "open", "pending", "authorized", "canceled", "cancelled", "expired", "failed" -> RowKind.OTHER;
+            default -> RowKind.UNKNOWN;
+        };
+    }
+}

@@ -1,0 +1,42 @@
+package tallygate.gateway.reconcile.statement;
+
+import java.time.Duration;
+
+/** Decides whether two rows of one kind, amount and currency that share an id are one movement. */
+public final class SameMovement {
+    /** Exports and spreadsheets drop seconds. */
+    private static final Duration PRECISION = Duration.ofMinutes(1);
+
+    private SameMovement() {}
+
+    /**
+     * @param inSameTable both rows are in one table, which writes the time of a movement in one way
+     * @param hasOwnIds the format gives each refund and dispute an id of its own, instead of its payment's
+     */
+    public static boolean test(StatementRow one, StatementRow other, boolean inSameTable, boolean hasOwnIds) {
+        if (one.kind() != other.kind()
+                || one.grossMinor() != other.grossMinor()
+                || !one.currency().equals(other.currency())
+                || (one.kind() == RowKind.UNKNOWN && !one.status().equals(other.status()))
+                || differ(one.details().movement(), other.details().movement())
+                || (one.kind() != RowKind.PAY
+                        && differ(one.ids().refund(), other.ids().refund()))
+                || (one.settlement().net().isPresent()
+                        && other.settlement().net().isPresent()
+                        && one.signedMinor() != other.signedMinor())) {
+            return false;
+        }
+        Duration apart = Duration.between(one.occurredAt(), other.occurredAt()).abs();
+        if (inSameTable) {
+            return apart.toMillis() == 0;
+        }
+        boolean isIdentified = hasOwnIds
+                || one.kind().sign() >= 0
+                || !(one.ids().refund().isEmpty() || other.ids().refund().isEmpty());
+        return isIdentified || apart.compareTo(PRECISION) < 0;
+    }
+
+    private static boolean differ(String one, String other) {
+        return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
+    }
+}

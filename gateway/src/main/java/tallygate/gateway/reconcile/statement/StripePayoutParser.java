@@ -1,0 +1,62 @@
+package tallygate.gateway.reconcile.statement;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
+
+/** The export on a payout's page in Stripe's dashboard. It names neither the payout nor its amount. */
+final class StripePayoutParser extends StripeParser {
+    private String payout = "";
+
+    StripePayoutParser(Columns header, ReadContext context) throws BadStatementException {
+        super(header, context);
+        context.requireDayCovered(PAYOUT_DAYS_LATE);
+    }
+
+    @Override
+    StatementRow parse(Cells cells) throws BadRowException {
+        String currency = cells.currency("Currency");
+        String settled = cells.has("Converted Currency") ? cells.currency("Converted Currency") : currency;
+        long amount = cells.minor(amountColumn, currency);
+        BigDecimal gross = cells.decimal(cells.has("Converted Amount") ? "Converted Amount" : amountColumn, settled);
+        BigDecimal fee = cells.decimalOrZero("Fees", settled);
+        BigDecimal net = cells.decimal("Net", settled);
+        if (gross.subtract(fee).compareTo(net) != 0) {
+            throw new BadRowException(Sentence.of("file.net", gross, fee, net));
+        }
+        String id = cells.key("ID");
+        RowKind kind = StripeBalanceParser.kind(
+                cells.text("Type").toLowerCase(Locale.ROOT).replace(' ', '_'), id, Long.signum(amount));
+        Instant time = time(cells);
+        String order = order(cells);
+        RowIds ids = kind == RowKind.PAY
+                ? RowIds.of(cells.requiredKey("ID"), "", order, "paid:" + id)
+                : kind == RowKind.REFUND && id.matches("(re|pyr)_.*")
+                        ? RowIds.of(id, "", order, "refunded:" + id)
+                        : kind == RowKind.CHARGEBACK && id.matches("d[pu]_.*")
+                                ? RowIds.of(id, "", order, "charged-back:" + id)
+                                : RowIds.of(
+                                        derivedId(
+                                                cells,
+                                                (id.isEmpty() ? cells.keyword("Type") : id) + ":" + time + ":"
+                                                        + amount),
+                                        kind.isNonPayment() ? "" : id,
+                                        order);
+        if (payout.isEmpty()) {
+            payout = Settlement.UNNAMED_PAYOUT + ids.transaction();
+        }
+        return new StatementRow(
+                cells.line(),
+                kind,
+                ids,
+                Math.abs(amount),
+                currency,
+                Fee.charged(fee, settled),
+                cells.text("Type"),
+                time,
+                new Settlement(Optional.of(net), settled, payout),
+                StatementRow.Details.of(kind == RowKind.PAY ? id : "", isRecurring(cells)));
+    }
+}
