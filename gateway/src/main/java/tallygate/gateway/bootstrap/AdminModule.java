@@ -24,12 +24,14 @@ import tallygate.gateway.admin.account.SessionTimes;
 import tallygate.gateway.admin.api.AccountsApi;
 import tallygate.gateway.admin.api.ApprovalsApi;
 import tallygate.gateway.admin.api.AuditApi;
+import tallygate.gateway.admin.api.BooksApi;
 import tallygate.gateway.admin.api.ConflictsApi;
 import tallygate.gateway.admin.api.DiscrepanciesApi;
 import tallygate.gateway.admin.api.EndpointsApi;
 import tallygate.gateway.admin.api.JobsApi;
 import tallygate.gateway.admin.api.KeysApi;
 import tallygate.gateway.admin.api.LanesApi;
+import tallygate.gateway.admin.api.Mentions;
 import tallygate.gateway.admin.api.OrdersApi;
 import tallygate.gateway.admin.api.PaymentsApi;
 import tallygate.gateway.admin.api.PrivacyApi;
@@ -44,6 +46,7 @@ import tallygate.gateway.admin.api.SystemApi;
 import tallygate.gateway.admin.api.TasksApi;
 import tallygate.gateway.admin.console.ApiPage;
 import tallygate.gateway.admin.console.ApprovalPages;
+import tallygate.gateway.admin.console.BookPages;
 import tallygate.gateway.admin.console.ConflictPages;
 import tallygate.gateway.admin.console.DiscrepancyPages;
 import tallygate.gateway.admin.console.EndpointPages;
@@ -91,6 +94,7 @@ import tallygate.gateway.operations.BulkPlans;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.ReplayPlanner;
 import tallygate.gateway.payment.OrderLedger;
+import tallygate.gateway.reconcile.PeriodReports;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaStarter;
@@ -144,6 +148,10 @@ public final class AdminModule {
         var random = new SecureRandom();
         this.passwords = new Passwords(random);
         this.secrets = new Secrets(random);
+    }
+
+    private Mentions mentions() {
+        return new Mentions(stores.statements(), stores.discrepancies(), stores.rejected(), () -> facts().accounts());
     }
 
     private ApprovalStore approvals() {
@@ -222,7 +230,8 @@ public final class AdminModule {
         routes.addAll(new AccountsApi(accounts()).routes());
         routes.addAll(new ReleasesApi(stores.admin(), approvals()).routes());
         routes.addAll(new ApprovalsApi(approvals()).routes());
-        routes.addAll(new SearchApi(operations, stores.admin(), () -> facts().accounts(), runtime.clock()).routes());
+        routes.addAll(new SearchApi(operations, stores.admin(), () -> facts().accounts(), runtime.clock(), mentions())
+                .routes());
         routes.addAll(jobs().routes());
         routes.addAll(new PrivacyApi(approvals(), stores.revocations(), stores.vault()).routes());
         routes.addAll(new ConflictsApi(stores.operations()).routes());
@@ -253,7 +262,8 @@ public final class AdminModule {
                         stores.probes(),
                         orderLedger(),
                         this::facts,
-                        routeStatus)
+                        routeStatus,
+                        mentions())
                 .routes());
         routes.addAll(new ReleasePages(new ReleasesApi(stores.admin(), approvals())).routes());
         routes.addAll(new FailedPages(views, plans(), jobs(), stores.bulk()).routes());
@@ -261,7 +271,12 @@ public final class AdminModule {
         routes.addAll(new ReplayPages(views, replays, this::facts).routes());
         routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin(), this::facts).routes());
         routes.addAll(new ConflictPages(views, operations).routes());
-        routes.addAll(new ReconciliationPage(views, stores.discrepancies(), stores.statements()).routes());
+        routes.addAll(new ReconciliationPage(
+                        views,
+                        stores.discrepancies(),
+                        stores.statements(),
+                        () -> reconciliation.config().statements().keySet())
+                .routes());
         routes.addAll(new DiscrepancyPages(views, stores.discrepancies()).routes());
         routes.addAll(new StatementPages(views, stores.statements(), () -> facts().accounts()).routes());
         routes.addAll(new SagaPages(views, sagaAdmin()).routes());
@@ -284,6 +299,10 @@ public final class AdminModule {
         routes.addAll(new OrdersApi(stores.orders()).routes());
         routes.addAll(
                 new StatementsApi(statements, stores.statements(), stores.fetches(), stores.inquiries()).routes());
+        PeriodReports reports = new PeriodReports(stores.reconciliation(), stores.ledger());
+        BooksApi books = new BooksApi(statements, reports, stores.discrepancies(), approvals(), stores.admin());
+        routes.addAll(books.routes());
+        routes.addAll(new BookPages(views, books, reports).routes());
         routes.addAll(new UploadPages(views, statements, stores.statements()).routes());
 
         // Endpoints and their keys

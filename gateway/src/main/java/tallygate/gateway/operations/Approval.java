@@ -32,7 +32,7 @@ public record Approval(
     /** The approver needs the same permission as the requester. */
     public Permission needs() {
         return switch (what.objectType()) {
-            case "task", "tasks", "job" -> Permission.OPERATE;
+            case "task", "tasks", "job", "discrepancy" -> Permission.OPERATE;
             default -> Permission.CONFIGURE;
         };
     }

@@ -37,6 +37,9 @@ public interface ApprovalStore {
      */
     long requestReopen(String taskId, String fromVersion, Actor actor, String reason);
 
+    /** Delivers the missing payment of a discrepancy, unless that has been resolved or its amount has changed. */
+    long requestDelivery(long discrepancy, long amountMinor, LocalizedText effect, Actor actor, String reason);
+
     /** Starts a planned job. */
     long requestStart(long job, LocalizedText effect, Actor actor, String reason);
 

@@ -1,6 +1,8 @@
 package tallygate.gateway.reconcile;
 
+import java.util.List;
 import java.util.Locale;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /** The figures that statement rows and ledger entries are summed under. */
@@ -11,6 +13,19 @@ public enum Category {
     FEES,
     OTHER,
     PAYOUTS;
+
+    /** The figures that the ledger has too. */
+    public static List<Category> booked() {
+        return List.of(COLLECTED, REFUNDED, DISPUTED);
+    }
+
+    public static Category of(EffectKind kind) {
+        return switch (kind) {
+            case AUTHORISED, PAID, CAPTURED, PAYMENT_REVERSED -> COLLECTED;
+            case REFUNDED, REFUND_REVERSED -> REFUNDED;
+            case CHARGED_BACK, CHARGEBACK_REVERSED -> DISPUTED;
+        };
+    }
 
     public static Category of(RowKind kind) {
         return switch (kind) {

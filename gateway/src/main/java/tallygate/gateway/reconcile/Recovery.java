@@ -109,10 +109,12 @@ public final class Recovery {
             RawRequest request,
             boolean canBeSigned,
             boolean isInDoubt) {
-        Function<EventRouting.Routed, NewTask.Start> start = task -> isInDoubt ? new NewTask.Start.Held("an imported task may have booked it already") : start(task, canBeSigned);
+        Function<EventRouting.Routed, NewTask.Start> start = task -> isInDoubt
+                ? new NewTask.Start.Held("an imported task may have booked it already")
+                : start(task, canBeSigned);
         // The main route's task goes last: once it exists the event counts as known and is not recovered again.
         tasks.subList(1, tasks.size()).forEach(task -> insert(task, at, request, start.apply(task)));
-return insert(tasks.getFirst(), at, request, start.apply(tasks.getFirst()));
+        return insert(tasks.getFirst(), at, request, start.apply(tasks.getFirst()));
     }
 
     private Result insert(EventRouting.Routed routed, Account.Target at, RawRequest request, NewTask.Start start) {

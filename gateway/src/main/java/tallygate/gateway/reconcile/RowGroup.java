@@ -94,4 +94,12 @@ public record RowGroup(
         return kind == RowKind.TEST
                 || (Category.of(kind) == Category.OTHER && settlement.net().isEmpty());
     }
+
+    /** Whether it adds to this figure in this currency. Fees are also part of other rows. */
+    public boolean countsFor(Category figure, String inCurrency) {
+        if (figure == Category.FEES) {
+            return fees().signum() != 0 && settledCurrency().equals(inCurrency);
+        }
+        return category() == figure && currency.equals(inCurrency);
+    }
 }

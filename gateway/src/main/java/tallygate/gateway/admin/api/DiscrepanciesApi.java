@@ -177,7 +177,7 @@ public final class DiscrepanciesApi {
                 1000);
     }
 
-    private static Set<DiscrepancyStatus> statuses(List<String> words) {
+    static Set<DiscrepancyStatus> statuses(List<String> words) {
         Set<DiscrepancyStatus> statuses = EnumSet.noneOf(DiscrepancyStatus.class);
         for (String word : words) {
             try {

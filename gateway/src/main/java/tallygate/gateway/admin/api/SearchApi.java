@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -30,13 +31,20 @@ public final class SearchApi {
     private final AdminStore store;
     private final Supplier<Set<String>> sources;
     private final InstantSource clock;
+    private final Mentions mentions;
 
     /** @param sources the accounts whose event ids are searched */
-    public SearchApi(OperationsStore operations, AdminStore store, Supplier<Set<String>> sources, InstantSource clock) {
+    public SearchApi(
+            OperationsStore operations,
+            AdminStore store,
+            Supplier<Set<String>> sources,
+            InstantSource clock,
+            Mentions mentions) {
         this.operations = operations;
         this.store = store;
         this.sources = sources;
         this.clock = clock;
+        this.mentions = mentions;
     }
 
     /**
@@ -44,8 +52,10 @@ public final class SearchApi {
      *
      * @param next what {@code after} must be for the next page; absent on the last
      * @param isBounded the scan limit was reached; the next page continues from there
+     * @param mentions statement rows, discrepancies and rejected webhooks that name {@code q}
      */
-    public record Found(List<TaskView> items, Optional<String> next, boolean isBounded) {}
+    public record Found(
+            List<TaskView> items, Optional<String> next, boolean isBounded, List<Mentions.Mention> mentions) {}
 
     /**
      * One entry of an order's timeline.
@@ -125,8 +135,13 @@ public final class SearchApi {
                 ReceivedRange.of(call.query("range"), call.query("from"), call.query("to"), clock.instant()),
                 call.query("after").map(SearchApi::cursor),
                 call.limit()));
-        return AdminResponse.ok(
-                new Found(found.tasks().stream().map(TaskView::of).toList(), found.next(), found.isBounded()));
+        return AdminResponse.ok(new Found(
+                found.tasks().stream().map(TaskView::of).toList(),
+                found.next(),
+                found.isBounded(),
+                call.query("q")
+                        .map(id -> mentions.find(id.strip(), Language.ENGLISH))
+                        .orElse(List.of())));
     }
 
     /** @throws ProblemException 400 for an invalid cursor */

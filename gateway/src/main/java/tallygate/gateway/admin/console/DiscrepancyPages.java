@@ -1,11 +1,15 @@
 package tallygate.gateway.admin.console;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.config.text.Messages;
+import tallygate.gateway.admin.api.DiscrepanciesApi;
 import tallygate.gateway.admin.console.view.DiscrepancyKinds;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.PageContext;
@@ -17,7 +21,6 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
-import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
@@ -27,6 +30,7 @@ import tallygate.gateway.operations.LocalizedText;
 /** Lists, assigns and resolves reconciliation discrepancies. */
 public final class DiscrepancyPages {
     private static final int ROWS = 50;
+    private static final String[] FILTERS = {"source", "kind", "order", "from", "through", "show"};
 
     private final Views views;
     private final DiscrepancyStore store;
@@ -48,9 +52,9 @@ public final class DiscrepancyPages {
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
         boolean isAll = call.query("show").orElse("").equals("all");
-        Set<DiscrepancyStatus> statuses = isAll ? Set.of() : Set.of(DiscrepancyStatus.OPEN, DiscrepancyStatus.IN_WORK);
-        List<DiscrepancyRow> found = store.list(new DiscrepancyQuery(
-                statuses, call.query("source"), call.query("kind"), ConflictPages.before(call), ROWS + 1));
+        List<DiscrepancyRow> found =
+                store.list(DiscrepanciesApi.query(call, statuses(call)).page(ConflictPages.before(call), ROWS + 1));
+        Messages text = context.messages("books");
         List<Listing.Row> rows = new ArrayList<>();
         for (DiscrepancyRow one : found.subList(0, Math.min(ROWS, found.size()))) {
             rows.add(row(context, one));
@@ -59,11 +63,11 @@ public final class DiscrepancyPages {
                         context.text("common.discrepancies"),
                         context.text("discrepancy.records-differ-between-provider"),
                         List.of(
-                                context.text("discrepancy.reference"),
+                                context.text("common.order"),
                                 context.text("common.kind"),
                                 context.text("discrepancy.gateway-amount"),
                                 context.text("discrepancy.provider-amount"),
-                                context.text("discrepancy.opened"),
+                                text.get("column.day"),
                                 context.text("common.status")),
                         rows,
                         new Listing.Empty(
@@ -74,16 +78,44 @@ public final class DiscrepancyPages {
                                 context.text("common.account"),
                                 "source",
                                 call.query("source").orElse("")),
+                        new Listing.Filter(
+                                context.text("common.order"),
+                                "order",
+                                call.query("order").orElse("")),
+                        new Listing.Filter(
+                                text.get("filter.from"),
+                                "from",
+                                call.query("from").orElse("")),
+                        new Listing.Filter(
+                                text.get("filter.through"),
+                                "through",
+                                call.query("through").orElse("")),
                         kinds(context, call.query("kind").orElse("")))
+                .withLinks(new Listing.Link(
+                        context.text("common.export-csv"),
+                        "/discrepancies.csv?"
+                                + Stream.of(FILTERS)
+                                        .flatMap(
+                                                name -> call
+                                                        .query(name)
+                                                        .map(value -> name + "=" + LocalUrls.encode(value))
+                                                        .stream())
+                                        .collect(Collectors.joining("&"))))
                 .withLinks(new Listing.Link(
                         isAll ? context.text("common.open-only") : context.text("common.all"),
                         isAll ? "/discrepancies" : "/discrepancies?show=all"))
                 .withNextPage(
                         found.size() > ROWS
                                 ? ConflictPages.nextPageUrl(
-                                        call, found.get(ROWS - 1).id(), "source", "kind", "show")
+                                        call, found.get(ROWS - 1).id(), FILTERS)
                                 : "");
         return views.page(call, "table", Map.of("list", list));
+    }
+
+    static Set<DiscrepancyStatus> statuses(AdminRequest call) {
+        return call.query("show").orElse("").equals("all")
+                ? Set.of()
+                : Set.of(DiscrepancyStatus.OPEN, DiscrepancyStatus.IN_WORK);
     }
 
     /** Offers the known kinds and the requested one, which avoids a query. */
@@ -102,12 +134,16 @@ public final class DiscrepancyPages {
                 Long.toString(one.id()),
                 "/discrepancies/" + one.id(),
                 List.of(
-                        Listing.Cell.of(context.shortened(finding.reference()), finding.source()),
                         Listing.Cell.of(
-                                DiscrepancyKinds.of(context, finding.kind()), finding.kind() + ": " + finding.detail()),
+                                context.shortened(finding.bizId().isEmpty() ? finding.reference() : finding.bizId()),
+                                finding.source()),
+                        Listing.Cell.of(
+                                DiscrepancyKinds.of(context, finding.kind()),
+                                finding.sentence().in(StatementPages.language(context))),
                         Listing.Cell.of(context.money(finding.oursMinor(), finding.currency())),
                         Listing.Cell.of(context.money(finding.theirsMinor(), finding.currency())),
-                        Listing.Cell.of(context.ago(one.openedAt())),
+                        Listing.Cell.of(
+                                finding.day().map(LocalDate::toString).orElse("–"), context.ago(one.openedAt())),
                         state(context, one)));
     }
 
@@ -151,7 +187,7 @@ public final class DiscrepancyPages {
                                                 one.finding().currency())),
                                 fact(
                                         context.text("discrepancy.detail"),
-                                        one.finding().detail()),
+                                        one.finding().sentence().in(StatementPages.language(context))),
                                 new Listing.Row(
                                         "",
                                         "",
@@ -177,7 +213,19 @@ public final class DiscrepancyPages {
                     context.text("discrepancy.reopen"),
                     List.of(version(one), Listing.Field.text(context.text("common.reason"), "reason"))));
         }
-        return list.with(new Listing.Form(
+        Messages text = context.messages("books");
+        Listing withDelivery = switch (one.finding().delivery()) {
+            case UNAVAILABLE -> list;
+            case APPROVED -> list.withNote(text.get("deliver.approved"), "wait");
+            case AVAILABLE ->
+                list.with(new Listing.Form(
+                        text.get("deliver.title"),
+                        "/discrepancies/" + one.id() + "/deliver",
+                        text.get("deliver.button"),
+                        List.of(version(one), Listing.Field.text(text.get("deliver.reason"), "reason"))));
+        };
+        return withDelivery
+                .with(new Listing.Form(
                         context.text("discrepancy.assign-me"),
                         "/discrepancies/" + one.id() + "/take",
                         context.text("discrepancy.assign-me"),

@@ -2,8 +2,11 @@ package tallygate.gateway.admin.console;
 
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import tallygate.gateway.admin.console.view.DiscrepancyKinds;
 import tallygate.gateway.admin.console.view.Listing;
@@ -25,11 +28,14 @@ public final class ReconciliationPage {
     private final Views views;
     private final DiscrepancyStore discrepancies;
     private final StatementStore statements;
+    private final Supplier<Set<String>> accounts;
 
-    public ReconciliationPage(Views views, DiscrepancyStore discrepancies, StatementStore statements) {
+    public ReconciliationPage(
+            Views views, DiscrepancyStore discrepancies, StatementStore statements, Supplier<Set<String>> accounts) {
         this.views = views;
         this.discrepancies = discrepancies;
         this.statements = statements;
+        this.accounts = accounts;
     }
 
     public List<AdminRoute> routes() {
@@ -64,7 +70,9 @@ public final class ReconciliationPage {
                         "days",
                         days(context, days),
                         "open",
-                        open(context, counts)));
+                        open(context, counts),
+                        "months",
+                        BookListings.of(context).months(accounts.get(), YearMonth.from(today))));
     }
 
     private static Listing.Note verdict(PageContext context, Day day, List<DiscrepancyStore.Count> counts) {

@@ -21,6 +21,7 @@ import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.reconcile.statement.Period;
 
 /** The console page with a day's statements and certificates. */
 public final class StatementPages {
@@ -108,7 +109,7 @@ public final class StatementPages {
         Messages text = messages(context);
         return new Listing.Row(
                 Long.toString(file.id()),
-                "",
+                file.isFund() ? "" : BookListings.address(account, "", Period.of(file.day())),
                 List.of(
                         Listing.Cell.of(file.name(), account),
                         Listing.Cell.of(text.get(file.isFund() ? "file.fund" : "file.statement")),

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import tallygate.gateway.admin.api.Mentions;
 import tallygate.gateway.admin.api.SearchApi;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.api.TasksApi;
@@ -48,6 +49,7 @@ public final class TaskPages {
     private final OrderLedger orders;
     private final Supplier<ConfigSummary> facts;
     private final RouteStatusReader routeStatus;
+    private final Mentions mentions;
 
     public TaskPages(
             Views views,
@@ -57,7 +59,9 @@ public final class TaskPages {
             ProbeStore probes,
             OrderLedger orders,
             Supplier<ConfigSummary> facts,
-            RouteStatusReader routeStatus) {
+            RouteStatusReader routeStatus,
+            Mentions mentions) {
+        this.mentions = mentions;
         this.routeStatus = routeStatus;
         this.views = views;
         this.operations = operations;
@@ -91,6 +95,11 @@ public final class TaskPages {
             return AdminResponse.seeOther("/tasks/" + found.tasks().getFirst().id());
         }
         if (!filters.text().isEmpty() && found.tasks().isEmpty()) {
+            List<Mentions.Mention> elsewhere = mentions.find(filters.text(), StatementPages.language(context));
+            if (!elsewhere.isEmpty()) {
+                return views.page(
+                        call, "table", Map.of("list", BookListings.of(context).mentions(filters.text(), elsewhere)));
+            }
             filters = filters.textAsPrefix();
             found = operations.search(search(filters, Optional.empty(), context, ROWS));
         }

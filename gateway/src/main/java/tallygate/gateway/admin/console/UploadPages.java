@@ -119,8 +119,14 @@ public final class UploadPages {
     private AdminResponse follow(AdminRequest call, StatementJob job) {
         boolean reconciled = StatementsApi.succeedsWithin(job, WAIT, StatementPages.language(views.context(call)))
                 && !job.reports().isEmpty();
-        return AdminResponse.seeOther(
-                reconciled ? "/statements?day=" + job.reports().getFirst().day() : "/statements/jobs/" + job.id());
+        return AdminResponse.seeOther(reconciled ? result(job) : "/statements/jobs/" + job.id());
+    }
+
+    /** One day's certificates, or the figures of a longer period. */
+    private static String result(StatementJob job) {
+        Period days = new Period(
+                job.reports().getFirst().day(), job.reports().getLast().day());
+        return days.isOneDay() ? "/statements?day=" + days.first() : BookListings.address(job.account(), "", days);
     }
 
     private AdminResponse job(AdminRequest call) {

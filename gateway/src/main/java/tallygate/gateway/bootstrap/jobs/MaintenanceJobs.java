@@ -104,6 +104,12 @@ public final class MaintenanceJobs implements AutoCloseable {
                         LONG_RUN,
                         new InquiryJob(stores, accounts, newIds, runtime)::run)
                 .start();
+        var deliveries = new ApprovedDeliveriesJob(
+                stores.reconciliation().reports(),
+                accounts::account,
+                accounts.reconciliation("approved-deliveries", stores, newIds, runtime));
+        jobs.definePaced("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, LONG_RUN, deliveries::run)
+                .start();
         var discrepancies = new OpenDiscrepanciesJob(stores.discrepancies(), runtime.alerts(), runtime.meters());
         jobs.schedule("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::run);
     }

@@ -193,9 +193,9 @@ public final class StatementFolderJob {
                         Map.of("file", String.valueOf(working.getFileName()), "error", why)));
     }
 
-    /** A name with one day is that day's statement. Any other file shows its period itself. */
+    /** A name with one day is that day's statement. With two, the file shows its period itself. */
     private static Optional<Period> period(String name) throws BadStatementException {
-        return DAY.matcher(name).results().count() == 1 ? Optional.of(Period.of(day(name))) : Optional.empty();
+        return DAY.matcher(name).results().count() <= 1 ? Optional.of(Period.of(day(name))) : Optional.empty();
     }
 
     /** The first day in a file's name. */

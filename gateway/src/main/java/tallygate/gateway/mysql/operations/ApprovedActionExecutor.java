@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadRows;
@@ -31,6 +33,7 @@ final class ApprovedActionExecutor {
     static final String EDIT = "payload-edit";
     static final String ERASE = "payload-erase";
     static final String REVOKE = "key-revoke";
+    static final String DELIVER = "discrepancy-deliver";
     static final String BULK = "bulk-retry";
     static final String REWRAP = "payload-key-rewrap";
     static final String REENCRYPT = "payload-reencrypt";
@@ -41,6 +44,14 @@ final class ApprovedActionExecutor {
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = 2 AND payload IS NOT NULL
         """;
+    /** A run of the discrepancy's day then delivers the row, if its webhook is still missing. */
+    private static final String APPROVE_DELIVERY =
+            "UPDATE discrepancy SET delivery = %d WHERE id = ? AND theirs_minor = ? AND delivery = %d AND status <> %d"
+                    .formatted(
+                            DiscrepancyFinding.Delivery.APPROVED.ordinal(),
+                            DiscrepancyFinding.Delivery.AVAILABLE.ordinal(),
+                            DiscrepancyStatus.RESOLVED.code());
+
     private static final String START =
             "UPDATE bulk_job SET status = 1, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status = 5";
     private static final String START_REENCRYPTION =
@@ -127,6 +138,11 @@ final class ApprovedActionExecutor {
     Optional<Change> execute(long approval, Approval.What what, String detail, Approved approved) throws SQLException {
         return switch (what.action()) {
             case BULK -> updateOne(session.prepare(START).add(number(what)), "", "runs");
+            case DELIVER ->
+                updateOne(
+                        session.prepare(APPROVE_DELIVERY).add(number(what)).add(Long.parseLong(detail)),
+                        "",
+                        "delivery approved");
             case EDIT -> edit(approval, new TaskId(number(what)), detail);
             case ERASE -> erase(new TaskId(number(what)), detail);
             case REVOKE -> revoke(what, detail, approved.requestedBy());

@@ -70,6 +70,16 @@ public final class MySqlApprovalStore implements ApprovalStore {
     }
 
     @Override
+    public long requestDelivery(long discrepancy, long amountMinor, LocalizedText effect, Actor actor, String reason) {
+        return request(
+                new Approval.What(ApprovedActionExecutor.DELIVER, "discrepancy", Long.toString(discrepancy)),
+                Long.toString(amountMinor),
+                effect,
+                actor,
+                reason);
+    }
+
+    @Override
     public long requestStart(long job, LocalizedText effect, Actor actor, String reason) {
         return request(new Approval.What("bulk-retry", "job", Long.toString(job)), "", effect, actor, reason);
     }

@@ -9,10 +9,10 @@ final class CertificateSql {
         """;
 
     /** The day's payments and refunds. Flag 16 without 8 marks an effect that was withheld and never booked. */
-    static final String IN_DAY_SUMS = IN_DAY + """
-        AND t.payment_flags & 24 <> 16
-        AND SUBSTRING_INDEX(SUBSTRING(t.effect_key, LENGTH(t.source) + 2), ':', 1) IN ('paid', 'captured', 'refunded')
-        """;
+    static final String IN_DAY_SUMS = booked("'paid', 'captured', 'refunded'");
+
+    /** The day's movements that a statement must list. */
+    static final String IN_DAY_LISTED = booked("'paid', 'captured', 'refunded', 'charged-back'");
 
     static final String TASK_RANGE_END =
             "SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id > ? ORDER BY id LIMIT 1 OFFSET ?";
@@ -31,10 +31,10 @@ final class CertificateSql {
                             WHEN t.status = 0 AND t.wait_reason <> 0 THEN 'parked' ELSE 'open' END AS state,
                        t.effect_of IS NOT NULL AS linked,
                        COALESCE(t.remote_address, '') LIKE 'recovered:%' AS recovered,
-                       COUNT(*), COALESCE(SUM(IF(t.payment_flags & 24 = 16, 0, t.amount_minor)), 0)
+                       COUNT(*), COALESCE(SUM(IF(t.payment_flags & 24 = 16 OR t.effect_key LIKE '%-correction-%', 0, t.amount_minor)), 0)
                   FROM async_task t FORCE INDEX (PRIMARY)
                   LEFT JOIN async_task f ON f.id = t.effect_of
-                 WHERE t.id > ? AND t.id <= ? AND
+                 WHERE (…) AND
                 """ + IN_DAY + " GROUP BY t.endpoint, effect_kind, t.currency, state, linked, recovered";
 
     /**
@@ -55,7 +55,7 @@ final class CertificateSql {
     static final String TO_OTHER_DAYS = """
         SELECT LOCATE(CONCAT(t.source, ':refunded:'), t.effect_key) = 1 AS row_kind, t.currency, -COALESCE(SUM(t.amount_minor), 0)
           FROM async_task t FORCE INDEX (PRIMARY)
-         WHERE t.id > ? AND t.id <= ? AND t.status IN (2, 4) AND
+         WHERE (…) AND t.status IN (2, 4) AND
         """ + IN_DAY_SUMS + """
            AND (SELECT MAX(r.bill_day = ?) FROM statement_row r FORCE INDEX (k_task) WHERE r.task_id = t.id AND r.kind IN (0, 1)) = 0
          GROUP BY row_kind, t.currency
@@ -78,4 +78,10 @@ final class CertificateSql {
     static final String LAST = LATEST + " AND c.bill_day = ? ORDER BY c.endpoint";
 
     private CertificateSql() {}
+
+    /** Corrections are counted from the ledger instead. */
+    private static String booked(String kinds) {
+        return IN_DAY + " AND t.payment_flags & 24 <> 16 AND t.effect_key NOT LIKE '%-correction-%'"
+                + " AND SUBSTRING_INDEX(SUBSTRING(t.effect_key, LENGTH(t.source) + 2), ':', 1) IN (" + kinds + ") ";
+    }
 }

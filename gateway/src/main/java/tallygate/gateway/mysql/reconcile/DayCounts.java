@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -15,14 +17,12 @@ import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
-import tallygate.gateway.task.TaskIds;
 
 /** Sums one day of an account. It works in ranges of the primary key, so that no query outgrows the statement timeout. */
 final class DayCounts {
-    /** Allows for clock skew between provider and gateway. */
-    private static final long MARGIN_MILLIS = 3_600_000;
 
-    private static final int ID_SHIFT = 22;
+    private static final DayTasks.Query TASK_TOTALS = DayTasks.Query.of(CertificateSql.TASK_TOTALS);
+    private static final DayTasks.Query TO_OTHER_DAYS = DayTasks.Query.of(CertificateSql.TO_OTHER_DAYS);
     private static final int RANGE_ROWS = 5_000;
 
     record Range(long after, long last) {}
@@ -31,7 +31,7 @@ final class DayCounts {
         T map(ResultSet row) throws SQLException;
     }
 
-    private interface RangeQuery {
+    interface RangeQuery {
         Params prepare() throws SQLException;
     }
 
@@ -46,14 +46,25 @@ final class DayCounts {
             throws SQLException {
         List<DayTotals.TaskTotal> tasks = new ArrayList<>();
         List<DayTotals.Shifted> shifted = new ArrayList<>();
-        for (Range range : taskRanges(session, day)) {
-            tasks.addAll(
-                    list(bind(session.prepare(CertificateSql.TASK_TOTALS), range, source, day), DayCounts::taskTotal));
+        DayTasks selected = DayTasks.of(
+                session,
+                source,
+                day,
+                files.keySet().stream().map(StatementStore.StoredFile::id).toList());
+        for (DayTasks.Slice slice : selected.slices()) {
+            tasks.addAll(list(bind(slice.prepare(session, TASK_TOTALS), source, day), DayCounts::taskTotal));
             shifted.addAll(list(
-                    bind(session.prepare(CertificateSql.TO_OTHER_DAYS), range, source, day)
-                            .add(date.toString()),
-                    DayCounts::shifted));
+                    bind(slice.prepare(session, TO_OTHER_DAYS), source, day).add(date.toString()), DayCounts::shifted));
         }
+        selected.corrections().forEach((effect, correction) -> {
+            EffectKey key = EffectKey.parse(effect);
+            if (correction.deltaMinor() != 0 && (key.collects() || key.is(EffectKind.REFUNDED))) {
+                shifted.add(new DayTotals.Shifted(
+                        key.collects() ? "pay" : "refund",
+                        correction.currency(),
+                        key.sign() * correction.deltaMinor()));
+            }
+        });
         List<DayTotals.RowTotal> rows = new ArrayList<>();
         List<RowAccounting> imported = new ArrayList<>();
         List<String> unfinished = new ArrayList<>();
@@ -64,7 +75,13 @@ final class DayCounts {
                 imported.add(RowAccounting.of(file, ofFile));
                 for (Range range : rowRanges(session, file.id())) {
                     shifted.addAll(list(
-                            bind(session.prepare(CertificateSql.FROM_OTHER_DAYS).add(file.id()), range, source, day),
+                            bind(
+                                    session.prepare(CertificateSql.FROM_OTHER_DAYS)
+                                            .add(file.id())
+                                            .add(range.after())
+                                            .add(range.last()),
+                                    source,
+                                    day),
                             DayCounts::shifted));
                 }
             } else if (!file.isFund()) {
@@ -80,33 +97,24 @@ final class DayCounts {
                 files.keySet().stream().anyMatch(StatementStore.StoredFile::isStatementOfDay));
     }
 
-    /** Task ids grow with time. A callback can arrive any time after its day, so the last range is open. */
-    static List<Range> taskRanges(JdbcSession session, StatementFormat.Day day) throws SQLException {
-        long firstId = Math.max(0, day.from().toEpochMilli() - MARGIN_MILLIS - TaskIds.EPOCH_MILLIS) << ID_SHIFT;
-        return ranges(firstId, () -> session.prepare(CertificateSql.TASK_RANGE_END));
-    }
-
     static List<Range> rowRanges(JdbcSession session, long file) throws SQLException {
-        return ranges(0, () -> session.prepare(CertificateSql.ROW_RANGE_END).add(file));
+        return ranges(
+                0,
+                Long.MAX_VALUE,
+                () -> session.prepare(CertificateSql.ROW_RANGE_END).add(file));
     }
 
-    private static List<Range> ranges(long start, RangeQuery query) throws SQLException {
+    static List<Range> ranges(long start, long last, RangeQuery query) throws SQLException {
         List<Range> ranges = new ArrayList<>();
-        for (long after = start;
-                after < Long.MAX_VALUE;
-                after = ranges.getLast().last()) {
+        for (long after = start; after < last; after = ranges.getLast().last()) {
             List<Long> end = list(query.prepare().add(after).add(RANGE_ROWS), row -> row.getLong(1));
-            ranges.add(new Range(after, end.isEmpty() ? Long.MAX_VALUE : end.getFirst()));
+            ranges.add(new Range(after, end.isEmpty() ? last : Math.min(last, end.getFirst())));
         }
         return ranges;
     }
 
-    static Params bind(Params params, Range range, String source, StatementFormat.Day day) throws SQLException {
-        return params.add(range.after())
-                .add(range.last())
-                .add(IdColumns.column(source))
-                .add(day.from())
-                .add(day.to());
+    static Params bind(Params params, String source, StatementFormat.Day day) throws SQLException {
+        return params.add(IdColumns.column(source)).add(day.from()).add(day.to());
     }
 
     private static DayTotals.TaskTotal taskTotal(ResultSet row) throws SQLException {

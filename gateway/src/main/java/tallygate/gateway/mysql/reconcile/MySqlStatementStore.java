@@ -43,6 +43,8 @@ import tallygate.gateway.task.TaskStatus;
 
 /** Stores statements, the pool of unmatched tasks, and certificates. */
 public final class MySqlStatementStore implements StatementStore {
+    private static final DayTasks.Query UNMATCHED = DayTasks.Query.of(StatementSql.UNMATCHED_TASKS);
+
     private final Transactor transactor;
 
     public MySqlStatementStore(Transactor transactor) {
@@ -329,14 +331,16 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public void unmatchedTasks(String source, StatementFormat.Day day, Consumer<List<LocalPayment>> batches) {
-        for (DayCounts.Range range :
-                transactor.run("task ranges", Transactor.Mode.READ, session -> DayCounts.taskRanges(session, day))) {
-            batches.accept(transactor.run(
+        DayTasks tasks = transactor.run(
+                "tasks of a day", Transactor.Mode.READ, session -> DayTasks.of(session, source, day, List.of()));
+        for (DayTasks.Slice slice : tasks.slices()) {
+            List<LocalPayment> unmatched = transactor.run(
                     "unmatched tasks",
                     Transactor.Mode.READ,
                     session -> LocalPaymentRows.read(
-                            DayCounts.bind(session.prepare(StatementSql.UNMATCHED_TASKS), range, source, day),
-                            source)));
+                            DayCounts.bind(slice.prepare(session, UNMATCHED), source, day), source));
+            batches.accept(
+                    unmatched.stream().filter(task -> !tasks.isVoided(task)).toList());
         }
     }
 

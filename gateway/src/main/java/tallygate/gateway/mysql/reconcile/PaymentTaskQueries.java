@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.reconcile;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,8 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.statement.RowIds;
 
@@ -46,9 +50,54 @@ final class PaymentTaskQueries {
     static Map<String, List<LocalPayment>> find(JdbcSession session, String source, Collection<String> ids)
             throws SQLException {
         PaymentTaskQueries queries = new PaymentTaskQueries();
-        queries.load(session, source, ids);
+        queries.loadFromLedger(session, source, ids);
+        // The tasks of an earlier version are not in the ledger until its history has been entered.
+        queries.load(
+                session,
+                source,
+                ids.stream().filter(id -> !queries.tasks.containsKey(id)).toList());
         queries.load(session, source, Set.copyOf(queries.intents.values()));
         return ids.stream().distinct().collect(Collectors.toMap(id -> id, queries::tasksOf));
+    }
+
+    private void loadFromLedger(JdbcSession session, String source, Collection<String> ids) throws SQLException {
+        Map<Long, Set<String>> idsByTask = new HashMap<>();
+        MySqlLedgerStore.payments(
+                        session,
+                        source,
+                        ids.stream().filter(id -> !id.isEmpty()).distinct().toList())
+                .forEach((id, payment) -> {
+                    for (Entry entry : payment.entries()) {
+                        payment.taskOf(entry)
+                                .filter(_ -> !entry.isCorrection())
+                                .ifPresent(task -> idsByTask
+                                        .computeIfAbsent(task.value(), _ -> new HashSet<>())
+                                        .add(id));
+                    }
+                });
+        for (List<Long> batch : RelatedMovementQueries.padded(List.copyOf(idsByTask.keySet()))) {
+            Params params = session.prepare(StatementSql.BY_ID.exactly(batch.size()));
+            for (long task : batch) {
+                params.add(task);
+            }
+            try (ResultSet rows = params.query()) {
+                while (rows.next()) {
+                    LocalPayment task = LocalPaymentRows.row(rows, source);
+                    if (isReceived(task, rows, source)) {
+                        idsByTask
+                                .getOrDefault(task.id().value(), Set.of())
+                                .forEach(id -> tasks.computeIfAbsent(id, _ -> new HashSet<>())
+                                        .add(task));
+                    }
+                }
+            }
+        }
+    }
+
+    /** As for look-ups by effect key, a payment counts only if the route received it. */
+    private static boolean isReceived(LocalPayment task, ResultSet row, String source) throws SQLException {
+        return !task.effect().isEmpty()
+                && (!task.collects() || DiscrepancyRows.text(row, "effect_key").startsWith(source + ":"));
     }
 
     private List<LocalPayment> tasksOf(String id) {
@@ -65,9 +114,7 @@ final class PaymentTaskQueries {
             RelatedMovementQueries.forEachRow(session, query, source, ids, row -> {
                 String id = DiscrepancyRows.text(row, 11);
                 LocalPayment task = LocalPaymentRows.row(row, source);
-                // As for look-ups by effect key, a payment counts only if the route received it.
-                if (!task.effect().isEmpty()
-                        && (!task.collects() || DiscrepancyRows.text(row, 4).startsWith(source + ":"))) {
+                if (isReceived(task, row, source)) {
                     tasks.computeIfAbsent(id, _ -> new HashSet<>()).add(task);
                 }
                 for (String other : List.of(DiscrepancyRows.text(row, 12), DiscrepancyRows.text(row, 13))) {

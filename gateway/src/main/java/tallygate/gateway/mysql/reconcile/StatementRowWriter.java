@@ -103,7 +103,7 @@ final class StatementRowWriter {
             }
             StoredStatementRow before = same.get().stored();
             StatementRow merged = merge(before.row(), row);
-            if (!before.day().equals(file.day()) && !sameUpload.contains(before.file()) && belongsToDay.test(row)) {
+            if (!before.day().equals(file.day()) && belongsToDay.test(row)) {
                 // A row that was first imported under another day must count for its own, or that day could be complete
                 // without it.
                 replace(

@@ -82,12 +82,14 @@ public final class StatementSql {
     static final MultiRowSql BY_ORDER =
             MultiRowSql.of(TASK_COLUMNS + " FORCE INDEX (k_biz) WHERE t.source = ? AND t.biz_id IN ((…))", "?");
 
-    /** A range of the primary key: ids grow with time. Flag 2 marks ignored events. */
+    static final MultiRowSql BY_ID = MultiRowSql.of(TASK_COLUMNS + " FORCE INDEX (PRIMARY) WHERE t.id IN ((…))", "?");
+
+    /** For a slice of {@link DayTasks}. */
     static final String UNMATCHED_TASKS = TASK_COLUMNS + """
          FORCE INDEX (PRIMARY)
           LEFT JOIN statement_row r FORCE INDEX (k_task) ON r.task_id = t.id
-         WHERE t.id > ? AND t.id <= ? AND r.file_id IS NULL AND
-        """ + CertificateSql.IN_DAY_SUMS;
+         WHERE (…) AND r.file_id IS NULL AND
+        """ + CertificateSql.IN_DAY_LISTED;
 
     public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of("""
         SELECT txn, kind, gross_minor, refund_no, file_id, line FROM statement_row FORCE INDEX (k_txn)

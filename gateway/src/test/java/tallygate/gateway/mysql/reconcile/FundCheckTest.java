@@ -70,7 +70,7 @@ class FundCheckTest extends ReconcileRig {
                         .certificates()
                         .getFirst()
                         .json())
-                .contains("no statement of this day was taken");
+                .contains("No statement of this day has been imported.");
         assertThat(rig().number("SELECT COUNT(*) FROM statement_pool")).isZero();
     }
 

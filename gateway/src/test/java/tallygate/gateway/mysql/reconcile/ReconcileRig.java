@@ -62,10 +62,17 @@ abstract class ReconcileRig {
     void empty() {
         rig().empty();
         opened.clear();
+        // Tasks that a test inserts directly are like those of an earlier version.
+        ledgerIsComplete(false);
+    }
+
+    void ledgerIsComplete(boolean isComplete) {
+        rig().execute("UPDATE ledger_history SET is_complete = " + isComplete);
     }
 
     @AfterAll
     void close() {
+        ledgerIsComplete(true);
         real.ifPresent(RealRig::close);
     }
 

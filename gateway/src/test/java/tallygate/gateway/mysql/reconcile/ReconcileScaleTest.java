@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,8 +21,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.RunReport;
 import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 
 /** The database's work grows linearly with the day, also with fresh statistics. */
@@ -31,8 +34,11 @@ class ReconcileScaleTest extends ReconcileRig {
 
     @Test
     void readsAConstantNumberOfRowsPerPayment() throws Exception {
-        long small = rowsReadPerPayment(2_000);
-        long large = rowsReadPerPayment(12_000);
+        long small = rowsReadPerPayment(2_000, 1);
+        long large = rowsReadPerPayment(12_000, 1);
+        assertThat(rowsReadPerPayment(12_000, 10))
+                .as("a period reads as much as a day of as many rows")
+                .isLessThanOrEqualTo(large + 10);
         assertThat(large).isLessThan(50).isLessThanOrEqualTo(small + 3);
     }
 
@@ -40,33 +46,39 @@ class ReconcileScaleTest extends ReconcileRig {
     @EnabledIfSystemProperty(named = "reconcile.rows", matches = "[1-9]\\d*0000")
     void benchmark() throws Exception {
         int payments = Integer.getInteger("reconcile.rows", 0);
-        long small = rowsReadPerPayment(payments / 10);
-        assertThat(rowsReadPerPayment(payments)).isLessThanOrEqualTo(small + 3);
+        assertThat(rowsReadPerPayment(payments, 30)).isLessThanOrEqualTo(rowsReadPerPayment(payments, 1) * 3 / 2);
     }
 
-    private long rowsReadPerPayment(int payments) throws Exception {
+    private long rowsReadPerPayment(int payments, int days) throws Exception {
         rig().execute("DELETE FROM statement_file");
-        for (String table : List.of("async_task", "statement_row")) {
+        for (String table : List.of("async_task", "ledger_entry", "statement_row", "statement_total")) {
             while (rig().number("SELECT EXISTS (SELECT 1 FROM " + table + ")") > 0) {
                 rig().execute("DELETE FROM " + table + " LIMIT 10000");
             }
         }
-        insertTasks(payments);
-        Path file = statement(payments);
+        insertTasks(payments, days);
+        ledgerIsComplete(true);
+        Path file = statement(payments, days);
+        Period period = new Period(DAY, DAY.plusDays(days - 1L));
         Account account = account(Account.RecoveryMode.NEVER);
         long start = System.nanoTime();
         long ownCpu = cpuMillis(Stream.of(ProcessHandle.current()));
         long databaseCpu = cpuMillis(ProcessHandle.current().descendants());
 
-        importer().importFile(account, new StatementImport.Request(file, DAY, "", "test"), false);
+        importer()
+                .importFile(
+                        account,
+                        new StatementImport.Request(file, Optional.empty(), "", "test", "bill.csv", false),
+                        false);
         long imported = System.nanoTime();
         rig().execute("ANALYZE TABLE statement_row, async_task");
         long before = rowsRead();
-        RunReport report = reconciliation().run(account, DAY, false);
+        List<RunReport> reports = reconciliation().run(account, period, false, Progress.NONE);
         long read = rowsRead() - before;
 
         log.warn(
-                "payments={} rowsRead={} importMs={} runMs={} jvmCpuMs={} databaseCpuMs={} maxHeapMiB={}",
+                "days={} payments={} rowsRead={} importMs={} runMs={} jvmCpuMs={} databaseCpuMs={} maxHeapMiB={}",
+                days,
                 payments,
                 read,
                 (imported - start) / 1_000_000,
@@ -74,26 +86,38 @@ class ReconcileScaleTest extends ReconcileRig {
                 cpuMillis(Stream.of(ProcessHandle.current())) - ownCpu,
                 cpuMillis(ProcessHandle.current().descendants()) - databaseCpu,
                 Runtime.getRuntime().maxMemory() >> 20);
-        assertThat(report.rows()).isEqualTo(Map.of("matched", (long) payments));
-        assertThat(report.isComplete()).isTrue();
+        assertThat(reports.stream()
+                        .mapToLong(report -> report.rows().getOrDefault("matched", 0L))
+                        .sum())
+                .isEqualTo(payments);
+        assertThat(reports).allMatch(RunReport::isComplete);
         return read / payments;
     }
 
-    private void insertTasks(int payments) {
+    private void insertTasks(int payments, int days) {
         for (int from = 0; from < payments; from += 1000) {
-            rig().execute("INSERT INTO async_task (source, endpoint, provider, route, biz_type, biz_id, event_id,"
-                    + " provider_txn_id, amount_minor, currency, occurred_at, effect_key, status, payload)"
-                    + " VALUES "
+            long firstId = ids.next().value();
+            rig().execute("INSERT INTO async_task (id, source, endpoint, provider, route, biz_type, biz_id,"
+                    + " event_id, provider_txn_id, amount_minor, currency, occurred_at, effect_key,"
+                    + " status, payload) VALUES "
                     + IntStream.range(from, from + 1000)
-                            .mapToObj(i -> """
-                                ('wechat-shop', 'shop-wechat', 'wechatpay-v3', 'orders', 'payment', 'PG-%1$08d', 'e%1$08d', '42%1$026d', 8800,
-                                 'CNY', '2026-05-02 01:12:44', 'wechat-shop:paid:42%1$026d', 2, '{}')\
-                                """.formatted(i))
+                            .mapToObj(i ->
+                                    "(%3$d, 'wechat-shop', 'shop-wechat', 'wechatpay-v3', 'orders', 'payment', 'PG-%1$08d', 'e%1$08d', '42%1$026d', 8800, 'CNY', '%2$s 01:12:44' + INTERVAL %4$d SECOND, 'wechat-shop:paid:42%1$026d', 2, '{}')"
+                                            .formatted(i, dayOf(i, payments, days), firstId + i % 1000, i % 30_000))
                             .collect(Collectors.joining(",")));
+            rig().execute("INSERT INTO ledger_entry (occurred_at, effect_key, account, provider, kind, delta_minor,"
+                    + " currency, order_id, payment_id, task_id, is_test, is_unverified, entered_at)"
+                    + " SELECT occurred_at, effect_key, source, provider, 'paid', amount_minor, currency,"
+                    + " biz_id, provider_txn_id, id, 0, 0, created_at FROM async_task WHERE id >= "
+                    + firstId);
         }
     }
 
-    private static Path statement(int payments) throws IOException {
+    private static LocalDate dayOf(int payment, int payments, int days) {
+        return DAY.plusDays((long) payment * days / payments);
+    }
+
+    private static Path statement(int payments, int days) throws IOException {
         String sum = Long.toString(88L * payments);
         List<String> frame = StatementFixtures.wechat(
                         List.of(),
@@ -110,7 +134,8 @@ class ReconcileScaleTest extends ReconcileRig {
         try (var out = Files.newBufferedWriter(file)) {
             out.write(frame.getFirst() + "\n");
             for (int i = 0; i < payments; i++) {
-                out.write(paid("2026-05-02", "42%026d".formatted(i), "PG-%08d".formatted(i)) + "\n");
+                out.write(paid(dayOf(i, payments, days).toString(), "42%026d".formatted(i), "PG-%08d".formatted(i))
+                        + "\n");
             }
             out.write(frame.get(1) + "\n" + frame.get(2) + "\n");
         }

@@ -56,13 +56,13 @@ class ReconciliationTest extends ReconcileRig {
         RunReport with = run(DAY, Account.RecoveryMode.ASK);
 
         assertThat(without.isComplete()).isFalse();
-        assertThat(without.certificates().getFirst().json()).contains("no statement of this day was taken");
+        assertThat(without.certificates().getFirst().json()).contains("No statement of this day has been imported.");
         assertThat(with.isComplete()).isFalse();
         assertThat(with.certificates().getFirst().json())
                 .contains(
-                        "1 statement rows: amount-over",
-                        "1 tasks: failed",
-                        "sums differ: pay CNY by -8800 minor units");
+                        "more than we booked",
+                        "Tasks that have failed: 1.",
+                        "Payments: the statement has 88.00 CNY, we booked 0.00 CNY.");
         assertThat(discrepancies()).containsExactly("amount-over paid:420001");
     }
 

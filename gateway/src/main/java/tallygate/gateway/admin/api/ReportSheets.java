@@ -1,0 +1,248 @@
+package tallygate.gateway.admin.api;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.config.text.Language;
+import tallygate.config.text.Messages;
+import tallygate.gateway.admin.api.Spreadsheets.Sheet;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.Payout;
+import tallygate.gateway.reconcile.PeriodReport;
+import tallygate.gateway.reconcile.PeriodReports;
+import tallygate.gateway.reconcile.RowGroup;
+import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.Period;
+
+/** The sheets of the accountant's workbook. Times are in the account's zone. */
+public record ReportSheets(PeriodReports reports, Language language) {
+    private Messages text() {
+        return Messages.of("books", language);
+    }
+
+    public List<Sheet> of(PeriodReport report) {
+        Account account = report.account();
+        Period period = report.period();
+        Messages text = text();
+        return List.of(
+                sheet(
+                        "summary",
+                        "currency:10 figure:34 ledger:16 statement:16 difference:16 note:60",
+                        () -> summary(report).iterator(),
+                        row -> row),
+                sheet(
+                        "entries",
+                        "time:20 order:24 figure:14 amount:14 currency:10 payment:32 effect:48 delivery:14",
+                        () -> reports.entries(account, period, "", Optional.empty()),
+                        entry -> List.of(
+                                local(entry.time(), account),
+                                entry.order(),
+                                text.get("figure." + Category.of(entry.kind()).code()),
+                                Amounts.major(
+                                        entry.amount().minor(), entry.amount().currency()),
+                                entry.amount().currency(),
+                                entry.paymentId(),
+                                entry.effectKey(),
+                                text.get("delivery." + entry.delivery().code()))),
+                sheet(
+                        "statement",
+                        "day:12 time:20 order:24 figure:14 amount:14 currency:10 fees:12 net:14 settled-currency:12"
+                                + " transaction:32 payout:28 result:32",
+                        () -> reports.rows(account, period, _ -> true, Optional.empty()),
+                        stored -> {
+                            RowGroup row = RowGroup.of(stored);
+                            return List.of(
+                                    stored.day(),
+                                    local(stored.row().occurredAt(), account),
+                                    stored.row().ids().order(),
+                                    text.get("figure." + row.category().code()),
+                                    Amounts.scaled(row.amount(), row.currency()),
+                                    row.currency(),
+                                    settled(row.fees().negate(), row),
+                                    settled(row.net(), row),
+                                    row.settledCurrency(),
+                                    stored.row().ids().transaction(),
+                                    row.settlement().payout(),
+                                    MatchResult.label(stored.result()).in(language));
+                        }),
+                sheet(
+                        "fees",
+                        "day:12 order:24 figure:14 fees:12 currency:10 transaction:32 payout:28 result:32",
+                        () -> reports.rows(
+                                account, period, group -> group.fees().signum() != 0, Optional.empty()),
+                        stored -> {
+                            RowGroup row = RowGroup.of(stored);
+                            return List.of(
+                                    stored.day(),
+                                    stored.row().ids().order(),
+                                    text.get("figure." + row.category().code()),
+                                    settled(row.fees().negate(), row),
+                                    row.settledCurrency(),
+                                    stored.row().ids().transaction(),
+                                    row.settlement().payout(),
+                                    MatchResult.label(stored.result()).in(language));
+                        }),
+                sheet(
+                        "payouts",
+                        "payout:28 day:12 currency:10 collected:14 refunded:14 disputed:14 fees:12 other:12 carried:16"
+                                + " expected:14 paid-out:14 difference:12 status:12 note:90",
+                        () -> report.payouts().iterator(),
+                        this::payout),
+                discrepancies(DiscrepancyQuery.unsettled(1)
+                        .ofAccount(account.source())
+                        .ofDays(period.first(), period.last())),
+                sheet(
+                        "days",
+                        "day:12 status:16 note:100",
+                        () -> report.days().iterator(),
+                        day -> List.of(
+                                day.day(),
+                                text.get("day." + day.status().code()),
+                                day.reasons().stream()
+                                        .map(reason -> reason.in(language))
+                                        .collect(Collectors.joining(" ")))));
+    }
+
+    public Sheet discrepancies(DiscrepancyQuery query) {
+        return sheet(
+                "discrepancies",
+                "day:12 account:14 order:24 kind:22 ledger:14 statement:14 currency:10 note:110 reference:32 status:10"
+                        + " owner:14 id:8",
+                () -> reports.discrepancies(query),
+                row -> {
+                    DiscrepancyFinding finding = row.finding();
+                    return List.of(
+                            finding.day().orElse(LocalDate.ofInstant(row.openedAt(), ZoneOffset.UTC)),
+                            finding.source(),
+                            finding.bizId(),
+                            finding.kind(),
+                            signed(finding.oursMinor(), finding),
+                            signed(finding.theirsMinor(), finding),
+                            finding.currency(),
+                            finding.sentence().in(language),
+                            finding.reference(),
+                            text().get("discrepancy." + row.status().name().toLowerCase(Locale.ROOT)),
+                            row.owner(),
+                            row.id());
+                });
+    }
+
+    private static Object signed(OptionalLong minor, DiscrepancyFinding finding) {
+        int sign = EffectKey.parse(finding.reference()).sign() < 0 ? -1 : 1;
+        return minor.isEmpty()
+                ? ""
+                : Amounts.major(sign < 0 ? -Math.abs(minor.getAsLong()) : minor.getAsLong(), finding.currency());
+    }
+
+    private List<List<Object>> summary(PeriodReport report) {
+        Messages text = text();
+        List<List<Object>> rows = new ArrayList<>();
+        for (PeriodReport.Figures figures : report.currencies()) {
+            String currency = figures.currency();
+            for (Category category : Category.booked()) {
+                rows.add(List.of(
+                        currency,
+                        text.get("figure." + category.code()),
+                        figures.ledger(category),
+                        figures.statement(category),
+                        figures.difference(category),
+                        ""));
+            }
+            BiConsumer<String, BigDecimal> stated =
+                    (figure, amount) -> rows.add(List.of(currency, text.get("figure." + figure), "", amount, "", ""));
+            stated.accept("fees", figures.statement(Category.FEES));
+            stated.accept("other", figures.statement(Category.OTHER));
+            stated.accept("adjustments", figures.adjustments());
+            stated.accept("net", figures.net());
+            stated.accept("payouts", figures.statement(Category.PAYOUTS));
+        }
+        rows.add(List.of(
+                "",
+                "",
+                "",
+                "",
+                "",
+                text.get(
+                        "lead",
+                        report.account().source(),
+                        report.period().sentence().in(language),
+                        report.account().zone().getId())));
+        rows.add(List.of(
+                "",
+                "",
+                "",
+                "",
+                "",
+                text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies())));
+        if (!report.isLedgerComplete()) {
+            rows.add(List.of("", "", "", "", "", text.get("ledger-incomplete")));
+        }
+        return rows;
+    }
+
+    private List<Object> payout(Payout payout) {
+        List<Object> cells = new ArrayList<>(List.of(payout.id(), payout.day(), payout.currency()));
+        Stream.of(Category.COLLECTED, Category.REFUNDED, Category.DISPUTED, Category.FEES, Category.OTHER)
+                .forEach(category -> cells.add(Amounts.scaled(payout.part(category), payout.currency())));
+        Stream.of(Optional.of(payout.carried()), Optional.of(payout.expected()), payout.amount(), payout.difference())
+                .forEach(amount -> cells.add(amount.isEmpty() ? "" : Amounts.scaled(amount.get(), payout.currency())));
+        Collections.addAll(
+                cells,
+                text().get("payout." + payout.status().code()),
+                payout.sentence().in(language));
+        return cells;
+    }
+
+    private static BigDecimal settled(BigDecimal amount, RowGroup row) {
+        return Amounts.scaled(amount, row.settledCurrency());
+    }
+
+    private static LocalDateTime local(Instant time, Account account) {
+        return LocalDateTime.ofInstant(time, account.zone());
+    }
+
+    /** @param columns each column's message key and width */
+    private <T> Sheet sheet(String code, String columns, Supplier<Iterator<T>> items, Function<T, List<Object>> cells) {
+        List<String[]> parsed = Stream.of(columns.split(" ", -1))
+                .map(column -> column.split(":", -1))
+                .toList();
+        return new Sheet(
+                code,
+                text().get("sheet." + code),
+                parsed.stream().map(column -> text().get("column." + column[0])).toList(),
+                parsed.stream().map(column -> Integer.valueOf(column[1])).toList(),
+                () -> {
+                    Iterator<T> source = items.get();
+                    return new Iterator<>() {
+                        @Override
+                        public boolean hasNext() {
+                            return source.hasNext();
+                        }
+
+                        @Override
+                        public List<Object> next() {
+                            return cells.apply(source.next());
+                        }
+                    };
+                });
+    }
+}

@@ -1,0 +1,267 @@
+package tallygate.gateway.admin.api;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.signature.Header;
+
+/** Streams tables as an xlsx workbook or as CSV. Numbers stay numbers, and text is never read as a number or formula. */
+public final class Spreadsheets {
+    private static final int ROWS_PER_CHUNK = 1000;
+    private static final int ROWS_PER_SHEET = 1_000_000;
+
+    /** @param rows of {@link BigDecimal}, {@link Long}, {@link LocalDate}, {@link LocalDateTime} or text; opened when the sheet is reached */
+    public record Sheet(
+            String code,
+            String title,
+            List<String> heads,
+            List<Integer> widths,
+            Supplier<Iterator<List<Object>>> rows) {}
+
+    private interface Format {
+        void start(Sheet sheet) throws IOException;
+
+        void row(List<Object> cells) throws IOException;
+
+        void flush() throws IOException;
+
+        void finish() throws IOException;
+    }
+
+    private Spreadsheets() {}
+
+    public static AdminResponse xlsx(String name, List<Sheet> sheets) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return download(
+                name + ".xlsx",
+                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+                new Chunks(sheets, new Xlsx(out), out));
+    }
+
+    /** One sheet is a CSV file; several are a zip of them. */
+    public static AdminResponse csv(String name, List<Sheet> sheets) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return sheets.size() == 1
+                ? download(name + ".csv", "text/csv; charset=utf-8", new Chunks(sheets, new Csv(out), out))
+                : download(
+                        name + ".zip", "application/zip", new Chunks(sheets, new Csv(new ZipOutputStream(out)), out));
+    }
+
+    private static AdminResponse download(String name, String type, Chunks chunks) {
+        return new AdminResponse.Chunked(
+                type,
+                List.of(new Header(
+                        "Content-Disposition",
+                        "attachment; filename=\"" + name.replaceAll("[^A-Za-z0-9._-]", "_") + "\"")),
+                chunks);
+    }
+
+    private static final class Chunks implements Iterator<byte[]> {
+        private final Iterator<Sheet> sheets;
+        private final Format format;
+        private final ByteArrayOutputStream out;
+        private Iterator<List<Object>> rows = Collections.emptyIterator();
+        private boolean hasEnded;
+
+        Chunks(List<Sheet> sheets, Format format, ByteArrayOutputStream out) {
+            this.sheets = sheets.iterator();
+            this.format = format;
+            this.out = out;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return !hasEnded;
+        }
+
+        @Override
+        public byte[] next() {
+            if (hasEnded) {
+                throw new NoSuchElementException("the export has ended");
+            }
+            try {
+                while (out.size() == 0 && !hasEnded) {
+                    write();
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            byte[] chunk = out.toByteArray();
+            out.reset();
+            return chunk;
+        }
+
+        private void write() throws IOException {
+            if (rows.hasNext()) {
+                for (int i = 0; i < ROWS_PER_CHUNK && rows.hasNext(); i++) {
+                    format.row(rows.next());
+                }
+                format.flush();
+            } else if (sheets.hasNext()) {
+                Sheet sheet = sheets.next();
+                format.start(sheet);
+                rows = sheet.rows().get();
+            } else {
+                format.finish();
+                hasEnded = true;
+            }
+        }
+    }
+
+    /** A sheet that outgrows a spreadsheet's rows continues on the next. */
+    private static final class Xlsx implements Format {
+        private final Workbook workbook;
+        private final List<Worksheet> parts = new ArrayList<>();
+        private Optional<Sheet> sheet = Optional.empty();
+        private int row;
+
+        Xlsx(OutputStream out) {
+            workbook = new Workbook(out, "Tallygate", null);
+        }
+
+        @Override
+        public void start(Sheet next) throws IOException {
+            finishPart();
+            parts.clear();
+            sheet = Optional.of(next);
+            startPart(next);
+        }
+
+        private void startPart(Sheet of) {
+            Worksheet part =
+                    workbook.newWorksheet(parts.isEmpty() ? of.title() : of.title() + " " + (parts.size() + 1));
+            parts.add(part);
+            part.freezePane(0, 1);
+            for (int column = 0; column < of.heads().size(); column++) {
+                part.width(column, of.widths().get(column));
+                part.inlineString(0, column, of.heads().get(column));
+                part.style(0, column).bold().fillColor("E2EAE6").set();
+            }
+            row = 1;
+        }
+
+        private void finishPart() throws IOException {
+            if (!parts.isEmpty()) {
+                parts.getLast().finish();
+            }
+        }
+
+        @Override
+        public void row(List<Object> cells) throws IOException {
+            if (row > ROWS_PER_SHEET) {
+                finishPart();
+                startPart(sheet.orElseThrow());
+            }
+            Worksheet part = parts.getLast();
+            for (int column = 0; column < cells.size(); column++) {
+                switch (cells.get(column)) {
+                    case BigDecimal amount -> {
+                        part.value(row, column, amount);
+                        part.style(row, column)
+                                .format(amount.scale() <= 0 ? "#,##0" : "#,##0." + "0".repeat(amount.scale()))
+                                .set();
+                    }
+                    case Long count -> part.value(row, column, count);
+                    case LocalDate day -> {
+                        part.value(row, column, day);
+                        part.style(row, column)
+                                .format("yyyy-mm-dd")
+                                .horizontalAlignment("left")
+                                .set();
+                    }
+                    case LocalDateTime time -> {
+                        part.value(row, column, time);
+                        part.style(row, column)
+                                .format("yyyy-mm-dd hh:mm:ss")
+                                .horizontalAlignment("left")
+                                .set();
+                    }
+                    case Object text -> {
+                        if (!text.toString().isEmpty()) {
+                            part.inlineString(row, column, text.toString());
+                        }
+                    }
+                }
+            }
+            row++;
+        }
+
+        @Override
+        public void flush() throws IOException {
+            parts.getLast().flush();
+        }
+
+        @Override
+        public void finish() throws IOException {
+            finishPart();
+            workbook.finish();
+        }
+    }
+
+    private static final class Csv implements Format {
+        private final OutputStream out;
+
+        Csv(OutputStream out) {
+            this.out = out;
+        }
+
+        @Override
+        public void start(Sheet sheet) throws IOException {
+            if (out instanceof ZipOutputStream zip) {
+                zip.putNextEntry(new ZipEntry(sheet.code() + ".csv"));
+            }
+            out.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
+            row(List.copyOf(sheet.heads()));
+        }
+
+        @Override
+        public void row(List<Object> cells) throws IOException {
+            out.write(cells.stream()
+                    .map(Csv::cell)
+                    .collect(Collectors.joining(",", "", "\r\n"))
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** What begins like a formula gets an apostrophe (OWASP CSV injection). */
+        private static String cell(Object value) {
+            return switch (value) {
+                case BigDecimal amount -> amount.toPlainString();
+                case LocalDateTime time ->
+                    DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time).replace('T', ' ');
+                case String text
+                when !text.isEmpty() ->
+                    "\"" + ("=+-@\t\r".indexOf(text.charAt(0)) >= 0 ? "'" : "") + text.replace("\"", "\"\"") + "\"";
+                default -> value.toString();
+            };
+        }
+
+        @Override
+        public void flush() throws IOException {
+            out.flush();
+        }
+
+        @Override
+        public void finish() throws IOException {
+            out.close();
+        }
+    }
+}

@@ -1,0 +1,238 @@
+package tallygate.gateway.admin.console;
+
+import java.time.Instant;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.config.text.Language;
+import tallygate.gateway.admin.api.BooksApi;
+import tallygate.gateway.admin.api.StatementsApi;
+import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Views;
+import tallygate.gateway.admin.web.AdminRequest;
+import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.payment.LedgerRow;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.PeriodReport;
+import tallygate.gateway.reconcile.PeriodReports;
+import tallygate.gateway.reconcile.RowGroup;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.Period;
+
+/** An account's month at a glance, the rows behind its figures, its payouts and its workbook. */
+public final class BookPages {
+    private static final int ROWS = 100;
+    private static final int DIFFERENCES = 20;
+    private static final Pattern POSITION = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)_(\\d{1,18})_(\\d{1,18})");
+    private static final Pattern CURSOR = Pattern.compile("(\\d{1,15})_(.*)", Pattern.DOTALL);
+
+    private final Views views;
+    private final BooksApi books;
+    private final PeriodReports reports;
+
+    public BookPages(Views views, BooksApi books, PeriodReports reports) {
+        this.views = views;
+        this.books = books;
+        this.reports = reports;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get("/books/{account}", Permission.READ, "", this::month),
+                AdminRoute.get("/books/{account}/rows", Permission.READ, "", this::rows),
+                AdminRoute.get("/books/{account}/entries", Permission.READ, "", this::entries),
+                AdminRoute.get(
+                        "/books/{account}/export", Permission.READ, "", call -> books.export(call, language(call))),
+                AdminRoute.get(
+                        "/books/{account}/payouts/{payout}",
+                        Permission.READ,
+                        "",
+                        call -> table(
+                                call,
+                                listings(call)
+                                        .payout(call.path("account"), books.payout(call, call.query("currency"))))),
+                AdminRoute.post(
+                        "/books/{account}/payouts/{payout}",
+                        Permission.RECONCILE,
+                        "",
+                        call -> AdminResponse.seeOther(BookListings.address(
+                                call.path("account"),
+                                books.enterAmount(call, call.requiredField("amount"), call.query("currency"))))),
+                AdminRoute.get(
+                        "/discrepancies.csv",
+                        Permission.READ,
+                        "",
+                        call -> books.exportDiscrepancies(call, DiscrepancyPages.statuses(call), language(call))),
+                AdminRoute.post(
+                        "/discrepancies/{id}/deliver",
+                        Permission.RECONCILE,
+                        "",
+                        call -> AdminResponse.seeOther("/approvals/"
+                                + books.requestDelivery(
+                                        call,
+                                        call.form("version")
+                                                .filter(text -> text.matches("\\d{1,9}"))
+                                                .map(Integer::valueOf),
+                                        call.requiredField("reason")))));
+    }
+
+    private BookListings listings(AdminRequest call) {
+        return BookListings.of(views.context(call));
+    }
+
+    private Language language(AdminRequest call) {
+        return StatementPages.language(views.context(call));
+    }
+
+    private AdminResponse table(AdminRequest call, Listing listing) {
+        return views.page(call, "table", Map.of("list", listing));
+    }
+
+    private Period period(AdminRequest call, Account account) {
+        return call.query("from").isEmpty() && call.query("month").isEmpty()
+                ? Period.of(YearMonth.from(account.dayOf(views.context(call).now())))
+                : BooksApi.period(call);
+    }
+
+    private AdminResponse month(AdminRequest call) {
+        Account account = books.account(call);
+        Period period = period(call, account);
+        PeriodReport report = reports.of(account, period);
+        BookListings listings = listings(call);
+        Listing differences = listings.differences(take(
+                reports.discrepancies(DiscrepancyQuery.unsettled(1)
+                        .ofAccount(account.source())
+                        .ofDays(period.first(), period.last())),
+                DIFFERENCES,
+                _ -> true));
+        String all = "/discrepancies?source=" + LocalUrls.encode(account.source()) + "&from=" + period.first()
+                + "&through=" + period.last();
+        return views.page(
+                call,
+                "month",
+                Map.of(
+                        "report",
+                        report,
+                        "listings",
+                        listings,
+                        "allDifferences",
+                        all,
+                        "differences",
+                        differences.withNextPage(
+                                report.openDiscrepancies() > DIFFERENCES
+                                        ? all + "&after="
+                                                + differences.rows().getLast().id()
+                                        : ""),
+                        "payouts",
+                        listings.payouts(account.source(), report.payouts())));
+    }
+
+    private static <T> List<T> take(Iterator<T> items, int max, Predicate<T> wanted) {
+        List<T> taken = new ArrayList<>();
+        while (taken.size() < max && items.hasNext()) {
+            T item = items.next();
+            if (wanted.test(item)) {
+                taken.add(item);
+            }
+        }
+        return taken;
+    }
+
+    private static Optional<Category> figure(AdminRequest call) {
+        return Stream.of(Category.values())
+                .filter(category -> call.query("figure").equals(Optional.of(category.code())))
+                .findFirst();
+    }
+
+    private AdminResponse rows(AdminRequest call) {
+        Account account = books.account(call);
+        Period period = period(call, account);
+        Optional<Category> figure = figure(call);
+        Optional<String> currency = call.query("currency");
+        Optional<String> payout = call.query("payout");
+        boolean isAdjusted = call.query("figure").equals(Optional.of("adjustments"));
+        Predicate<RowGroup> selection = group -> payout.map(group.settlement().payout()::equals)
+                        .orElse(true)
+                && currency.map(code -> code.equals(group.currency()) || code.equals(group.settledCurrency()))
+                        .orElse(true)
+                && figure.map(category -> group.countsFor(
+                                category,
+                                currency.orElse(
+                                        category == Category.FEES ? group.settledCurrency() : group.currency())))
+                        .orElse(true)
+                && (!isAdjusted
+                        || !group.currency().equals(group.settledCurrency())
+                        || group.amount().compareTo(group.settled()) != 0);
+        Optional<PeriodReports.Position> after = call.query("after")
+                .map(POSITION::matcher)
+                .filter(Matcher::matches)
+                .map(at -> new PeriodReports.Position(
+                        StatementsApi.day(at.group(1)), Long.parseLong(at.group(2)), Long.parseLong(at.group(3))));
+        List<StoredStatementRow> rows = take(reports.rows(account, period, selection, after), ROWS, _ -> true);
+        return page(
+                call,
+                account,
+                period,
+                "/rows",
+                listings(call).rows(rows),
+                rows.size() < ROWS
+                        ? ""
+                        : rows.getLast().day() + "_" + rows.getLast().file() + "_"
+                                + rows.getLast().row().line());
+    }
+
+    private AdminResponse entries(AdminRequest call) {
+        Account account = books.account(call);
+        Period period = period(call, account);
+        Optional<Category> figure = figure(call);
+        Optional<LedgerStore.Cursor> after = call.query("after")
+                .map(CURSOR::matcher)
+                .filter(Matcher::matches)
+                .map(at -> new LedgerStore.Cursor(Instant.ofEpochMilli(Long.parseLong(at.group(1))), at.group(2)));
+        List<LedgerRow> entries = take(
+                reports.entries(account, period, call.query("currency").orElse(""), after),
+                ROWS,
+                entry -> figure.map(Category.of(entry.kind())::equals).orElse(true));
+        return page(
+                call,
+                account,
+                period,
+                "/entries",
+                listings(call).entries(entries),
+                entries.size() < ROWS
+                        ? ""
+                        : entries.getLast().time().toEpochMilli() + "_"
+                                + entries.getLast().effectKey());
+    }
+
+    private AdminResponse page(
+            AdminRequest call, Account account, Period period, String page, Listing listing, String after) {
+        String filters = Stream.of("figure", "currency", "payout")
+                .flatMap(name -> call.query(name).map(value -> "&" + name + "=" + LocalUrls.encode(value)).stream())
+                .collect(Collectors.joining());
+        return table(
+                call,
+                listing.withParent(new Listing.Link(
+                                account.source() + " " + listings(call).say(period.sentence()),
+                                BookListings.address(account.source(), "", period)))
+                        .withNextPage(
+                                after.isEmpty()
+                                        ? ""
+                                        : BookListings.address(account.source(), page, period) + filters + "&after="
+                                                + LocalUrls.encode(after)));
+    }
+}

@@ -1,0 +1,252 @@
+package tallygate.gateway.mysql.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.Payout;
+import tallygate.gateway.reconcile.PeriodReport;
+import tallygate.gateway.reconcile.PeriodReports;
+import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.Reconciliation;
+import tallygate.gateway.reconcile.Recovery;
+import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatementFormat;
+
+/** A month from its file to its certificates and payouts, with payments that are booked in the ledger. */
+@Tag("integration")
+class MonthEndTest extends ReconcileRig {
+    private static final Period MONTH = new Period(LocalDate.parse("2026-05-01"), LocalDate.parse("2026-05-08"));
+    private static final String HEADER =
+            "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id],automatic_payout_id\n";
+    private static final Account STRIPE = account(new StatementFormat.Stripe(), Account.RecoveryMode.STATEMENT);
+
+    private static Account account(StatementFormat format, Account.RecoveryMode mode) {
+        return new Account(
+                "shop",
+                format,
+                ZoneOffset.UTC,
+                Set.of(),
+                new Account.Rules("", 3, mode, 100),
+                List.of(new Account.Target("shop", "stripe", "orders", false, false)));
+    }
+
+    @BeforeEach
+    void useTheLedger() {
+        ledgerIsComplete(true);
+    }
+
+    private static String charge(int payment) {
+        return "txn_%1$d,2026-05-0%2$d 09:00:00,eur,%3$d.00,1.00,%4$d.00,charge,ch_%1$d,pi_%1$d,A-%1$d,po_1\n"
+                .formatted(payment, payment + 1, 10 + payment, 9 + payment);
+    }
+
+    /** Five payments, a refund, a chargeback and their payout of 45.00. */
+    private static List<String> rows() {
+        List<String> rows = new ArrayList<>(
+                IntStream.rangeClosed(1, 5).mapToObj(MonthEndTest::charge).toList());
+        rows.add("txn_6,2026-05-05 10:00:00,eur,-3.00,0.00,-3.00,refund,re_1,pi_1,A-1,po_1\n");
+        rows.add("txn_7,2026-05-06 10:00:00,eur,-12.00,0.00,-12.00,dispute,du_2,pi_2,A-2,po_1\n");
+        rows.add("txn_8,2026-05-07 10:00:00,eur,-45.00,0.00,-45.00,payout,po_1,,,\n");
+        return rows;
+    }
+
+    private void book(Recovery recovery, String kind, String id, int payment, long minor, String time) {
+        byte[] content = "{}".getBytes(StandardCharsets.UTF_8);
+        recovery.recover(
+                "shop",
+                STRIPE.endpoints().getFirst(),
+                new PaymentEvent(
+                        "evt_" + id,
+                        kind,
+                        "payment",
+                        "A-" + payment,
+                        id,
+                        "",
+                        OptionalLong.of(minor),
+                        "EUR",
+                        "",
+                        Optional.of(Instant.parse(time)),
+                        Optional.of(new PaymentEvent.Effect(kind, id)),
+                        new byte[32],
+                        content,
+                        "",
+                        new PaymentFacts(
+                                "pi_" + payment,
+                                List.of("ch_" + payment),
+                                false,
+                                PaymentFacts.Basis.INCREMENT,
+                                "",
+                                0,
+                                PaymentFacts.Mode.UNKNOWN,
+                                "",
+                                "")),
+                "test");
+        rig().execute("UPDATE async_task SET status = 2");
+    }
+
+    private void bookTheMonth() {
+        Recovery recovery = recovery("webhooks");
+        for (int payment = 1; payment <= 5; payment++) {
+            book(
+                    recovery,
+                    "paid",
+                    "pi_" + payment,
+                    payment,
+                    1000 + 100L * payment,
+                    "2026-05-0" + (payment + 1) + "T09:00:00Z");
+        }
+        book(recovery, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
+        book(recovery, "charged-back", "du_2", 2, 1200, "2026-05-06T10:00:00Z");
+    }
+
+    private PeriodReport close(Reconciliation reconciliation, Account account, String content) throws Exception {
+        Path file = Files.writeString(folder.resolve("month.csv"), content);
+        importer()
+                .importFile(
+                        account,
+                        new StatementImport.Request(
+                                file, Optional.empty(), "", "test", "balance_2026-05-01_to_2026-05-08.csv", true),
+                        false);
+        reconciliation.run(account, MONTH, false, Progress.NONE);
+        return new PeriodReports(rig().stores().reconciliation(), rig().stores().ledger()).of(account, MONTH);
+    }
+
+    @Test
+    void closesAMonthWithQuietDaysAndExplainsItsPayout() throws Exception {
+        bookTheMonth();
+
+        PeriodReport report = close(reconciliation(), STRIPE, HEADER + String.join("", rows()));
+
+        assertThat(report.days()).allSatisfy(day -> assertThat(day.reasons()).isEmpty());
+        PeriodReport.Figures eur = report.currencies().getFirst();
+        assertThat(Category.booked())
+                .map(eur::ledger)
+                .map(BigDecimal::toPlainString)
+                .containsExactly("65.00", "-3.00", "-12.00");
+        assertThat(Category.booked()).map(eur::difference).allMatch(difference -> difference.signum() == 0);
+        assertThat(eur.net()).isEqualByComparingTo("45");
+        assertThat(report.payouts()).extracting(Payout::status).containsExactly(Payout.Status.EXPLAINED);
+    }
+
+    @Test
+    void aChangedRowNeverGivesAWrongCompleteOrASecondBooking() throws Exception {
+        bookTheMonth();
+        Reconciliation reconciliation = reconciliation();
+        SplittableRandom random = new SplittableRandom(31);
+        for (int round = 0; round < 30; round++) {
+            List<String> rows = rows();
+            String victim = rows.remove(random.nextInt(rows.size() - 1));
+            List<List<String>> changes = List.of(
+                    List.of(victim, victim),
+                    List.of(victim.replaceFirst("05-0\\d", "05-0" + random.nextInt(1, 9))),
+                    List.of(),
+                    List.of(victim.replace(".00", ".50")
+                            .replace(",1.50,", ",1.00,")
+                            .replace(",0.50,", ",0.00,")),
+                    List.of(victim.replace("eur", "usd")),
+                    List.of(victim, victim.replace(":00:00", ":30:00")));
+            int change = round % changes.size();
+            rows.addAll(changes.get(change));
+            Collections.shuffle(rows, random);
+
+            PeriodReport report = close(reconciliation, STRIPE, HEADER + String.join("", rows));
+
+            // An exact repetition counts once, and a provider may list a movement on another day.
+            assertThat(report.isComplete()).as("%s %s", rows, report.days()).isEqualTo(change < 2);
+            assertThat(rig().number("SELECT COUNT(*) FROM ledger_entry")).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void aPayoutWithoutItsRowIsUncheckedUntilItsAmountIsEntered() throws Exception {
+        bookTheMonth();
+        String content = HEADER + String.join("", rows().subList(0, 7));
+        assertThat(close(reconciliation(), STRIPE, content).payouts())
+                .extracting(Payout::status)
+                .containsExactly(Payout.Status.UNCHECKED);
+
+        rig().stores()
+                .reconciliation()
+                .reports()
+                .enterBankAmount("shop", "po_1", "EUR", 1500, new Actor("test", "test"));
+        PeriodReport report = close(reconciliation(), STRIPE, content);
+
+        assertThat(report.isComplete()).isFalse();
+        assertThat(report.payouts().getFirst().sentence().english())
+                .isEqualTo("Payout po_1: 15.00 EUR was paid out, but its rows add up to 45.00 EUR. 30.00 EUR is not"
+                        + " explained.");
+    }
+
+    @Test
+    void explainsAPayPalWithdrawalByTheBalance() throws Exception {
+        Account payPal = account(new StatementFormat.PayPal(), Account.RecoveryMode.NEVER);
+        String content = """
+            Date,Time,TimeZone,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Balance
+            2026-05-02,10:00:00,GMT,Express Checkout Payment,Completed,USD,50.00,-2.00,48.00,A1,48.00
+            2026-05-02,10:00:01,GMT,General Currency Conversion,Completed,USD,-48.00,0.00,-48.00,A2,0.00
+            2026-05-02,10:00:01,GMT,General Currency Conversion,Completed,EUR,44.00,0.00,44.00,A3,54.00
+            2026-05-04,10:00:00,GMT,General Withdrawal,Completed,EUR,-50.00,0.00,-50.00,W1,%s
+            """;
+        assertThat(close(reconciliation(), payPal, content.formatted("4.00")).payouts())
+                .extracting(Payout::status)
+                .containsExactly(Payout.Status.EXPLAINED);
+        assertThat(close(reconciliation(), payPal, content.formatted("34.00")).payouts())
+                .extracting(Payout::status)
+                .containsExactly(Payout.Status.DIFFERS);
+    }
+
+    @Test
+    void deliversAMissingPaymentOnceItIsApproved() throws Exception {
+        Account manual = account(new StatementFormat.Stripe(), Account.RecoveryMode.NEVER);
+        close(reconciliation(), manual, HEADER + charge(1));
+        long id = rig().number("SELECT id FROM discrepancy WHERE kind = 'callback-missing'");
+        ApprovalStore approvals = rig().stores().approvals();
+        long request = approvals.requestDelivery(
+                id, 1100, LocalizedText.verbatim("deliver"), new Actor("fin", "test"), "paid");
+        reconciliation().run(manual, MONTH, false, Progress.NONE);
+        assertThat(rig().number("SELECT COUNT(*) FROM ledger_entry")).isZero();
+
+        approvals.decide(request, true, new Actor("ops", "test"), "");
+        reconciliation().run(manual, MONTH, false, Progress.NONE);
+        book(recovery("webhooks"), "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
+
+        assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(1100);
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    @Test
+    void leavesAPaymentOfAnImportedTaskToAnOperator() throws Exception {
+        rig().execute("INSERT INTO async_task (source, route, biz_type, biz_id, event_id, payload, status) VALUES"
+                + " ('shop', 'orders', 'payment', 'A-1', 'old', '{}', 2)");
+
+        close(reconciliation(), STRIPE, HEADER + charge(1) + charge(2));
+
+        assertThat(discrepancies()).containsExactly("callback-missing paid:pi_1");
+        assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(1200);
+    }
+}

@@ -1,0 +1,87 @@
+package tallygate.gateway.reconcile.statement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import tallygate.config.text.Language;
+
+/** The exports of Square, Mollie and Razorpay, Stripe's payout export and PayPal's translated downloads. */
+class SettlementExportsTest {
+    private static List<String> read(StatementFormat format, String file) {
+        return Read.rows(format, file, Read.expected("2026-05-02")).stream()
+                .map(row -> String.join(
+                        " ",
+                        row.kind().label(),
+                        Amounts.text(row.signedMinor(), row.currency()),
+                        row.settlement().net().orElseThrow().toPlainString(),
+                        row.settlement().payout(),
+                        row.ids().effects().toString()))
+                .toList();
+    }
+
+    @Test
+    void readsSquareWithoutItsCashInTheDeposit() {
+        assertThat(read(new StatementFormat.Square(), """
+            Date,Time,Time Zone,Total Collected,Cash,Fees,Net Total,Transaction ID,Payment ID,Event Type,Deposit ID
+            2026-05-02,09:00:00,Pacific Time (US & Canada),$22.50,$0.00,-$0.95,$21.55,T1,P1,Payment,D1
+            2026-05-02,10:00:00,Pacific Time (US & Canada),$5.00,$5.00,$0.00,$5.00,T2,P2,Payment,
+            2026-05-02,11:00:00,Pacific Time (US & Canada),-$10.00,$0.00,$0.29,-$9.71,T1,P1,Refund,D1
+            """))
+                .containsExactly(
+                        "pay 22.50 USD 21.55 D1 [paid:P1]",
+                        "pay 5.00 USD 0.00  [paid:P2]",
+                        "refund -10.00 USD -9.71 D1 []");
+    }
+
+    @Test
+    void readsMollieWithItsWithheldFees() {
+        assertThat(read(new StatementFormat.Mollie(), """
+            Date,Currency,Amount,Status,ID,Description,Settlement amount,Settlement reference
+            2026-05-02 10:00:00,EUR,25.00,paidout,tr_1,Ticket,25.00,77.2605.01
+            2026-05-02 11:00:00,EUR,-5.00,refunded,re_1,Ticket,-5.00,77.2605.01
+            ,EUR,-0.35,,,Withheld fees,-0.35,77.2605.01
+            """))
+                .containsExactly(
+                        "pay 25.00 EUR 25.00 77.2605.01 [paid:tr_1]",
+                        "refund -5.00 EUR -5.00 77.2605.01 [refunded:re_1]",
+                        "fee -0.35 EUR -0.35 77.2605.01 []");
+    }
+
+    @Test
+    void readsRazorpay() {
+        assertThat(read(new StatementFormat.Razorpay(), """
+            transaction_entity,entity_id,amount,currency,fee (exclusive tax),tax,debit,credit,entity_created_at,dispute_id,settlement_id
+            payment,pay_1,1000.00,INR,20.00,3.60,0,976.40,2026-05-02 10:00:00,,setl_1
+            adjustment,adj_1,200.00,INR,0,0,200.00,0,2026-05-02 11:00:00,disp_1,setl_1
+            """))
+                .containsExactly(
+                        "pay 1000.00 INR 976.40 setl_1 [paid:pay_1]",
+                        "chargeback -200.00 INR -200.00 setl_1 [charged-back:disp_1]");
+    }
+
+    @Test
+    void readsAConvertedPaymentOfAStripePayout() {
+        assertThat(read(new StatementFormat.Stripe(), """
+            Type,ID,Created,Amount,Currency,Converted Amount,Fees,Net,Converted Currency
+            Charge,ch_1,2026-05-02 10:00,50.00,usd,45.00,0.50,44.50,eur
+            """))
+                .containsExactly("pay 50.00 USD 44.50 with-ch_1 [paid:ch_1]");
+    }
+
+    @Test
+    void readsPayPalInFrench() {
+        assertThat(read(new StatementFormat.PayPal(), """
+            Date;Heure;Fuseau horaire;Type;État;Devise;Avant commission;Commission;Net;Numéro de transaction
+            02.05.2026;10:02:11;Europe/Paris;Paiement Express Checkout;Terminé;EUR;12,00;-0,77;11,23;T1
+            """)).containsExactly("pay 12.00 EUR 11.23  [paid:T1]");
+    }
+
+    @Test
+    void refusesAFileInTheReadersLanguage() {
+        Read.refusal(new StatementFormat.Mollie(), "a,b,c\n", Read.expected("2026-05-02"))
+                .satisfies(refusal -> assertThat(
+                                ((BadStatementException) refusal).reason().in(Language.CHINESE))
+                        .contains("没有可识别的表头", "Mollie"));
+    }
+}
