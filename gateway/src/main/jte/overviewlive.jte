@@ -31,7 +31,7 @@
 <section class="card" aria-labelledby="todo"><header><h2 id="todo">${context.text("overview.needs-attention")}</h2><span>${context.text("overview.most-urgent-first")}</span></header>
 @if(now.todo(context).isEmpty())<div class="void"><h3><span class="st success">${context.text("overview.no-open-items")}</span></h3><p>${context.text("overview.failures-discrepancies-expiring-keys")}</p></div>
 @else<ul class="todo">
-@for(var item : now.todo(context))<li><span class="g ${item.sign()}" aria-hidden="true"></span><h3>${context.truncate(item.title(), 120)}</h3><p><bdi>${context.truncate(item.text(), 200)}</bdi></p><span class="push"><a class="button" href="${item.href()}">${item.button()}</a></span></li>
+@for(var item : now.todo(context))<li><span class="g ${item.sign()}" aria-hidden="true"></span><h3>${context.truncate(item.title(), 120)}</h3><p><bdi>${context.truncate(item.text(), 400)}</bdi></p><div class="push line">@if(!item.retryAction().isEmpty())<form method="post" action="${item.retryAction()}"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/"><button class="main">${context.text("route.retry-now")}</button></form>@endif<a class="button" href="${item.href()}">${item.button()}</a></div></li>
 @endfor</ul>@endif
 </section>
 <section class="card" aria-labelledby="lanes-now"><header><h2 id="lanes-now">${context.text("overview.backlog-by-route")}</h2><span>${context.text("overview.counts-capped-at")}</span><a class="push" href="/lanes">${context.text("overview.all-routes")}</a></header>

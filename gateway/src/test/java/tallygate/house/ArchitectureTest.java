@@ -29,6 +29,7 @@ class ArchitectureTest {
             Map.entry(
                     "admin",
                     Set.of(
+                            "alert",
                             "audit",
                             "discrepancy",
                             "http",

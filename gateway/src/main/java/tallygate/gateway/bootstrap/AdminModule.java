@@ -22,6 +22,7 @@ import tallygate.gateway.admin.account.OidcLoginService;
 import tallygate.gateway.admin.account.PasswordLoginService;
 import tallygate.gateway.admin.account.SessionTimes;
 import tallygate.gateway.admin.api.AccountsApi;
+import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.api.ApprovalsApi;
 import tallygate.gateway.admin.api.AuditApi;
 import tallygate.gateway.admin.api.BooksApi;
@@ -44,6 +45,7 @@ import tallygate.gateway.admin.api.ShopApi;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.api.SystemApi;
 import tallygate.gateway.admin.api.TasksApi;
+import tallygate.gateway.admin.console.AlertsPage;
 import tallygate.gateway.admin.console.ApiPage;
 import tallygate.gateway.admin.console.ApprovalPages;
 import tallygate.gateway.admin.console.BookPages;
@@ -219,7 +221,9 @@ public final class AdminModule {
     public List<AdminRoute> routes() {
         OperationsStore operations = stores.operations();
         TasksApi tasks = new TasksApi(stores.admin(), approvals(), operations);
-        var routeStatus = new RouteStatusReader(stores.admin(), stores.lanes(), stores.nodes(), this::facts);
+        var routeStatus = new RouteStatusReader(
+                stores.admin(), stores.lanes(), stores.nodes(), stores.taskHealth(), stores.backoff(), this::facts);
+        var alerts = new AlertsApi(stores::openAlerts, runtime.clock());
         var replays = new ReplayApi(new ReplayPlanner(operations, stores.bulk()), jobs());
         List<AdminRoute> routes = new ArrayList<>();
 
@@ -252,8 +256,11 @@ public final class AdminModule {
                         trend,
                         endpoints::endpoints,
                         routeStatus,
-                        stores.statements())
+                        stores.statements(),
+                        alerts)
                 .routes());
+        routes.addAll(alerts.routes());
+        routes.addAll(new AlertsPage(views, alerts).routes());
         routes.addAll(new TaskPages(
                         views,
                         operations,
@@ -280,7 +287,7 @@ public final class AdminModule {
         routes.addAll(new DiscrepancyPages(views, stores.discrepancies()).routes());
         routes.addAll(new StatementPages(views, stores.statements(), () -> facts().accounts()).routes());
         routes.addAll(new SagaPages(views, sagaAdmin()).routes());
-        routes.addAll(new LanePages(views, stores.lanes(), routeStatus).routes());
+        routes.addAll(new LanePages(views, stores.lanes(), stores.backoff(), routeStatus).routes());
         routes.addAll(new SystemPages(views, operations, stores.auditChain(), this::facts).routes());
         routes.addAll(new UserPages(views, accounts()).routes());
         routes.addAll(new ApprovalPages(views, approvals()).routes());
@@ -292,7 +299,7 @@ public final class AdminModule {
                 ids,
                 () -> reconciliation.config().routes().keySet());
         routes.addAll(new ShopApi(submissions, results, stores.arrivals()).routes());
-        routes.addAll(new LanesApi(stores.lanes(), stores.nodes(), stores.probes()).routes());
+        routes.addAll(new LanesApi(stores.lanes(), stores.nodes(), stores.probes(), stores.backoff()).routes());
         LocalStatementService statements = new LocalStatementService(reconciliation, stores, ids, runtime);
         routes.addAll(
                 new PaymentsApi(orderLedger(), PaymentModule.backfill(reconciliation, stores, ids, runtime)).routes());

@@ -75,6 +75,7 @@ import tallygate.gateway.mysql.task.CompletionTransaction;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LateResultLease;
 import tallygate.gateway.mysql.task.MySqlArrivalStore;
+import tallygate.gateway.mysql.task.MySqlBackoffStore;
 import tallygate.gateway.mysql.task.MySqlLaneStore;
 import tallygate.gateway.mysql.task.MySqlProbeStore;
 import tallygate.gateway.mysql.task.MySqlTaskHealthStore;
@@ -103,6 +104,7 @@ import tallygate.gateway.saga.SagaMonitorStore;
 import tallygate.gateway.saga.SagaStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ArrivalStore;
+import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.DuplicateStore;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LaneStore;
@@ -270,6 +272,10 @@ public final class MySqlStores implements AutoCloseable {
         return new MySqlAdminStore(pool, cipher);
     }
 
+    public BackoffStore backoff() {
+        return new MySqlBackoffStore(pool);
+    }
+
     public TaskHealthStore taskHealth() {
         return new MySqlTaskHealthStore(pool);
     }
@@ -383,6 +389,11 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     /** @param incarnation this node's */
+    /** The open alerts of all live nodes, oldest first. */
+    public List<AlertLedger.Aged> openAlerts() {
+        return MySqlAlertLedger.open(pool);
+    }
+
     public AlertLedger alertLedger(long incarnation) {
         return new MySqlAlertLedger(pool, incarnation);
     }

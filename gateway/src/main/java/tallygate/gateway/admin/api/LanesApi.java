@@ -13,6 +13,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskId;
@@ -22,8 +23,10 @@ public final class LanesApi {
     private final LaneStore lanes;
     private final NodeStore nodes;
     private final ProbeStore probes;
+    private final BackoffStore backoff;
 
-    public LanesApi(LaneStore lanes, NodeStore nodes, ProbeStore probes) {
+    public LanesApi(LaneStore lanes, NodeStore nodes, ProbeStore probes, BackoffStore backoff) {
+        this.backoff = backoff;
         this.lanes = lanes;
         this.nodes = nodes;
         this.probes = probes;
@@ -99,6 +102,12 @@ public final class LanesApi {
      */
     public record ProbeView(String cause, String answer, int asked, String detail) {}
 
+    /** @param reason for the audit log */
+    public record RetryNow(Optional<String> reason) {}
+
+    /** @param tasks how many became due */
+    public record Retried(String route, int tasks) {}
+
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/api/v1/lanes", Permission.READ, "routes.list", _ -> list())
@@ -111,6 +120,13 @@ public final class LanesApi {
                 AdminRoute.post("/api/v1/lanes/{route}/resume", Permission.OPERATE, "routes.resume", this::resume)
                         .body(TasksApi.Why.class)
                         .responseType(LaneView.class),
+                AdminRoute.post(
+                                "/api/v1/lanes/{route}/retry-now",
+                                Permission.OPERATE,
+                                "routes.retry-now",
+                                this::retryNow)
+                        .body(RetryNow.class)
+                        .responseType(Retried.class),
                 AdminRoute.post("/api/v1/lanes/{route}/unorder", Permission.CONFIGURE, "routes.unorder", this::unorder)
                         .body(TasksApi.Why.class)
                         .responseType(LaneView.class),
@@ -146,6 +162,15 @@ public final class LanesApi {
         String route = find(call.path("route")).route();
         lanes.resume(route, call.actor(), TasksApi.reason(call));
         return view(route);
+    }
+
+    private AdminResponse retryNow(AdminRequest call) {
+        String route = find(call.path("route")).route();
+        String reason = TasksApi.reason(call.body(RetryNow.class)
+                .reason()
+                .filter(text -> !text.isBlank())
+                .orElse("no reason given"));
+        return AdminResponse.ok(new Retried(route, backoff.retryNow(route, call.actor(), reason)));
     }
 
     private AdminResponse unorder(AdminRequest call) {

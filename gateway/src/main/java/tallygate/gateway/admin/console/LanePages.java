@@ -15,15 +15,18 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 
-/** Each route's backlog, concurrency and circuit breakers, with pause and resume. */
+/** Each route's backlog, concurrency and circuit breakers, with pause, resume and retry. */
 public final class LanePages {
     private final Views views;
     private final LaneStore lanes;
+    private final BackoffStore backoff;
     private final RouteStatusReader routeStatus;
 
-    public LanePages(Views views, LaneStore lanes, RouteStatusReader routeStatus) {
+    public LanePages(Views views, LaneStore lanes, BackoffStore backoff, RouteStatusReader routeStatus) {
+        this.backoff = backoff;
         this.views = views;
         this.lanes = lanes;
         this.routeStatus = routeStatus;
@@ -33,6 +36,7 @@ public final class LanePages {
         return List.of(
                 AdminRoute.get("/lanes", Permission.READ, "", this::list),
                 AdminRoute.get("/lanes/{route}", Permission.READ, "", this::show),
+                AdminRoute.post("/lanes/{route}/retry-now", Permission.OPERATE, "", this::retryNow),
                 AdminRoute.post("/lanes/{route}/pause", Permission.OPERATE, "", this::pause),
                 AdminRoute.post("/lanes/{route}/resume", Permission.OPERATE, "", this::resume));
     }
@@ -100,9 +104,24 @@ public final class LanePages {
                 .withLinks(
                         new Listing.Link(context.text("route.pending-tasks"), "/tasks?status=pending&route=" + route))
                 .withLinks(new Listing.Link(context.text("route.failed-tasks"), "/tasks?status=failed&route=" + route));
-        Listing noted = lane.note(context)
+        Listing noted = call.query("retried")
+                .filter(count -> count.matches("\\d{1,9}"))
+                .map(count -> new Listing.Note(context.text("route.retried", count), "good"))
+                .or(() -> lane.note(context))
                 .map(note -> list.withNote(note.text(), note.tone()))
                 .orElse(list);
+        if (lane.failure().isPresent()) {
+            noted = noted.withLinks(new Listing.Link(
+                    context.text("route.last-attempt"),
+                    "/tasks/" + lane.failure().get().task()));
+        }
+        if (context.may("operate") && !lane.pending().equals("0")) {
+            noted = noted.with(new Listing.Form(
+                    context.text("route.retry-title"),
+                    lane.retryAction(),
+                    context.text("route.retry-now"),
+                    List.of(Listing.Field.optional(context.text("route.retry-hint"), "reason"))));
+        }
         return views.page(
                 call, "table", Map.of("list", context.may("operate") ? noted.with(form(context, lane)) : noted));
     }
@@ -144,6 +163,12 @@ public final class LanePages {
         String route = find(call).route();
         lanes.pause(route, call.actor(), reason(call));
         return AdminResponse.seeOther(place(route));
+    }
+
+    private AdminResponse retryNow(AdminRequest call) {
+        String route = find(call).route();
+        String reason = call.form("reason").filter(text -> !text.isBlank()).orElse("no reason given");
+        return AdminResponse.seeOther(place(route) + "?retried=" + backoff.retryNow(route, call.actor(), reason));
     }
 
     private AdminResponse resume(AdminRequest call) {

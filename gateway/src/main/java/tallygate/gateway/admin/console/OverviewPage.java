@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.console.view.OverviewView;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Trend;
@@ -43,6 +44,7 @@ public final class OverviewPage {
     private final Supplier<List<EndpointService.EndpointUse>> endpoints;
     private final RouteStatusReader routeStatus;
     private final StatementStore statements;
+    private final AlertsApi alerts;
     private double storedBefore;
     private long storedBeforeAt;
     private String perSecond = "0.0";
@@ -56,7 +58,9 @@ public final class OverviewPage {
             Trend trend,
             Supplier<List<EndpointService.EndpointUse>> endpoints,
             RouteStatusReader routeStatus,
-            StatementStore statements) {
+            StatementStore statements,
+            AlertsApi alerts) {
+        this.alerts = alerts;
         this.routeStatus = routeStatus;
         this.statements = statements;
         this.views = views;
@@ -101,7 +105,8 @@ public final class OverviewPage {
                 endpoints.get(),
                 routeStatus.all(counts),
                 rejections(),
-                reconciliation(context));
+                reconciliation(context),
+                alerts.list());
     }
 
     /** Rejections on this node by reason, without the providers' deliberate self-tests. */

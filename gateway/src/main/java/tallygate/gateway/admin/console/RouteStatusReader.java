@@ -1,24 +1,41 @@
 package tallygate.gateway.admin.console;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.console.view.ConfigSummary;
 import tallygate.gateway.admin.console.view.LaneView;
+import tallygate.gateway.admin.console.view.RouteFailure;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.TaskCounts;
+import tallygate.gateway.task.TaskHealthStore;
+import tallygate.gateway.task.TaskRow;
 
 /** Combines configuration, task counts and node heartbeats into the status of each route. */
 public final class RouteStatusReader {
     private final AdminStore store;
     private final LaneStore lanes;
     private final NodeStore nodes;
+    private final TaskHealthStore health;
+    private final BackoffStore backoff;
     private final Supplier<ConfigSummary> facts;
 
-    public RouteStatusReader(AdminStore store, LaneStore lanes, NodeStore nodes, Supplier<ConfigSummary> facts) {
+    public RouteStatusReader(
+            AdminStore store,
+            LaneStore lanes,
+            NodeStore nodes,
+            TaskHealthStore health,
+            BackoffStore backoff,
+            Supplier<ConfigSummary> facts) {
+        this.health = health;
+        this.backoff = backoff;
         this.store = store;
         this.lanes = lanes;
         this.nodes = nodes;
@@ -35,7 +52,7 @@ public final class RouteStatusReader {
 
     /** Configured routes first, then those known only from other nodes or earlier configurations. */
     List<LaneView> all(TaskCounts counts) {
-        LaneView.Snapshot books = new LaneView.Snapshot(counts, lanes.lanes(), nodes.nodes());
+        LaneView.Snapshot books = new LaneView.Snapshot(counts, lanes.lanes(), nodes.nodes(), failures());
         List<ConfigSummary.RouteFact> configured = facts.get().routes();
         Stream<ConfigSummary.RouteFact> others = books.lanes().stream()
                 .map(LaneStore.LaneRow::route)
@@ -45,5 +62,14 @@ public final class RouteStatusReader {
         return Stream.concat(configured.stream(), others)
                 .map(route -> LaneView.of(route, books))
                 .toList();
+    }
+
+    private Map<String, RouteFailure> failures() {
+        return health.failingFor(Duration.ZERO).stream()
+                .collect(Collectors.toMap(
+                        TaskRow::route,
+                        task -> new RouteFailure(
+                                task.id(), task.lastError(), task.updatedAt(), backoff.waiting(task.route())),
+                        (first, _) -> first));
     }
 }

@@ -1,7 +1,11 @@
 package tallygate.gateway.bootstrap.jobs;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import tallygate.config.HttpHandlerConfig;
+import tallygate.config.RouteConfig;
 import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
@@ -14,6 +18,7 @@ import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.worker.OutageFollowUp;
 
 /** The schedule of the housekeeping that every node runs. Nodes share the work through row locks and leases. */
 public final class MaintenanceJobs implements AutoCloseable {
@@ -59,6 +64,10 @@ public final class MaintenanceJobs implements AutoCloseable {
         startAuditJobs();
 
         jobs.schedule("bulk-retry", BulkRetryRunner.INTERVAL, new BulkRetryRunner(stores.bulk(), incarnation)::advance);
+        jobs.schedule(
+                "outage-follow-up",
+                OutageFollowUp.INTERVAL,
+                new OutageFollowUp(stores.backoff(), this::httpRoutes)::run);
         RevocationStore revocations = stores.revocations();
         jobs.definePaced(
                         "key-revocation",
@@ -68,6 +77,13 @@ public final class MaintenanceJobs implements AutoCloseable {
                                         ? REVOCATION_INTERVAL.dividedBy(4)
                                         : REVOCATION_INTERVAL))
                 .start();
+    }
+
+    private Set<String> httpRoutes() {
+        return accounts.config().routes().values().stream()
+                .filter(route -> route.handler() instanceof HttpHandlerConfig)
+                .map(RouteConfig::name)
+                .collect(Collectors.toSet());
     }
 
     private void startStorageJobs() {

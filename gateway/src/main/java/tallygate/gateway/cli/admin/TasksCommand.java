@@ -22,7 +22,12 @@ public final class TasksCommand {
         return new Table()
                 .fields("id", "status", "endpoint", "route", "bizId", "eventType")
                 .amount()
-                .fields("createdAt", "lastError");
+                .fields("createdAt")
+                .column(
+                        "lastError",
+                        task -> task.path("status").asText().equals("success")
+                                ? ""
+                                : task.path("lastError").asText(""));
     }
 
     @Command(mixinStandardHelpOptions = true)

@@ -112,6 +112,11 @@ public final class MySqlAlertLedger implements AlertLedger {
         return new Standing(isTeller, active(session), told(session));
     }
 
+    /** Reads without taking part in the exchange. */
+    public static List<Aged> open(Transactor transactor) {
+        return transactor.run("open alerts", Transactor.Mode.READ, MySqlAlertLedger::active);
+    }
+
     private static List<Aged> active(JdbcSession session) throws SQLException {
         List<Aged> active = new ArrayList<>();
         Set<String> seen = new HashSet<>();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -121,12 +122,16 @@ final class Timeline {
                 String reason = row.getString(4);
                 all.add(new TimelineEntry(
                         Params.instant(row, 1),
-                        TimelineEntry.Actor.PERSON,
+                        isAutomatic(row.getString(3)) ? TimelineEntry.Actor.GATE : TimelineEntry.Actor.PERSON,
                         row.getString(2),
                         task.id().toString(),
                         row.getString(3) + (reason.isEmpty() ? "" : ": " + reason)));
             }
         }
+    }
+
+    private static boolean isAutomatic(String actor) {
+        return Set.of("tallygate", "payment-linker", "probe", "reconcile").contains(actor);
     }
 
     /** Adds the outcome probe's result. */

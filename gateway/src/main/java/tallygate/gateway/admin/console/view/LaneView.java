@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.node.LaneReading;
@@ -27,14 +28,19 @@ public record LaneView(
         Optional<PauseReason> halt,
         boolean isOrdered,
         TaskCounts counts,
-        List<OnNode> nodes) {
+        List<OnNode> nodes,
+        Optional<RouteFailure> failure) {
     private static final Duration QUEUED_TOO_LONG = Duration.ofSeconds(5);
 
     /** A node's last heartbeat. */
     public record OnNode(String name, Instant at, LaneReading reading) {}
 
     /** The data from which all route views are built. */
-    public record Snapshot(TaskCounts counts, List<LaneStore.LaneRow> lanes, List<NodeStore.NodeRow> nodes) {}
+    public record Snapshot(
+            TaskCounts counts,
+            List<LaneStore.LaneRow> lanes,
+            List<NodeStore.NodeRow> nodes,
+            Map<String, RouteFailure> failures) {}
 
     public static LaneView of(ConfigSummary.RouteFact route, Snapshot books) {
         Optional<LaneStore.LaneRow> row = books.lanes().stream()
@@ -53,7 +59,8 @@ public record LaneView(
                 row.flatMap(PauseReason::of),
                 row.map(LaneStore.LaneRow::isOrdered).orElse(false),
                 books.counts(),
-                nodes);
+                nodes,
+                Optional.ofNullable(books.failures().get(route.name())));
     }
 
     /** A pause of the whole route, or else of one handler version. */
@@ -91,6 +98,9 @@ public record LaneView(
                     context.text("route.breaker-nodes", tripped(), nodes.size()),
                     "failed",
                     List.of());
+        }
+        if (failure.isPresent()) {
+            return new Listing.Cell(context.text("route.failing"), failure.get().error(), "failed", List.of());
         }
         if (nodes.isEmpty()) {
             return Listing.Cell.withIcon("idle", context.text("route.no-report"));
@@ -156,7 +166,7 @@ public record LaneView(
                         isOrdered ? context.text("route.tasks-same-order-run") : "",
                         context.text("route.counts", pending(), processing(), failed(), oldest(context)))
                 .filter(text -> !text.isEmpty())
-                .collect(java.util.stream.Collectors.joining(" "));
+                .collect(Collectors.joining(" "));
     }
 
     /** What delays the route, if anything. */
@@ -167,9 +177,16 @@ public record LaneView(
             return Optional.of(new Listing.Note(
                     context.text("route.paused-by-since", found.by(), context.time(found.since()), why), "wait"));
         }
-        return tripped() == 0
-                ? Optional.empty()
-                : Optional.of(new Listing.Note(context.text("route.breaker-hint"), "fault"));
+        String text = Stream.concat(
+                        failure.map(found -> found.describe(context, pending())).stream(),
+                        tripped() == 0 ? Stream.empty() : Stream.of(context.text("route.breaker-hint")))
+                .collect(Collectors.joining(" "));
+        return text.isEmpty() ? Optional.empty() : Optional.of(new Listing.Note(text, "fault"));
+    }
+
+    /** Where the form that retries this route's tasks is sent. */
+    public String retryAction() {
+        return "/lanes/" + LocalUrls.encode(route) + "/retry-now";
     }
 
     /** Due tasks have queued for a while and every node is using all of its slots. */
@@ -197,6 +214,13 @@ public record LaneView(
                     context,
                     "fault",
                     context.text("route.breaker-open", route),
+                    note(context).orElseThrow().text());
+        }
+        if (failure.isPresent()) {
+            return verdict(
+                    context,
+                    "fault",
+                    context.text("route.is-failing", route),
                     note(context).orElseThrow().text());
         }
         if (isSaturated()) {

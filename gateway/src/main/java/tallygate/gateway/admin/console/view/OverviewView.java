@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.ingest.EndpointService;
@@ -34,7 +35,8 @@ public record OverviewView(
         List<EndpointService.EndpointUse> endpoints,
         List<LaneView> routes,
         Map<String, Long> rejections,
-        Optional<ReconciledDay> reconciled) {
+        Optional<ReconciledDay> reconciled,
+        List<AlertsApi.AlertView> alerts) {
     private static final Duration LATE = Duration.ofMinutes(1);
     private static final double FAILED_SHARE_MAX = 0.01;
     private static final Duration KEY_ENDS_SOON = Duration.ofDays(30);
@@ -103,15 +105,44 @@ public record OverviewView(
         return EndpointLine.worstFirst(context, endpoints);
     }
 
-    /** An item that needs attention. */
-    public record Todo(String sign, String title, String text, String href, String button) {}
+    /**
+     * An item that needs attention.
+     *
+     * @param retryAction where to post to retry a route's tasks; empty for other items
+     */
+    public record Todo(String sign, String title, String text, String href, String button, String retryAction) {
+        Todo(String sign, String title, String text, String href, String button) {
+            this(sign, title, text, href, button, "");
+        }
+    }
 
     /** Most urgent first. */
     public List<Todo> todo(PageContext context) {
         List<Todo> todo = new ArrayList<>();
-        for (Verdict obstacle : obstacles(context)) {
-            todo.add(
-                    new Todo(obstacle.sign(), obstacle.title(), obstacle.text(), obstacle.link(), obstacle.linkText()));
+        for (LaneView route : routes) {
+            boolean mayRetry = context.may("operate")
+                    && route.failure().isPresent()
+                    && route.halt().isEmpty();
+            route.obstacle(context)
+                    .ifPresent(obstacle -> todo.add(new Todo(
+                            obstacle.sign(),
+                            obstacle.title(),
+                            obstacle.text(),
+                            obstacle.link(),
+                            obstacle.linkText(),
+                            mayRetry ? route.retryAction() : "")));
+        }
+        todo.sort(Comparator.comparing(item -> !item.sign().equals("failed")));
+        if (!alerts.isEmpty()) {
+            todo.add(new Todo(
+                    alerts.getFirst().severity().equals("critical") ? "failed" : "warn",
+                    context.text("todo.alerts", alerts.size()),
+                    alerts.stream()
+                            .map(alert -> context.label("alert-kind", alert.kind()))
+                            .distinct()
+                            .collect(Collectors.joining(", ")),
+                    "/alerts",
+                    context.text("common.details")));
         }
         rejections.forEach((reason, count) -> todo.add(new Todo(
                 "warn",
@@ -177,6 +208,9 @@ public record OverviewView(
                 .map(TaskCounts.Age::due)
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
+        // The samples are this node's, a minute apart, so they may not show a failure yet.
+        boolean isUnmeasured = last.failedShare() == 0
+                && routes.stream().anyMatch(route -> route.failure().isPresent());
         return List.of(
                 new MetricTile(
                         context.text("overview.throughput"),
@@ -187,7 +221,7 @@ public record OverviewView(
                         false),
                 new MetricTile(
                         context.text("overview.failure-rate"),
-                        String.format(Locale.ROOT, "%.2f %%", last.failedShare() * 100),
+                        isUnmeasured ? "–" : String.format(Locale.ROOT, "%.2f %%", last.failedShare() * 100),
                         context.text("overview.threshold"),
                         trend.stream().map(Trend.Point::failedShare).toList(),
                         FAILED_SHARE_MAX,

@@ -29,7 +29,7 @@ public final class Trend {
      * One minute.
      *
      * @param perSecond events stored for the first time
-     * @param failedShare the failed fraction of finished tasks, 0..1
+     * @param failedShare the failed fraction of attempts, 0..1; a minute without attempts repeats the one before
      * @param delay the p99 delivery latency, as a histogram bucket bound; zero without deliveries
      * @param oldestDue the longest that a due task has waited, on any route
      */
@@ -49,7 +49,7 @@ public final class Trend {
                 at,
                 count("tallygate.events.stored", ""),
                 count("tallygate.work", "done"),
-                count("tallygate.work", "failed"),
+                count("tallygate.work", "failed") + count("tallygate.work", "retried"),
                 within());
         if (!before.equals(Totals.NONE)) {
             double seconds = Math.max(1, Duration.between(before.at(), at).toMillis() / 1000.0);
@@ -62,7 +62,9 @@ public final class Trend {
             points.addLast(new Point(
                     at,
                     (now.stored() - before.stored()) / seconds,
-                    done + failed <= 0 ? 0 : failed / (done + failed),
+                    done + failed > 0
+                            ? failed / (done + failed)
+                            : points.isEmpty() ? 0 : points.getLast().failedShare(),
                     delay(now, done),
                     oldest));
             if (points.size() > POINTS_MAX) {

@@ -1,0 +1,283 @@
+package tallygate.gateway.mysql.task;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.task.BackoffStore;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
+
+/** Finds tasks along the due index without locks, then updates them by primary key under the same conditions. */
+public final class MySqlBackoffStore implements BackoffStore {
+    private static final int CHUNK = 500;
+    private static final int SUMMED_MAX = 5_000;
+
+    /** Fewer failures in a row are an outage only if the route stayed without a success for {@link #OUTAGE_LENGTH}. */
+    private static final int OUTAGE_FAILURES = 3;
+
+    private static final Duration OUTAGE_LENGTH = Duration.ofMinutes(1);
+
+    private static final String LANE = "lane = (SELECT lane FROM lane WHERE route = ?)";
+    private static final String NOT_DUE =
+            "status = " + TaskStatus.PENDING.code() + " AND next_retry_time > UTC_TIMESTAMP(3)";
+    private static final String AFTER_FAILURE = "wait_reason = " + WaitReason.NONE.code() + " AND retry_count > 0";
+    private static final String IN_BACKOFF =
+            NOT_DUE + " AND (" + AFTER_FAILURE + " OR wait_reason = " + WaitReason.BREAKER.code() + ")";
+    private static final String MAY_FOLLOW = AFTER_FAILURE + " AND last_error NOT LIKE 'HTTP 429%'";
+
+    /** Tasks that fail again meanwhile are left alone. */
+    private static final String BACKOFF_IDS = """
+        SELECT id
+          FROM async_task FORCE INDEX (k_due)
+         WHERE %s AND %s AND updated_at <= ?
+         LIMIT ?
+        """.formatted(LANE, IN_BACKOFF);
+
+    private static final MultiRowSql MAKE_DUE = MultiRowSql.of("""
+        UPDATE async_task FORCE INDEX (PRIMARY)
+           SET retry_count = retry_count - (%s), next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE %s AND id IN ((…))
+        """.formatted(AFTER_FAILURE, IN_BACKOFF), "?");
+
+    /** For a finished task next_retry_time is when it finished. One without attempts never reached the receiver. */
+    private static final String SUCCESS = """
+        SELECT next_retry_time
+          FROM async_task FORCE INDEX (k_due)
+         WHERE %s AND status = %d AND attempts > 0 AND next_retry_time > UTC_TIMESTAMP(3) - INTERVAL 7 DAY
+        """.formatted(LANE, TaskStatus.SUCCESS.code());
+
+    private static final String LAST_SUCCESS = SUCCESS + " ORDER BY next_retry_time DESC LIMIT 1";
+    private static final String SUCCESS_BEFORE =
+            SUCCESS + " AND next_retry_time < ? ORDER BY next_retry_time DESC LIMIT 1";
+    private static final String SUCCESS_AFTER = SUCCESS + " AND next_retry_time > ? ORDER BY next_retry_time LIMIT 1";
+
+    private static final String FAILURES = """
+        SELECT updated_at, retry_count
+          FROM (SELECT updated_at, retry_count, wait_reason, last_error
+                  FROM async_task FORCE INDEX (k_due)
+                 WHERE %s AND %s
+                 ORDER BY next_retry_time
+                 LIMIT 1000) t
+         WHERE %s AND updated_at < ?
+         ORDER BY updated_at
+        """.formatted(LANE, NOT_DUE, MAY_FOLLOW);
+
+    /**
+     * A task whose early retry failed has one attempt since the last success, and keeps to its schedule. Otherwise a task
+     * that always fails would never run out of retries.
+     */
+    private static final String FOLLOWERS = """
+        SELECT id
+          FROM async_task t FORCE INDEX (k_due)
+         WHERE %s AND %s AND %s AND updated_at >= ? AND updated_at < ?
+           AND (attempts = 1 OR (SELECT COUNT(*) FROM task_attempt a WHERE a.task_id = t.id AND a.ended_at > ?) > 1)
+         ORDER BY next_retry_time
+         LIMIT ?
+        """.formatted(LANE, NOT_DUE, MAY_FOLLOW);
+
+    private static final String AMOUNTS =
+            """
+            SELECT effect_key, effect_of, amount_minor, currency, wait_reason
+              FROM async_task FORCE INDEX (k_due)
+             WHERE %s AND status IN (%d, %d)
+             LIMIT %d
+            """.formatted(LANE, TaskStatus.PENDING.code(), TaskStatus.PROCESSING.code(), SUMMED_MAX);
+
+    private record Failure(Instant at, int retries) {}
+
+    private final Transactor transactor;
+
+    public MySqlBackoffStore(Transactor transactor) {
+        this.transactor = transactor;
+    }
+
+    @Override
+    public int retryNow(String route, Actor actor, String reason) {
+        Instant began = transactor.run(
+                "database time",
+                Transactor.Mode.READ,
+                session -> time(session.prepare("SELECT UTC_TIMESTAMP(3)")).orElseThrow());
+        int total = 0;
+        for (boolean hasMore = true; hasMore; ) {
+            List<Long> ids = transactor.run(
+                    "tasks in backoff",
+                    Transactor.Mode.READ,
+                    session -> ids(session.prepare(BACKOFF_IDS)
+                            .add(route)
+                            .add(Params.text(began))
+                            .add(CHUNK)));
+            total += transactor.run("retry now", Transactor.Mode.TRANSACTION, session -> {
+                int changed = makeDue(session, ids);
+                if (changed > 0) {
+                    AuditSql.write(
+                            session,
+                            actor,
+                            new AuditSql.Entry("lane-retry-now", "lane", route, "", "due now: " + changed, reason));
+                }
+                return changed;
+            });
+            hasMore = ids.size() == CHUNK;
+        }
+        return total;
+    }
+
+    @Override
+    public Optional<Instant> lastSuccess(String route) {
+        return transactor.run(
+                "last success",
+                Transactor.Mode.READ,
+                session -> time(session.prepare(LAST_SUCCESS).add(route)));
+    }
+
+    @Override
+    public Optional<Outage> endedOutage(String route) {
+        return transactor.run("ended outage", Transactor.Mode.READ, session -> {
+            Optional<Instant> lastSuccess = time(session.prepare(LAST_SUCCESS).add(route));
+            List<Failure> failures = lastSuccess.isEmpty() ? List.of() : failures(session, route, lastSuccess.get());
+            if (failures.isEmpty()) {
+                return Optional.empty();
+            }
+            // Isolated failures before or after an outage must not hide it.
+            for (Failure sample : new LinkedHashSet<>(
+                    List.of(failures.get(failures.size() / 2), failures.getLast(), failures.getFirst()))) {
+                String at = Params.text(sample.at());
+                var period = new Outage(
+                        route,
+                        time(session.prepare(SUCCESS_BEFORE).add(route).add(at)).orElse(Instant.EPOCH),
+                        time(session.prepare(SUCCESS_AFTER).add(route).add(at)).orElse(sample.at()));
+                if (isOutage(period, failures) && !followers(session, period, 1).isEmpty()) {
+                    return Optional.of(period);
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    private static boolean isOutage(Outage period, List<Failure> failures) {
+        List<Failure> within = failures.stream()
+                .filter(failure ->
+                        !failure.at().isBefore(period.after()) && failure.at().isBefore(period.until()))
+                .toList();
+        return within.stream().mapToInt(Failure::retries).sum() >= OUTAGE_FAILURES
+                || within.stream()
+                        .anyMatch(failure -> failure.at().plus(OUTAGE_LENGTH).isBefore(period.until()));
+    }
+
+    private static List<Failure> failures(JdbcSession session, String route, Instant before) throws SQLException {
+        List<Failure> failures = new ArrayList<>();
+        try (ResultSet rows =
+                session.prepare(FAILURES).add(route).add(Params.text(before)).query()) {
+            while (rows.next()) {
+                failures.add(
+                        new Failure(Params.instant(rows, rows.findColumn("updated_at")), rows.getInt("retry_count")));
+            }
+        }
+        return failures;
+    }
+
+    @Override
+    public int followUp(Outage outage, int limit) {
+        return transactor.run(
+                "follow up",
+                Transactor.Mode.TRANSACTION,
+                session -> makeDue(session, followers(session, outage, Math.min(limit, CHUNK))));
+    }
+
+    private static List<Long> followers(JdbcSession session, Outage outage, int limit) throws SQLException {
+        String after = Params.text(outage.after());
+        String until = Params.text(outage.until());
+        return ids(session.prepare(FOLLOWERS)
+                .add(outage.route())
+                .add(after)
+                .add(until)
+                .add(after)
+                .add(limit));
+    }
+
+    private static int makeDue(JdbcSession session, List<Long> ids) throws SQLException {
+        int changed = 0;
+        for (int from = 0; from < ids.size(); from += MultiRowSql.MAX) {
+            long[] part = MultiRowSql.padded(ids.stream()
+                    .skip(from)
+                    .limit(MultiRowSql.MAX)
+                    .mapToLong(id -> id)
+                    .toArray());
+            Params update = session.prepare(MAKE_DUE.exactly(part.length));
+            for (long id : part) {
+                update.add(id);
+            }
+            changed += update.update();
+        }
+        return changed;
+    }
+
+    @Override
+    public Waiting waiting(String route) {
+        return transactor.run("waiting amounts", Transactor.Mode.READ, session -> {
+            Map<String, Amount> sums = new TreeMap<>();
+            int tasks = 0;
+            try (ResultSet rows = session.prepare(AMOUNTS).add(route).query()) {
+                for (; rows.next(); tasks++) {
+                    int sign = sign(rows);
+                    long minor = rows.getLong("amount_minor");
+                    if (sign != 0 && minor != 0) {
+                        String currency = rows.getString("currency");
+                        sums.merge(
+                                currency,
+                                new Amount(currency, sign > 0 ? minor : 0, sign < 0 ? minor : 0),
+                                (a, b) -> new Amount(
+                                        currency,
+                                        a.incomingMinor() + b.incomingMinor(),
+                                        a.outgoingMinor() + b.outgoingMinor()));
+                    }
+                }
+            }
+            return new Waiting(List.copyOf(sums.values()), tasks == SUMMED_MAX);
+        });
+    }
+
+    /** Zero for siblings, held tasks and events that move no money. */
+    private static int sign(ResultSet task) throws SQLException {
+        byte[] key = task.getBytes("effect_key");
+        if (key == null
+                || task.getObject("effect_of") != null
+                || task.getInt("wait_reason") == WaitReason.HELD.code()) {
+            return 0;
+        }
+        return EffectKeys.kind(new String(key, StandardCharsets.UTF_8))
+                .map(EffectKind::sign)
+                .orElse(0);
+    }
+
+    private static List<Long> ids(Params query) throws SQLException {
+        List<Long> ids = new ArrayList<>();
+        try (ResultSet rows = query.query()) {
+            while (rows.next()) {
+                ids.add(rows.getLong("id"));
+            }
+        }
+        return ids;
+    }
+
+    private static Optional<Instant> time(Params query) throws SQLException {
+        try (ResultSet row = query.query()) {
+            return row.next() ? Optional.of(Params.instant(row, 1)) : Optional.empty();
+        }
+    }
+}
