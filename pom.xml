@@ -95,6 +95,7 @@
     <picocli.version>4.7.7</picocli.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <smithy-jmespath.version>1.74.1</smithy-jmespath.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
   </properties>
 
@@ -139,6 +140,7 @@
       </dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
 
+      <dependency><groupId>software.amazon.smithy</groupId><artifactId>smithy-jmespath</artifactId><version>${smithy-jmespath.version}</version></dependency>
       <dependency><groupId>com.rabbitmq</groupId><artifactId>amqp-client</artifactId><version>${amqp.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>

@@ -11,6 +11,8 @@ import java.util.OptionalLong;
  * @param delivery number of the delivery from 1: what a provider changes between two deliveries changes with it
  * @param amountMinor in ISO 4217 minor units; empty where the event names no amount
  * @param currency ISO 4217 code; empty: the definition's usual one
+ * @param content replaces the sample's content before it is encrypted or signed; for a form, the fields that differ.
+ *     Empty keeps the sample. Only the providers with a sample lifecycle support it
  */
 public record SampleEvent(
         String type,
@@ -19,18 +21,36 @@ public record SampleEvent(
         String orderId,
         String transactionId,
         OptionalLong amountMinor,
-        String currency) {
+        String currency,
+        String content) {
     public SampleEvent {
         if (eventId.isEmpty() || delivery < 1) {
             throw new IllegalArgumentException("a sample needs an event id and a delivery number from 1");
         }
     }
 
+    public SampleEvent(
+            String type,
+            String eventId,
+            int delivery,
+            String orderId,
+            String transactionId,
+            OptionalLong amountMinor,
+            String currency) {
+        this(type, eventId, delivery, orderId, transactionId, amountMinor, currency, "");
+    }
+
+    /** The given content, or else the provider's sample. */
+    public String contentOr(String sample) {
+        return content.isEmpty() ? sample : content;
+    }
+
     public SampleEvent withDelivery(int number) {
-        return new SampleEvent(type, eventId, number, orderId, transactionId, amountMinor, currency);
+        return new SampleEvent(type, eventId, number, orderId, transactionId, amountMinor, currency, content);
     }
 
     public SampleEvent withAmountMinor(long amount) {
-        return new SampleEvent(type, eventId, delivery, orderId, transactionId, OptionalLong.of(amount), currency);
+        return new SampleEvent(
+                type, eventId, delivery, orderId, transactionId, OptionalLong.of(amount), currency, content);
     }
 }

@@ -388,12 +388,12 @@ public final class MySqlStores implements AutoCloseable {
         return pool.run("evidence", Transactor.Mode.READ, session -> new EvidenceQueries(session).run(clock));
     }
 
-    /** @param incarnation this node's */
     /** The open alerts of all live nodes, oldest first. */
     public List<AlertLedger.Aged> openAlerts() {
         return MySqlAlertLedger.open(pool);
     }
 
+    /** @param incarnation this node's */
     public AlertLedger alertLedger(long incarnation) {
         return new MySqlAlertLedger(pool, incarnation);
     }

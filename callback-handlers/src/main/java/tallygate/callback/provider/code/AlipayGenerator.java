@@ -74,6 +74,7 @@ record AlipayGenerator(SignatureMaker key, boolean keepsSignType, EndpointOption
         fields.put(
                 "total_amount",
                 Amounts.in(AmountUnit.MAJOR).text(event.amountMinor().orElse(0), "CNY"));
+        fields.putAll(TestRequests.overrides(event));
         return fields;
     }
 }

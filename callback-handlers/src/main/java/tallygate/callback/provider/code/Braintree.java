@@ -136,7 +136,7 @@ final class Braintree implements Scheme {
     }
 
     private static RawRequest generate(String publicKey, SampleEvent event, String url, Instant at, Key key) {
-        byte[] xml = BraintreeEvents.sample(event, at).getBytes(StandardCharsets.UTF_8);
+        byte[] xml = event.contentOr(BraintreeEvents.sample(event, at)).getBytes(StandardCharsets.UTF_8);
         String payload = WireText.BASE64.encode(xml) + "\n";
         String signature = WireText.HEX.encode(key.hmac().of(payload.getBytes(StandardCharsets.US_ASCII)));
         Map<String, String> fields = new LinkedHashMap<>();

@@ -139,13 +139,14 @@ final class DouyinMini implements Scheme {
             EndpointOptions options, SampleEvent event, String url, Instant at, String token) {
         String type = event.type().isEmpty() ? "payment" : event.type();
         boolean isRefund = type.equals("refund");
-        String message = "{\"appid\":" + TestRequests.quoted(options.appId().orElse("tt0000000000000001"))
+        String message = event.contentOr("{\"appid\":"
+                + TestRequests.quoted(options.appId().orElse("tt0000000000000001"))
                 + ",\"seller_uid\":" + TestRequests.quoted(options.merchantId().orElse("70000000000000000001"))
                 + ",\"cp_orderno\":" + TestRequests.quoted(event.orderId())
                 + (isRefund ? ",\"refund_no\":" : ",\"order_id\":") + TestRequests.quoted(event.transactionId())
                 + (isRefund ? ",\"refund_amount\":" : ",\"total_amount\":")
                 + event.amountMinor().orElse(0)
-                + ",\"status\":\"SUCCESS\",\"paid_at\":" + at.getEpochSecond() + "}";
+                + ",\"status\":\"SUCCESS\",\"paid_at\":" + at.getEpochSecond() + "}");
         String timestamp = Long.toString(at.getEpochSecond());
         String nonce = TestRequests.nonce(event, timestamp, 8);
         String signature = WireText.HEX.encode(digest(timestamp, nonce, message, token));

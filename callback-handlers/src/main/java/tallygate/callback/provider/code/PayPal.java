@@ -236,7 +236,7 @@ final class PayPal implements Scheme {
 
     private static RawRequest generate(
             String webhookId, SampleEvent event, String url, Instant at, SignatureMaker key) {
-        String body = PayPalEvents.sample(event, at);
+        String body = event.contentOr(PayPalEvents.sample(event, at));
         String id = TestRequests.nonce(event, "transmission", 32);
         byte[] signature = key.sign(signedText(id, at.toString(), webhookId, body.getBytes(StandardCharsets.UTF_8)));
         return TestRequests.json(

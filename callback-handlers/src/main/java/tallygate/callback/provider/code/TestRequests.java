@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -52,6 +53,15 @@ final class TestRequests {
         return fields.entrySet().stream()
                 .map(f -> URLEncoder.encode(f.getKey(), charset) + "=" + URLEncoder.encode(f.getValue(), charset))
                 .collect(Collectors.joining("&"));
+    }
+
+    /** The fields in which a sample differs from the usual one. */
+    static Map<String, String> overrides(SampleEvent event) {
+        try {
+            return ordered(FormFields.decode(event.content(), StandardCharsets.UTF_8));
+        } catch (UnreadableException e) {
+            throw new IllegalArgumentException("the sample's content is not a form", e);
+        }
     }
 
     /** The fields of a form by name, in their order. */

@@ -61,6 +61,7 @@ record UnionPayGenerator(EndpointOptions options) {
         fields.put("respCode", "00");
         fields.put("respMsg", "成功");
         fields.put("traceNo", TestRequests.nonce(event, "trace", 6));
+        fields.putAll(TestRequests.overrides(event));
         return fields;
     }
 }

@@ -53,8 +53,8 @@ record WechatPayV2Generator(String signType, EndpointOptions options) {
         content.put("refund_status", "SUCCESS");
         content.put("success_time", Times.text(at, Times.DASHED, Times.CHINA));
         Map<String, String> fields = head(event);
-        byte[] sealed =
-                WechatPayV2.refundCipher(secret).encrypt(xml("root", content).getBytes(StandardCharsets.UTF_8));
+        byte[] sealed = WechatPayV2.refundCipher(secret)
+                .encrypt(event.contentOr(xml("root", content)).getBytes(StandardCharsets.UTF_8));
         fields.put("req_info", WireText.BASE64.encode(sealed));
         return xml("xml", fields);
     }

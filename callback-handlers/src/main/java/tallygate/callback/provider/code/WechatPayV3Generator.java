@@ -57,7 +57,7 @@ record WechatPayV3Generator(WechatPayV3Variant dialect, TestKey key, AeadCipher 
     private String body(SampleEvent event, Instant at) {
         String type = event.type().isEmpty() ? "TRANSACTION.SUCCESS" : event.type();
         String original = type.startsWith("REFUND.") ? "refund" : "transaction";
-        String content = original.equals("refund") ? refund(event) : payment(event);
+        String content = event.contentOr(original.equals("refund") ? refund(event) : payment(event));
         String nonce = TestRequests.nonce(event, content, RESOURCE_NONCE_LENGTH);
         byte[] sealed = cipher.encrypt(
                 nonce.getBytes(StandardCharsets.UTF_8),

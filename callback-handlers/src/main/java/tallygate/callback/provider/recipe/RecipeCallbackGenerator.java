@@ -151,6 +151,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
         values.put("ts", mode.time().map(time -> time.unit().write(at)).orElse(Long.toString(at.getEpochSecond())));
         endpoint.words().forEach((name, word) -> values.put("key:" + name, word));
         values.put("key-id", signers.keyId());
+        putUnlessEmpty(values, LITERAL_BODY, event.content());
         return values;
     }
 
@@ -182,9 +183,17 @@ final class RecipeCallbackGenerator implements CallbackMaker {
                 base.getRawAuthority(),
                 target.startsWith("/") ? target : "/" + target,
                 headers,
-                values.getOrDefault(LITERAL_BODY, filled(sample.body(), all, escape))
-                        .getBytes(StandardCharsets.UTF_8),
+                body(all, escape).getBytes(StandardCharsets.UTF_8),
                 "");
+    }
+
+    private String body(Map<String, String> values, UnaryOperator<String> escape) {
+        String literal = values.get(LITERAL_BODY);
+        if (literal == null) {
+            return filled(sample.body(), values, escape);
+        }
+        String hole = "${signature}";
+        return sample.body().contains(hole) ? literal.replace(hole, filled(hole, values, escape)) : literal;
     }
 
     private static String filled(String text, Map<String, String> values, UnaryOperator<String> escape) {

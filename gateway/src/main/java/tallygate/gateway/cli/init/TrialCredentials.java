@@ -105,7 +105,7 @@ record TrialCredentials(Map<CredentialKey, String> values, Optional<BoundProvide
         };
     }
 
-    private static Credentials credentials(Map<CredentialKey, String> values) {
+    static Credentials credentials(Map<CredentialKey, String> values) {
         Map<String, Credentials.Value> byName = new HashMap<>();
         values.forEach((key, text) -> byName.put(
                 key.name(),

@@ -49,10 +49,11 @@ final class OfflineVerifier {
         return all.stream().map(Problem::toString).toList();
     }
 
-    boolean usesProvider(String endpoint, String provider) {
+    EndpointConfig settings(String endpoint) {
         return endpoints.stream()
-                .anyMatch(config ->
-                        config.name().equals(endpoint) && config.provider().equals(provider));
+                .filter(config -> config.name().equals(endpoint))
+                .findFirst()
+                .orElseThrow();
     }
 
     Optional<BoundProvider> provider(String endpoint) {

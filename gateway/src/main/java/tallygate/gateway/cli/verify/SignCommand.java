@@ -2,7 +2,6 @@ package tallygate.gateway.cli.verify;
 
 import static tallygate.gateway.cli.support.Terminal.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,10 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,9 +26,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
+import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.offline.SampleLifecycle;
+import tallygate.config.Credential;
+import tallygate.config.EndpointConfig;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
@@ -86,7 +93,7 @@ public final class SignCommand implements Callable<Integer> {
             split = ",",
             fallbackValue = "checkout,refund,dispute",
             paramLabel = "STEP")
-    private List<StripeLifecycle.Step> lifecycle = new ArrayList<>();
+    private List<SampleLifecycle.Step> lifecycle = new ArrayList<>();
 
     @Option(names = "--refund-minor", paramLabel = "N")
     private Optional<Long> refundMinor = Optional.empty();
@@ -110,13 +117,11 @@ public final class SignCommand implements Callable<Integer> {
                 .orElseThrow(
                         () -> new ParameterException(spec.commandLine(), message("sign.no-private-key", endpoint)));
         String url = url();
-        SampleEvent event = sample(verifier.usesProvider(endpoint, "stripe"));
+        EndpointConfig settings = verifier.settings(endpoint);
+        SampleEvent event = sample(settings.provider().equals("stripe"));
         Instant when = at.orElseGet(Instant::now);
         if (!lifecycle.isEmpty()) {
-            if (!verifier.usesProvider(endpoint, "stripe")) {
-                throw usage("sign.lifecycle-provider");
-            }
-            return playLifecycle(maker, event, url, when);
+            return playLifecycle(provider.get(), settings, event.orderId(), url, when);
         }
         if (refundMinor.isPresent()) {
             throw usage("sign.refund-alone");
@@ -129,36 +134,77 @@ public final class SignCommand implements Callable<Integer> {
         return send.isPresent() ? send(request, "") : print(request);
     }
 
-    private int playLifecycle(CallbackMaker maker, SampleEvent sample, String url, Instant when)
+    private int playLifecycle(BoundProvider provider, EndpointConfig settings, String orderId, String url, Instant when)
             throws InterruptedException {
+        SortedMap<String, SampleLifecycle> known = SampleLifecycle.all();
+        SampleLifecycle samples = known.get(settings.provider());
+        if (samples == null) {
+            throw usage("sign.lifecycle-provider", String.join(", ", known.keySet()));
+        }
+        SampleLifecycle.Payment payment = payment(orderId, settings);
+        List<Map.Entry<String, RawRequest>> webhooks = new ArrayList<>();
+        for (SampleLifecycle.Step step : lifecycle) {
+            List<SampleEvent> events = samples.events(step, payment, when);
+            if (events.isEmpty()) {
+                spec.commandLine()
+                        .getErr()
+                        .println(message(
+                                "sign.lifecycle-step",
+                                settings.provider(),
+                                step.name().toLowerCase(Locale.ROOT)));
+            }
+            for (SampleEvent event : events) {
+                RawRequest request = provider.maker().orElseThrow().genuine(event, url, when);
+                webhooks.add(Map.entry(eventType(provider, request, payment, samples.currency(payment)), request));
+            }
+        }
+        for (Map.Entry<String, RawRequest> webhook : webhooks) {
+            int exit = send.isPresent() ? send(webhook.getValue(), webhook.getKey()) : print(webhook.getValue());
+            if (exit != Exit.OK) {
+                return exit;
+            }
+        }
+        return webhooks.isEmpty() ? Exit.USAGE : Exit.OK;
+    }
+
+    private SampleLifecycle.Payment payment(String orderId, EndpointConfig settings) {
         if (spoil.isPresent() || eventId.isPresent() || !type.isEmpty()) {
             throw usage("sign.lifecycle-options");
         }
-        boolean refunds = lifecycle.contains(StripeLifecycle.Step.REFUND);
+        boolean refunds = lifecycle.contains(SampleLifecycle.Step.REFUND);
         long refund = refundMinor.orElse(refunds ? amountMinor / 4 : 0);
-        long left = amountMinor - refund;
         if (amountMinor < 1
                 || refund < (refunds ? 1 : 0)
-                || left < (lifecycle.contains(StripeLifecycle.Step.DISPUTE) ? 1 : 0)) {
+                || amountMinor - refund < (lifecycle.contains(SampleLifecycle.Step.DISPUTE) ? 1 : 0)) {
             throw usage("sign.lifecycle-amounts");
         }
-        StripeLifecycle payment;
-        try {
-            payment = new StripeLifecycle(sample.orderId(), amountMinor, refund, currency, when);
-        } catch (ArithmeticException _) {
-            throw usage("sign.lifecycle-currency", currency);
-        }
-        for (StripeLifecycle.Step step : lifecycle) {
-            for (JsonNode event : payment.events(step)) {
-                RawRequest request =
-                        maker.withBody(event.toString(), sample, url, when).orElseThrow();
-                int exit = send.isPresent() ? send(request, event.path("type").asText()) : print(request);
-                if (exit != Exit.OK) {
-                    return exit;
-                }
+        Map<String, String> identity = new HashMap<>();
+        for (String key : List.of("merchant-id", "app-id")) {
+            switch (settings.credentials().values().get(key)) {
+                case Credential.Text one -> identity.put(key, one.secret().reveal());
+                case Credential.Texts several ->
+                    identity.put(key, several.texts().getFirst().secret().reveal());
+                case null, default -> {}
             }
         }
-        return Exit.OK;
+        return new SampleLifecycle.Payment(orderId, amountMinor, refund, currency, identity);
+    }
+
+    /** Reads the webhook back, which also shows whether the provider's format could hold the amounts. */
+    private String eventType(BoundProvider provider, RawRequest request, SampleLifecycle.Payment payment, String code) {
+        if (!(provider.judge(request, Optional.empty()) instanceof Judgement.Genuine genuine)
+                || genuine.events().isEmpty()) {
+            return "";
+        }
+        PaymentEvent event = genuine.events().getFirst();
+        List<Long> amounts =
+                List.of(payment.amountMinor(), payment.refundMinor(), payment.amountMinor() - payment.refundMinor());
+        if (event.amountMinor().isPresent()
+                && !(amounts.contains(event.amountMinor().getAsLong())
+                        && event.currency().equals(code))) {
+            throw usage("sign.lifecycle-currency", code);
+        }
+        return event.eventType();
     }
 
     /** Ids are numeric by default, because some providers write them as JSON numbers. */
@@ -228,7 +274,9 @@ public final class SignCommand implements Callable<Integer> {
             HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             spec.commandLine()
                     .getOut()
-                    .println(response.statusCode() + " " + label + DisplayText.text(response.body()));
+                    .println(response.statusCode() + " " + label
+                            + (label.isEmpty() || response.body().isEmpty() ? "" : " ")
+                            + DisplayText.text(response.body()));
             spec.commandLine().getOut().flush();
             return response.statusCode() / 100 == 2 ? Exit.OK : Exit.REFUSED;
         } catch (IOException e) {
