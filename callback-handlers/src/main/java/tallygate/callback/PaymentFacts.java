@@ -117,7 +117,16 @@ public record PaymentFacts(
          */
         LATEST_STATE,
         /** The whole payment, which may be reported both as {@code captured} and as {@code paid}. It counts once. */
-        WHOLE_PAYMENT
+        WHOLE_PAYMENT,
+        /** A refund that is known not to be the release of an authorisation, whatever its amount. */
+        CAPTURED_FUNDS,
+        /**
+         * A capture or cancellation of a payment that was booked as paid when it was authorised. If there are such captures,
+         * the payment counts what they add up to, and such a cancellation only releases the rest.
+         */
+        CORRECTS_PAYMENT,
+        /** A reversal that undoes only what happened before it. */
+        AFTER_TARGET
     }
 
     /** The provider's environment that an event comes from. */

@@ -125,11 +125,20 @@ record CrossChecks(Section root, ServerConfig server) {
         }
     }
 
+    /** Two channels of one provider report the same payments under the same ids, so they belong in one account. */
+    private static String company(EndpointConfig endpoint) {
+        return switch (endpoint.provider()) {
+            case "paypal-ipn" -> "paypal";
+            case "mollie-legacy" -> "mollie";
+            default -> endpoint.provider();
+        };
+    }
+
     private void checkAccounts(List<EndpointConfig> endpoints) {
         Map<String, EndpointConfig> byAccount = new HashMap<>();
         for (EndpointConfig endpoint : endpoints) {
             EndpointConfig first = byAccount.putIfAbsent(endpoint.account(), endpoint);
-            if (first != null && !first.provider().equals(endpoint.provider())) {
+            if (first != null && !company(first).equals(company(endpoint))) {
                 report(
                         endpoint,
                         "account",

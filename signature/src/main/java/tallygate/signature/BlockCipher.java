@@ -35,6 +35,11 @@ public final class BlockCipher {
         return new BlockCipher("AES/CBC/PKCS5Padding", nonEmpty(key, "AES"), Optional.of(new IvParameterSpec(iv)));
     }
 
+    /** For schemes with a padding of their own. */
+    public static BlockCipher aesCbcUnpadded(byte[] key, byte[] iv) {
+        return new BlockCipher("AES/CBC/NoPadding", nonEmpty(key, "AES"), Optional.of(new IvParameterSpec(iv)));
+    }
+
     /** AES in ECB mode with PKCS#7 padding (refund notifications of WeChat Pay v2). */
     public static BlockCipher aesEcb(byte[] key) {
         return new BlockCipher("AES/ECB/PKCS5Padding", nonEmpty(key, "AES"), Optional.empty());

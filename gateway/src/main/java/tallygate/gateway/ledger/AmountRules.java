@@ -4,10 +4,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Report.Basis;
@@ -37,6 +39,9 @@ final class AmountRules {
 
     private final Map<EffectKey, String> pools = new HashMap<>();
 
+    /** The payments whose captures have replaced their authorised amount. */
+    private final Set<String> corrected = new HashSet<>();
+
     /**
      * @param sources one fact per effect
      * @param facts all facts, since any of them may name the uncaptured amount
@@ -64,6 +69,7 @@ final class AmountRules {
             runningTotals(own, uncaptured);
             release(own, uncaptured);
             wholePayment(own);
+            correctedPayment(own);
             latestState(own);
         });
         reversals();
@@ -125,10 +131,33 @@ final class AmountRules {
         }
         long moved = 0;
         for (Item item : refunds) {
-            if (!item.report().isFinal() && item.report().minor() == uncaptured) {
+            if (!item.report().isFinal()
+                    && !item.has(Basis.CAPTURED_FUNDS)
+                    && item.report().minor() == uncaptured) {
                 set(item, moved, item.report().currency(), item.payment() + " release");
                 moved = uncaptured;
             }
+        }
+    }
+
+    /** A payment that was assumed to be captured automatically counts only what its captures add up to, if it has any. */
+    private void correctedPayment(List<Item> own) {
+        List<Item> captures = matching(
+                own, item -> item.has(Basis.CORRECTS_PAYMENT) && item.effect().collects());
+        List<Item> payments = matching(
+                own,
+                item -> item.effect().is(EffectKind.PAID)
+                        && item.report().amount().isPresent());
+        if (captures.isEmpty() || payments.isEmpty()) {
+            return;
+        }
+        Item paid = payments.getFirst();
+        long captured =
+                captures.stream().mapToLong(item -> item.report().minor()).sum();
+        captures.forEach(item -> set(item, 0, paid.report().currency(), item.payment() + " capture"));
+        if (!paid.report().isFinal()) {
+            set(paid, Math.min(captured, paid.report().minor()), paid.report().currency(), poolOf(paid.effect()));
+            corrected.add(paid.payment());
         }
     }
 
@@ -208,6 +237,9 @@ final class AmountRules {
                 .filter(amount -> amount.currency().equals(currency))
                 .map(Money::minor)
                 .orElse(Long.MAX_VALUE);
+        if (item.has(Basis.CORRECTS_PAYMENT) && corrected.contains(item.payment())) {
+            wanted = 0;
+        }
         long returned = 0;
         for (Item target : targets) {
             Money amount = amounts.get(target.effect());
@@ -228,6 +260,7 @@ final class AmountRules {
                 ? other.effect().collects()
                 : named.kindCode().equals(other.effect().kindCode());
         return isKind
+                && !(reversal.has(Basis.AFTER_TARGET) && reversal.time().isBefore(other.time()))
                 && (named.reference().equals("*")
                         ? other.payment().equals(reversal.payment())
                         : named.reference().equals(other.effect().reference()));

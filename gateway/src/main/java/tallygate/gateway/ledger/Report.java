@@ -36,6 +36,12 @@ public record Report(
         LATEST_STATE,
         /** The whole payment, which may be reported both as captured and as paid. */
         WHOLE_PAYMENT,
+        /** A refund that is known not to be the release of an authorisation. */
+        CAPTURED_FUNDS,
+        /** A capture or cancellation of a payment that was booked as paid when it was authorised. */
+        CORRECTS_PAYMENT,
+        /** A reversal that undoes only what happened before it. */
+        AFTER_TARGET,
         /** Stored by version 0.1.0 and no longer readable, so it may be an increment or a misread total. */
         UNKNOWN
     }

@@ -119,6 +119,15 @@ final class FactReader {
         if (info.has(Flag.LATEST_STATE)) {
             return Basis.LATEST_STATE;
         }
+        if (info.has(Flag.CAPTURED_FUNDS)) {
+            return Basis.CAPTURED_FUNDS;
+        }
+        if (info.has(Flag.CORRECTS_PAYMENT)) {
+            return Basis.CORRECTS_PAYMENT;
+        }
+        if (info.has(Flag.AFTER_TARGET)) {
+            return Basis.AFTER_TARGET;
+        }
         return info.has(Flag.WHOLE_PAYMENT) ? Basis.WHOLE_PAYMENT : Basis.INCREMENT;
     }
 

@@ -102,7 +102,10 @@ public record PaymentInfo(
         /** An operator has declared that the event does not count. */
         VOIDED(1 << 23),
         /** The ledger created the task to deliver an entry. It is no event of the provider. */
-        FOLLOW_UP(1 << 24);
+        FOLLOW_UP(1 << 24),
+        CAPTURED_FUNDS(1 << 25),
+        CORRECTS_PAYMENT(1 << 26),
+        AFTER_TARGET(1 << 27);
 
         private final int bit;
 

@@ -24,6 +24,7 @@ final class BuiltInRecipes {
             "cryptopay",
             "dlocal",
             "doku",
+            "douyin-trade",
             "dwolla",
             "finix",
             "fiuu",

@@ -34,6 +34,7 @@ public final class CodeProviders {
                 MollieLegacy.DEFINITION,
                 PayPalIpn.DEFINITION,
                 Paytm.DEFINITION,
-                UnionPay.DEFINITION);
+                UnionPay.DEFINITION,
+                WechatVirtual.DEFINITION);
     }
 }

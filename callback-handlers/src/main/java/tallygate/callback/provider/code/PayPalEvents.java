@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
@@ -115,7 +116,9 @@ final class PayPalEvents {
                 draft.movesNoMoneyIf(!outcome.equals("RESOLVED_WITH_PAYOUT"));
                 if (SELLER_WON.contains(outcome)) {
                     // The dispute does not name the reversal that took the money, and often there was none.
-                    draft.effect(EffectKind.CHARGEBACK_REVERSED, id).reverses(EffectKind.CHARGED_BACK, "*");
+                    draft.effect(EffectKind.CHARGEBACK_REVERSED, id)
+                            .reverses(EffectKind.CHARGED_BACK, "*")
+                            .basis(PaymentFacts.Basis.AFTER_TARGET);
                 }
             }
             default ->

@@ -64,8 +64,8 @@ events:
     - when: { "event:type": payment_intent.succeeded }
       kind: paid
       reference: json:/data/object/id
-      # Before API version 2025-03-31 the uncaptured rest is also reported as a refund.
-      authorised: { when: { "json:/api_version": ["201*", "2020*", "2021*", "2022*", "2023*", "2024*", "2025-01*", "2025-02*"] }, value: "json:/data/object/amount" }
+      # If the shop's request used an API version before 2025-03-31, the uncaptured rest is also reported as a refund.
+      authorised: json:/data/object/amount
     - when: { "event:type": charge.succeeded, "json:/data/object/captured": "true" }
       kind: paid
       reference: ["json:/data/object/payment_intent", "json:/data/object/id"]
@@ -74,15 +74,19 @@ events:
         "json:/data/object/payment_status": paid
       kind: paid
       reference: json:/data/object/payment_intent
-    # Those versions report a released authorisation as a refund too. It counts only if the payment was collected.
-    - { when: { "event:type": ["refund.created", "refund.updated", "charge.refund.updated"], "event:status": "succeeded", "json:/api_version": ["201*", "2020*", "2021*", "2022*", "2023*", "2024*", "2025-01*", "2025-02*"], "json:/data/object/balance_transaction": "", "json:/data/object/destination_details/card/type": "reversal" }, kind: refunded, reference: "event:transaction", reverses: "paid:{event:payment}" }
+    # Such requests report a released authorisation as a refund too. It counts only if the payment was collected.
+    - { when: { "event:type": ["refund.created", "refund.updated", "charge.refund.updated"], "event:status": "succeeded", "json:/data/object/balance_transaction": "", "json:/data/object/destination_details/card/type": "reversal" }, kind: refunded, reference: "event:transaction", reverses: "paid:{event:payment}" }
     - { when: { "event:type": ["refund.created", "refund.updated", "charge.refund.updated"], "event:status": "succeeded", "json:/data/object/reason": "expired_uncaptured_charge" }, kind: refunded, reference: "event:transaction", reverses: "paid:{event:payment}" }
-    # A refund object has an id of its own; charge.refunded reports only the total.
+    # A refund object has an id of its own; charge.refunded reports only the total. A release is always a card reversal,
+    # but payloads of those versions may omit the destination.
+    - { when: { "event:type": ["refund.created", "refund.updated", "charge.refund.updated"], "event:status": succeeded, "json:/data/object/destination_details/card/type": reversal }, kind: refunded, reference: "event:transaction" }
+    - { when: { "event:type": ["refund.created", "refund.updated", "charge.refund.updated"], "event:status": succeeded, "json:/data/object/destination_details/card/type": "", "json:/api_version": ["201*", "2020*", "2021*", "2022*", "2023*", "2024*", "2025-01*", "2025-02*"] }, kind: refunded, reference: "event:transaction" }
     - when:
         "event:type": [refund.created, refund.updated, charge.refund.updated]
         "event:status": succeeded
       kind: refunded
       reference: json:/data/object/id
+      basis: captured-funds
     - when: { "event:type": charge.dispute.funds_withdrawn }
       kind: charged-back
       reference: json:/data/object/id
@@ -91,7 +95,7 @@ events:
     - when: { "event:type": charge.captured, "json:/data/object/payment_intent": "" }
       kind: paid
       reference: event:transaction
-      authorised: { when: { "json:/api_version": ["201*", "2020*", "2021*", "2022*", "2023*", "2024*", "2025-01*", "2025-02*"] }, value: "json:/data/object/amount" }
+      authorised: json:/data/object/amount
   test: [{ "json:/livemode": "false" }]
   payment:
     - json:/data/object/payment_intent

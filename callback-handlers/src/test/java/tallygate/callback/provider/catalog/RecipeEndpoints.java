@@ -74,6 +74,7 @@ final class RecipeEndpoints {
                         Map.of("secrets-by-id", new Value.TextMap(Map.of("key-1", "worldline secret")))),
                 SampleEndpoint.withSecret("midtrans", "server key"),
                 SampleEndpoint.of("midtrans", rsa()).as("snap-bi"),
+                SampleEndpoint.of("douyin-trade", rsa()),
                 SampleEndpoint.of("wise", rsa()));
     }
 

@@ -57,6 +57,10 @@ public final class CodeEndpoints {
     static final TestEndpoint TOSS = TestEndpoint.of("toss").withAll("security-keys", "toss security key");
     static final TestEndpoint PAYTM = TestEndpoint.of("paytm").with("merchant-key", "kbzk1DSbJiV_O3p5");
 
+    static final TestEndpoint WECHAT_VIRTUAL = TestEndpoint.of("wechat-virtual")
+            .withAll("secrets", "pamtest")
+            .with("aes-key", "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFG");
+
     private CodeEndpoints() {}
 
     private static TestEndpoint withTestKey(String provider) {
@@ -99,7 +103,8 @@ public final class CodeEndpoints {
                 PHONEPE,
                 PHONEPE_SALT,
                 TOSS,
-                PAYTM);
+                PAYTM,
+                WECHAT_VIRTUAL);
     }
 
     public static List<SampleEndpoint> all() {

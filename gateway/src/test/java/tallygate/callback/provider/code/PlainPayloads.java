@@ -47,6 +47,7 @@ public final class PlainPayloads {
                 case "tpay" -> List.of(Tpay.event(form(body), body));
                 case "trustpay" -> List.of(TrustPay.event(JsonReader.read(body), body));
                 case "unionpay" -> List.of(UnionPayEvents.read(form(body), body, ""));
+                case "wechat-virtual" -> List.of(WechatVirtual.event(body));
                 case "wechatpay-v2" ->
                     type.equals("refund")
                             ? List.of(WechatPayV2Events.refund(XmlReader.read(body), body))

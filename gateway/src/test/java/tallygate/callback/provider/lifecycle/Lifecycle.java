@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +116,9 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
         Map<String, Credentials.Value> keys = new HashMap<>();
         String secret = "00".repeat(32);
         for (CredentialKey key : PROVIDERS.named(provider).orElseThrow().keys()) {
-            if (key.isRequired() || key.name().startsWith("secrets")) {
+            if (key.kind() == CredentialKey.Kind.PUBLIC_KEY && key.isRequired()) {
+                keys.put(key.name(), new Credentials.Value.Text(publicKey()));
+            } else if (key.isRequired() || key.name().startsWith("secrets")) {
                 keys.put(
                         key.name(),
                         key.kind().isById()
@@ -132,6 +137,18 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
                 bound.provider().readProven(new RawRequest("POST", "https", "", "/", headers, body, ""));
             case Binding.Refused refused -> throw new AssertionError(provider + refused.problems());
         };
+    }
+
+    private static String publicKey() {
+        try {
+            return Base64.getEncoder()
+                    .encodeToString(KeyPairGenerator.getInstance("RSA")
+                            .generateKeyPair()
+                            .getPublic()
+                            .getEncoded());
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /** Adds the amount that the gateway would query for an event that has none. */

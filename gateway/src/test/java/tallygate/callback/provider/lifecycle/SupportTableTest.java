@@ -100,15 +100,7 @@ class SupportTableTest {
 
     /** These movements are read from API responses or encrypted payloads, in the tests of the provider's own classes. */
     private static boolean isSampledElsewhere(String provider, String movement) {
-        return List.of(
-                                "mercadopago",
-                                "mollie-legacy",
-                                "toss",
-                                "gmo-pg",
-                                "linepay",
-                                "app-store",
-                                "google-play",
-                                "wechat-virtual")
+        return List.of("mercadopago", "mollie-legacy", "toss", "gmo-pg", "linepay", "app-store", "google-play")
                         .contains(provider)
                 || (movement.equals("refunds")
                         && List.of("revolut", "payu-india").contains(provider));

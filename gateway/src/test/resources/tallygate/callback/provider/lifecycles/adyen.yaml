@@ -45,7 +45,7 @@
       expect: "paid:P1 9000"
       stored: "b3bf87ac P1:AUTHORISATION:true"
     - body: '{"live":"true","notificationItems":[{"NotificationRequestItem":{"eventCode":"CAPTURE","pspReference":"C1","originalReference":"P1","merchantAccountCode":"Shop","merchantReference":"A-7","amount":{"currency":"EUR","value":9000},"success":"true"}}]}'
-      expect: "none 9000"
+      expect: "captured:C1 9000"
       stored: "ea1f8f81 C1:CAPTURE:true"
     - body: '{"live":"true","notificationItems":[{"NotificationRequestItem":{"eventCode":"REFUND_WITH_DATA","pspReference":"R1","originalReference":"P1","merchantAccountCode":"Shop","merchantReference":"A-7","amount":{"currency":"EUR","value":1000},"success":"true"}}]}'
       expect: "refunded:R1 1000"

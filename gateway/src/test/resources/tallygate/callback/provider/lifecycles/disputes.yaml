@@ -245,3 +245,56 @@
       expect: "captured:p1 9000"
     - body: '{"id":"2","type":"refund.refunded","refund":{"id":"r1","refundOutput":{"amountOfMoney":{"amount":1000,"currencyCode":"EUR"},"references":{"merchantReference":"A-7"}}}}'
       expect: "refunded:r1 1000"
+- name: a method that is captured by hand on an automatic account
+  provider: adyen
+  endpoint: { capture: automatic }
+  net: { "A-7": 6000 }
+  steps:
+    - body: '{"notificationItems":[{"NotificationRequestItem":{"eventCode":"AUTHORISATION","success":"true","pspReference":"P1","merchantReference":"A-7","amount":{"value":9000,"currency":"EUR"}}}]}'
+      expect: "paid:P1 9000"
+    - body: '{"notificationItems":[{"NotificationRequestItem":{"eventCode":"CAPTURE","success":"true","pspReference":"M1","originalReference":"P1","merchantReference":"A-7","amount":{"value":6000,"currency":"EUR"}}}]}'
+      expect: "captured:M1 6000"
+    - body: '{"notificationItems":[{"NotificationRequestItem":{"eventCode":"EXPIRE","success":"true","pspReference":"M2","originalReference":"P1","merchantReference":"A-7","amount":{"value":3000,"currency":"EUR"}}}]}'
+      expect: "payment-reversed:P1 3000"
+- name: a release reported to a newer endpoint
+  provider: stripe
+  net: { "A-7": 6000 }
+  steps:
+    - body: '{"id":"evt_1","api_version":"2025-09-30.clover","type":"payment_intent.succeeded","data":{"object":{"id":"pi_1","amount":9000,"amount_received":6000,"metadata":{"order_id":"A-7"},"currency":"eur","status":"succeeded"}}}'
+      expect: "paid:pi_1 6000"
+    - body: '{"id":"evt_2","api_version":"2025-09-30.clover","type":"refund.created","data":{"object":{"id":"re_1","amount":3000,"payment_intent":"pi_1","balance_transaction":"txn_1","destination_details":{"card":{"type":"reversal"}},"currency":"eur","status":"succeeded"}}}'
+      expect: "refunded:re_1 3000"
+- name: a refund of the uncaptured amount reported to an older endpoint
+  provider: stripe
+  net: { "A-7": 3000 }
+  steps:
+    - body: '{"id":"evt_1","api_version":"2024-06-20","type":"payment_intent.succeeded","data":{"object":{"id":"pi_1","amount":9000,"amount_received":6000,"metadata":{"order_id":"A-7"},"currency":"eur","status":"succeeded"}}}'
+      expect: "paid:pi_1 6000"
+    - body: '{"id":"evt_2","api_version":"2024-06-20","type":"refund.created","data":{"object":{"id":"re_1","amount":3000,"payment_intent":"pi_1","balance_transaction":"txn_1","destination_details":{"card":{"type":"refund"}},"currency":"eur","status":"succeeded"}}}'
+      expect: "refunded:re_1 3000"
+- name: a dispute that ended before the chargeback
+  provider: paypal
+  net: { "A-7": 0 }
+  steps:
+    - body: '{"id":"1","create_time":"2026-03-01T10:00:00Z","event_type":"PAYMENT.CAPTURE.COMPLETED","resource":{"id":"C1","custom_id":"A-7","amount":{"currency_code":"EUR","value":"42.00"}}}'
+      expect: "paid:C1 4200"
+    - body: '{"id":"2","create_time":"2026-03-02T10:00:00Z","event_type":"CUSTOMER.DISPUTE.RESOLVED","resource":{"dispute_id":"D1","disputed_transactions":[{"seller_transaction_id":"C1"}],"dispute_outcome":{"outcome_code":"CANCELED_BY_BUYER"},"amount":{"currency_code":"EUR","value":"42.00"}}}'
+      expect: "chargeback-reversed:D1 4200"
+    - body: '{"id":"3","create_time":"2026-03-03T10:00:00Z","event_type":"PAYMENT.CAPTURE.REVERSED","resource":{"id":"R1","capture_id":"C1","amount":{"currency_code":"EUR","value":"42.00"}}}'
+      expect: "charged-back:R1 4200"
+- name: payment and refund
+  provider: douyin-trade
+  net: { "A-7": 8000 }
+  steps:
+    - body: '{"type":"payment","msg":"{\"out_order_no\":\"A-7\",\"order_id\":\"m1\",\"status\":\"SUCCESS\",\"total_amount\":9000}"}'
+      expect: "paid:m1 9000"
+    - body: '{"type":"refund","msg":"{\"order_id\":\"m1\",\"refund_id\":\"r1\",\"status\":\"SUCCESS\",\"refund_total_amount\":1000}"}'
+      expect: "refunded:r1 1000"
+- name: goods and refund
+  provider: wechat-virtual
+  net: { "A-7": 8000 }
+  steps:
+    - body: '<xml><Event>xpay_goods_deliver_notify</Event><OutTradeNo>A-7</OutTradeNo><GoodsInfo><Quantity>1</Quantity><ActualPrice>9000</ActualPrice></GoodsInfo></xml>'
+      expect: "paid:A-7 9000"
+    - body: '{"Event":"xpay_refund_notify","WxRefundId":"r1","MchOrderId":"A-7","RefundFee":1000,"RetCode":0}'
+      expect: "refunded:r1 1000"

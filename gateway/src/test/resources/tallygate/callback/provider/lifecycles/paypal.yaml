@@ -15,10 +15,10 @@
     - body: '{"id":"WH-29","event_type":"PAYMENT.CAPTURE.REFUNDED","resource":{"id":"R2","status":"COMPLETED","amount":{"currency_code":"EUR","value":"20.00"},"links":[{"rel":"up","href":"https://api.paypal.com/v2/payments/captures/CAP1"}]}}'
       expect: "refunded:R2 2000"
       stored: "dc0fa12d WH-29"
-    - body: '{"id":"WH-30","event_type":"PAYMENT.CAPTURE.REVERSED","resource":{"id":"V1","status":"COMPLETED","amount":{"currency_code":"EUR","value":"-60.00"},"links":[{"rel":"up","href":"https://api.paypal.com/v2/payments/captures/CAP1"}]}}'
+    - body: '{"create_time":"2026-03-01T10:00:00Z","id":"WH-30","event_type":"PAYMENT.CAPTURE.REVERSED","resource":{"id":"V1","status":"COMPLETED","amount":{"currency_code":"EUR","value":"-60.00"},"links":[{"rel":"up","href":"https://api.paypal.com/v2/payments/captures/CAP1"}]}}'
       expect: "charged-back:V1 6000"
       stored: "f9de5070 WH-30"
-    - body: '{"id":"WH-31","event_type":"CUSTOMER.DISPUTE.RESOLVED","resource":{"dispute_id":"PP-D-1","status":"RESOLVED","dispute_amount":{"currency_code":"EUR","value":"60.00"},"dispute_outcome":{"outcome_code":"RESOLVED_SELLER_FAVOUR"},"disputed_transactions":[{"seller_transaction_id":"CAP1","custom":"A-7"}]}}'
+    - body: '{"create_time":"2026-03-09T10:00:00Z","id":"WH-31","event_type":"CUSTOMER.DISPUTE.RESOLVED","resource":{"dispute_id":"PP-D-1","status":"RESOLVED","dispute_amount":{"currency_code":"EUR","value":"60.00"},"dispute_outcome":{"outcome_code":"RESOLVED_SELLER_FAVOUR"},"disputed_transactions":[{"seller_transaction_id":"CAP1","custom":"A-7"}]}}'
       expect: "chargeback-reversed:PP-D-1 6000"
       stored: "b2a17266 WH-31"
 - name: dispute won without a reversal
@@ -28,7 +28,7 @@
     - body: '{"id":"WH-32","event_type":"PAYMENT.CAPTURE.COMPLETED","resource":{"id":"CAP1","status":"COMPLETED","amount":{"currency_code":"EUR","value":"90.00"},"custom_id":"A-7"}}'
       expect: "paid:CAP1 9000"
       stored: "e30ba65e WH-32"
-    - body: '{"id":"WH-33","event_type":"CUSTOMER.DISPUTE.RESOLVED","resource":{"dispute_id":"PP-D-1","status":"RESOLVED","dispute_amount":{"currency_code":"EUR","value":"60.00"},"dispute_outcome":{"outcome_code":"RESOLVED_SELLER_FAVOUR"},"disputed_transactions":[{"seller_transaction_id":"CAP1","custom":"A-7"}]}}'
+    - body: '{"create_time":"2026-03-09T10:00:00Z","id":"WH-33","event_type":"CUSTOMER.DISPUTE.RESOLVED","resource":{"dispute_id":"PP-D-1","status":"RESOLVED","dispute_amount":{"currency_code":"EUR","value":"60.00"},"dispute_outcome":{"outcome_code":"RESOLVED_SELLER_FAVOUR"},"disputed_transactions":[{"seller_transaction_id":"CAP1","custom":"A-7"}]}}'
       expect: "chargeback-reversed:PP-D-1 6000"
       stored: "b2a17266 WH-33"
 - name: recurring sales and a negative refund

@@ -1,0 +1,220 @@
+package tallygate.callback.provider.code;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.callback.Answer;
+import tallygate.callback.EffectKind;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.CredentialKey;
+import tallygate.callback.provider.CredentialKey.Kind;
+import tallygate.callback.provider.EndpointOptions;
+import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.read.AmountUnit;
+import tallygate.callback.provider.read.Amounts;
+import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.JsonReader;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Moments;
+import tallygate.callback.provider.read.UnreadableException;
+import tallygate.callback.provider.read.XmlReader;
+import tallygate.signature.BlockCipher;
+import tallygate.signature.HashAlgorithm;
+import tallygate.signature.RawRequest;
+import tallygate.signature.Reason;
+import tallygate.signature.UnusableKeyException;
+import tallygate.signature.WireText;
+
+/**
+ * WeChat mini-program virtual payment, which uses the mini-program's message push. Only encrypted messages are accepted,
+ * because the signature of a plain one does not cover its body.
+ */
+record WechatVirtual(List<String> tokens, BlockCipher cipher, EndpointOptions options) implements Scheme {
+    private static final Responses RESPONSES = Responses.of("text/plain", "success", "fail");
+    private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
+    private static final String DELIVER = "xpay_goods_deliver_notify";
+    private static final int RANDOM_BYTES = 16;
+    private static final int KEY_BYTES = 32;
+
+    static final ProviderDefinition DEFINITION = Definition.signed(
+            "wechat-virtual",
+            "WeChat mini-program virtual payment (小程序虚拟支付)",
+            List.of(
+                    CredentialKey.required("secrets", Kind.SECRETS, "the token of the message push"),
+                    CredentialKey.required("aes-key", Kind.SECRET, "its EncodingAESKey, 43 characters")),
+            WechatVirtual::bindKeys);
+
+    private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
+        List<String> tokens = reader.secrets("secrets");
+        Optional<BlockCipher> cipher = reader.read("aes-key", () -> cipher(reader.text("aes-key")));
+        return () -> {
+            var scheme = new WechatVirtual(tokens, cipher.orElseThrow(), options);
+            return CodedProvider.of(
+                    scheme,
+                    RESPONSES,
+                    reader,
+                    Optional.of(new CallbackGenerator<>(
+                            tokens.getFirst(), () -> Forger.secret(tokens.getFirst()), false, scheme::generate)));
+        };
+    }
+
+    private static BlockCipher cipher(String text) {
+        if (!text.matches("[A-Za-z0-9+/]{43}")) {
+            throw new UnusableKeyException("must be the 43 characters of the EncodingAESKey");
+        }
+        // The key is random text, so its last character may carry bits that strict base64 rejects.
+        byte[] key = Arrays.copyOf(WireText.BASE64.decode(text + "A").orElseThrow(), KEY_BYTES);
+        return BlockCipher.aesCbcUnpadded(key, Arrays.copyOf(key, RANDOM_BYTES));
+    }
+
+    @Override
+    public Judgement verify(RawRequest request, Optional<Instant> at)
+            throws VerificationException, UnreadableException {
+        FormFields query = Forms.requireUnique(FormFields.decode(request.query(), StandardCharsets.UTF_8));
+        if (request.method().equals("GET")) {
+            signedBy(query, "signature", "");
+            // The challenge is not signed, so it is never echoed as anything but a plain word.
+            return new Judgement.Handshake(
+                    Answer.of(200, "text/plain", query.text("echostr").replaceAll("\\W", "")));
+        }
+        String encrypted = fields(Require.signedBody(request)).apply("Encrypt");
+        if (encrypted.isEmpty()) {
+            throw new VerificationException(
+                    Reason.SIGNATURE_MISSING,
+                    "the message is not encrypted; choose secure mode (安全模式) for the message push");
+        }
+        String token = signedBy(query, "msg_signature", encrypted);
+        byte[] message = decrypt(encrypted);
+        return new Judgement.Genuine(
+                List.of(event(message)),
+                new String(message, StandardCharsets.UTF_8),
+                KeyReader.secretId(token),
+                RESPONSES.success());
+    }
+
+    private String signedBy(FormFields query, String parameter, String content) throws VerificationException {
+        byte[] signature = Require.decoded(WireText.HEX, Forms.signature(query, parameter), "parameter " + parameter);
+        return tokens.stream()
+                .filter(token -> MessageDigest.isEqual(
+                        signature, sign(token, query.text("timestamp"), query.text("nonce"), content)))
+                .findFirst()
+                .orElseThrow(() -> new VerificationException(
+                        Reason.SIGNATURE_MISMATCH, "none of " + tokens.size() + " tokens signed this request"));
+    }
+
+    private static byte[] sign(String... parts) {
+        return HashAlgorithm.SHA1.of(
+                Stream.of(parts).sorted().collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The plaintext is 16 random bytes, the message's length, the message, the app id, and padding to 32 bytes. */
+    byte[] decrypt(String encrypted) throws VerificationException {
+        byte[] plain =
+                WireText.BASE64.decode(encrypted).flatMap(cipher::decrypt).orElse(new byte[0]);
+        int start = RANDOM_BYTES + Integer.BYTES;
+        int end = plain.length < start ? 0 : plain.length - Byte.toUnsignedInt(plain[plain.length - 1]);
+        int length = end < start ? -1 : ByteBuffer.wrap(plain).getInt(RANDOM_BYTES);
+        if (length < 0 || length > end - start) {
+            throw new VerificationException(Reason.DECRYPT_FAILED, "aes-key does not decrypt the message");
+        }
+        Require.identity(
+                "appid",
+                options.appIds(),
+                new String(plain, start + length, end - start - length, StandardCharsets.UTF_8));
+        return Arrays.copyOfRange(plain, start, start + length);
+    }
+
+    /** Reads fields by path, from XML or JSON as the mini-program has chosen. */
+    private static UnaryOperator<String> fields(byte[] message) throws UnreadableException {
+        if (new String(message, StandardCharsets.UTF_8).stripLeading().startsWith("<")) {
+            return XmlReader.read(message)::textAt;
+        }
+        JsonValue json = JsonReader.read(message);
+        return path -> json.scalarAt("/" + path);
+    }
+
+    static PaymentEvent event(byte[] message) throws UnreadableException {
+        UnaryOperator<String> fields = fields(message);
+        String type = fields.apply("Event");
+        boolean isRefund = type.equals("xpay_refund_notify");
+        String order = fields.apply(fields.apply("OutTradeNo").isEmpty() ? "MchOrderId" : "OutTradeNo");
+        String refund = fields.apply("WxRefundId");
+        String result = fields.apply("RetCode");
+        String subject = isRefund ? refund + ":" + result : fields.apply("OutTradeNo");
+        boolean isSandbox = fields.apply("Env").equals("1");
+        EventDraft draft = new EventDraft(EventIds.orDigest(
+                        subject.isEmpty() ? "" : (isSandbox ? "sandbox:" : "") + type + ":" + subject, message))
+                .type(type)
+                .order(order)
+                .payment(order)
+                .status(result);
+        if (!fields.apply("Env").isEmpty()) {
+            draft.test(isSandbox);
+        }
+        if (isRefund) {
+            draft.bizType("refund")
+                    .transaction(refund)
+                    .amount(fields.apply("RefundFee"), AMOUNTS, "CNY")
+                    .occurredAt(Moments.epochSeconds(fields.apply("RefundSuccTimestamp")))
+                    .effect(EffectKind.REFUNDED, result.equals("0") ? refund : "")
+                    .movesNoMoneyIf(!result.equals("0"));
+        } else if (type.equals(DELIVER)) {
+            // WeChat does not say whether ActualPrice is for one item or for all, so only a single item has a known
+            // amount.
+            boolean isSingle = fields.apply("GoodsInfo/Quantity").matches("1?");
+            draft.transaction(fields.apply("WeChatPayInfo/TransactionId"))
+                    .amount(isSingle ? fields.apply("GoodsInfo/ActualPrice") : "", AMOUNTS, "CNY")
+                    .occurredAt(Moments.epochSeconds(fields.apply("WeChatPayInfo/PaidTime")))
+                    .effect(EffectKind.PAID, order);
+        } else {
+            // Coins that are spent, complaints, and Apple's question whether to refund.
+            draft.bizType("notice").movesNoMoneyIf(type.endsWith("_query_notify"));
+        }
+        return draft.build(message);
+    }
+
+    private RawRequest generate(SampleEvent event, String url, Instant at, String token) {
+        byte[] message = ("{\"Event\":\"" + DELIVER + "\",\"OutTradeNo\":" + TestRequests.quoted(event.orderId())
+                        + ",\"Env\":0,\"WeChatPayInfo\":{\"TransactionId\":"
+                        + TestRequests.quoted(event.transactionId())
+                        + "},\"GoodsInfo\":{\"Quantity\":1,\"ActualPrice\":"
+                        + event.amountMinor().orElse(0) + "}}")
+                .getBytes(StandardCharsets.UTF_8);
+        byte[] app = options.appId().orElse("wx0000000000000001").getBytes(StandardCharsets.UTF_8);
+        int length = RANDOM_BYTES + Integer.BYTES + message.length + app.length;
+        int padding = KEY_BYTES - length % KEY_BYTES;
+        byte[] plain = new byte[length + padding];
+        Arrays.fill(plain, (byte) padding);
+        String nonce = TestRequests.nonce(event, "", RANDOM_BYTES);
+        ByteBuffer.wrap(plain)
+                .put(nonce.getBytes(StandardCharsets.US_ASCII))
+                .putInt(message.length)
+                .put(message)
+                .put(app);
+        String encrypted = WireText.BASE64.encode(cipher.encrypt(plain));
+        String time = Long.toString(at.getEpochSecond());
+        return TestRequests.json(
+                url + "?timestamp=" + time + "&nonce=" + nonce + "&encrypt_type=aes&msg_signature="
+                        + WireText.HEX.encode(sign(token, time, nonce, encrypted)),
+                List.of(),
+                "{\"Encrypt\":\"" + encrypted + "\"}");
+    }
+
+    /** Omits the tokens. */
+    @Override
+    public String toString() {
+        return "WechatVirtual[" + options.endpoint() + "]";
+    }
+}
