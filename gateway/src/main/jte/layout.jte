@@ -36,6 +36,7 @@
 <nav class="menu" aria-label="${context.text("layout.main")}"><details open id="menu"><summary>${context.text("layout.menu")}</summary>
 <ul>
 @template.menu(context, "/", context.text("common.overview"), 0, false)
+@template.menu(context, "/payments", context.text("ledger.payments"), 0, false)
 @template.menu(context, "/alerts", context.text("alerts.title"), 0, false)
 @if(context.may("reconcile"))@template.menu(context, "/books", context.text("common.reconciliation"), 0, false)@endif
 </ul>

@@ -5,9 +5,19 @@
 @param OrderView order
 @template.layout(context = context, title = order.title(context), content = @`
 <div class="lead"><div><p class="crumb"><a href="/tasks">${context.text("common.tasks")}</a> / ${context.text("order.by-order")}</p><h1><bdi>${context.truncate(order.title(context), 120)}</bdi></h1></div></div>
+@if(order.worse().isPresent())
+!{TaskView worse = order.worse().get();}
+<div class="say ${worse.status().equals("failed") ? "fault" : "wait"}" role="status"><h2>${worse.status().equals("failed") ? context.text("ledger.order-failed") : context.text("ledger.order-waits")}</h2><p><a href="/tasks/${worse.id()}"><bdi>${context.truncate(worse.eventType(), 60)}</bdi> → <bdi>${context.truncate(worse.route(), 64)}</bdi></a> <bdi>${context.truncate(worse.lastError().orElse(""), 300)}</bdi></p><p>${context.text("ledger.this-task", context.status(order.task().status()))}</p></div>
+@else
 <div class="say ${order.tone()}" role="status"><h2>${order.next(context)}</h2>@if(!order.nextDetail(context).isEmpty())<p><bdi>${context.truncate(order.nextDetail(context), 300)}</bdi></p>@endif</div>
+@endif
 <div class="two">
 <div>
+@if(!order.ledger().entries().isEmpty())
+<section class="card" aria-labelledby="entries"><header><h2 id="entries">${context.text("ledger.entries")}</h2>@if(!order.ledger().isComplete())<span>${context.text("ledger.incomplete")}</span>@endif</header>
+@template.ledgerEntries(context, order.ledger().entries(), false)
+</section>
+@endif
 @if(!order.attempts().isEmpty())
 <section class="card" id="attempts" aria-labelledby="responses"><header><h2 id="responses">${context.text("order.responses")}</h2><span>${context.text("order.responses-hint")}</span></header>
 @for(var attempt : order.attempts())
@@ -59,6 +69,9 @@
 </dl>
 @endfor
 </section>
+@endif
+@if(context.may("operate") && (order.task().effectKey().isPresent() || !order.ledger().entries().isEmpty()))
+@template.corrections(context, order.task())
 @endif
 <section class="card" aria-labelledby="of"><header><h2 id="of">${context.text("order.tasks-order")}</h2></header>
 <div class="wide" tabindex="0" role="group" aria-labelledby="of"><table><thead><tr><th scope="col">${context.text("common.task")}</th><th scope="col" class="right">${context.text("order.amount-status")}</th></tr></thead><tbody>

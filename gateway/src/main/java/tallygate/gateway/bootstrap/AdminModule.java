@@ -32,6 +32,7 @@ import tallygate.gateway.admin.api.EndpointsApi;
 import tallygate.gateway.admin.api.JobsApi;
 import tallygate.gateway.admin.api.KeysApi;
 import tallygate.gateway.admin.api.LanesApi;
+import tallygate.gateway.admin.api.LedgerApi;
 import tallygate.gateway.admin.api.Mentions;
 import tallygate.gateway.admin.api.OrdersApi;
 import tallygate.gateway.admin.api.PaymentsApi;
@@ -57,6 +58,7 @@ import tallygate.gateway.admin.console.LanePages;
 import tallygate.gateway.admin.console.LoginPages;
 import tallygate.gateway.admin.console.OidcPages;
 import tallygate.gateway.admin.console.OverviewPage;
+import tallygate.gateway.admin.console.PaymentPages;
 import tallygate.gateway.admin.console.PrivacyPages;
 import tallygate.gateway.admin.console.ReconciliationPage;
 import tallygate.gateway.admin.console.RejectedPages;
@@ -303,6 +305,14 @@ public final class AdminModule {
         LocalStatementService statements = new LocalStatementService(reconciliation, stores, ids, runtime);
         routes.addAll(
                 new PaymentsApi(orderLedger(), PaymentModule.backfill(reconciliation, stores, ids, runtime)).routes());
+        var ledger = new LedgerApi(
+                stores.ledger(),
+                approvals(),
+                stores.admin(),
+                () -> PaymentModule.accountNames(configuration.get().config()),
+                runtime.clock());
+        routes.addAll(ledger.routes());
+        routes.addAll(new PaymentPages(views, ledger).routes());
         routes.addAll(new OrdersApi(stores.orders()).routes());
         routes.addAll(
                 new StatementsApi(statements, stores.statements(), stores.fetches(), stores.inquiries()).routes());

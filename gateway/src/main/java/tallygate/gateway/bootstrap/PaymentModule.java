@@ -1,6 +1,9 @@
 package tallygate.gateway.bootstrap;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import tallygate.config.GatewayConfig;
@@ -45,6 +48,16 @@ public final class PaymentModule {
                             route.name(), route.version(), handler, route.policy(), route.limits(), route.rules());
                 })
                 .toList();
+    }
+
+    /** Each configured account with its current and earlier names. */
+    static Map<String, List<String>> accountNames(GatewayConfig config) {
+        Map<String, List<String>> names = new HashMap<>();
+        config.endpoints()
+                .forEach(endpoint -> names.computeIfAbsent(
+                                endpoint.account(), account -> new ArrayList<>(List.of(account)))
+                        .addAll(endpoint.formerly()));
+        return names;
     }
 
     static OrderLedger orders(BookingContext context, MySqlStores stores, Supplier<TaskId> newIds) {

@@ -57,6 +57,12 @@ public interface ApprovalStore {
      */
     long requestErasure(TaskId task, Actor actor, String reason);
 
+    /** Asks to move the task's payment to an order. */
+    long requestAssignment(TaskId task, String order, Actor actor, String reason);
+
+    /** Asks that the task's event no longer counts in the ledger. */
+    long requestVoid(TaskId task, Actor actor, String reason);
+
     /** Holds the tasks that an endpoint has received since its key leaked. */
     long requestRevocation(Revocation revocation, Actor actor, String reason);
 

@@ -5,7 +5,9 @@ import java.util.List;
 /** Reads the ledger by order. */
 public final class OrderLedger {
     /** @param isComplete false while tasks of an earlier version may be missing */
-    public record Account(List<LedgerRow> entries, List<OrderTotals> totals, boolean isComplete) {}
+    public record Account(List<LedgerRow> entries, List<OrderTotals> totals, boolean isComplete) {
+        public static final Account NONE = new Account(List.of(), List.of(), true);
+    }
 
     private final LedgerStore ledger;
     private final PaymentStore payments;

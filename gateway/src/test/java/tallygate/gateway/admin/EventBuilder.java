@@ -9,7 +9,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 
 /** Builds the events of payment {@code pay_1} for tests. The event id is also its type and transaction id. */
-final class EventBuilder {
+public final class EventBuilder {
     @SuppressWarnings("TimeInStaticInitializer") // one recent base for all relative event times
     private static final Instant START = Instant.now().minusSeconds(3600);
 
@@ -25,80 +25,99 @@ final class EventBuilder {
     private String formerId = "";
     private String formerEffect = "";
     private long uncaptured;
+    private String type;
+    private int rank = PaymentFacts.FIRST_RANK;
+    private boolean isUnbooked;
     private int second;
 
     private EventBuilder(String id) {
         this.id = id;
         this.transaction = id;
+        this.type = id;
     }
 
-    static EventBuilder event(String id) {
+    public static EventBuilder event(String id) {
         return new EventBuilder(id);
     }
 
-    static EventBuilder event(String id, String effect, long amount) {
+    public static EventBuilder event(String id, String effect, long amount) {
         EventBuilder builder = event(id).effect(effect);
         builder.amount = OptionalLong.of(amount);
         return builder;
     }
 
-    EventBuilder effect(String key) {
+    public EventBuilder effect(String key) {
         String[] parts = key.split(":", 2);
         effect = Optional.of(new PaymentEvent.Effect(parts[0], parts[1]));
         return this;
     }
 
-    EventBuilder ids(String... values) {
+    public EventBuilder ids(String... values) {
         ids = List.of(values);
         return this;
     }
 
-    EventBuilder order(String value) {
+    public EventBuilder order(String value) {
         order = value;
         return this;
     }
 
-    EventBuilder transaction(String value) {
+    public EventBuilder transaction(String value) {
         transaction = value;
         return this;
     }
 
-    EventBuilder basis(PaymentFacts.Basis value) {
+    public EventBuilder basis(PaymentFacts.Basis value) {
         basis = value;
         return this;
     }
 
-    EventBuilder mode(PaymentFacts.Mode value) {
+    public EventBuilder mode(PaymentFacts.Mode value) {
         mode = value;
         return this;
     }
 
-    EventBuilder reverses(String value) {
+    public EventBuilder reverses(String value) {
         reverses = value;
         return this;
     }
 
-    EventBuilder formerId(String value) {
+    public EventBuilder formerId(String value) {
         formerId = value;
         return this;
     }
 
-    EventBuilder formerEffect(String value) {
+    public EventBuilder formerEffect(String value) {
         formerEffect = value;
         return this;
     }
 
-    EventBuilder uncaptured(long value) {
+    public EventBuilder uncaptured(long value) {
         uncaptured = value;
         return this;
     }
 
-    EventBuilder second(int value) {
+    public EventBuilder type(String value) {
+        type = value;
+        return this;
+    }
+
+    public EventBuilder rank(int value) {
+        rank = value;
+        return this;
+    }
+
+    public EventBuilder unbooked() {
+        isUnbooked = true;
+        return this;
+    }
+
+    public EventBuilder second(int value) {
         second = value;
         return this;
     }
 
-    PaymentEvent build() {
+    public PaymentEvent build() {
         var facts = new PaymentFacts(
                 ids.getFirst(),
                 ids.subList(1, ids.size()),
@@ -108,10 +127,12 @@ final class EventBuilder {
                 uncaptured,
                 mode,
                 formerId,
-                formerEffect);
+                formerEffect,
+                rank,
+                isUnbooked);
         return new PaymentEvent(
                 id,
-                id,
+                type,
                 "payment",
                 order,
                 transaction,

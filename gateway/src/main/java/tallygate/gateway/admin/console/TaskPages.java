@@ -183,7 +183,7 @@ public final class TaskPages {
                 tasks.stream().map(TaskView::of).toList(),
                 operations.timeline(tasks, task.bizId()),
                 task.status() == TaskStatus.FAILED && probes.isProbing(task.id()),
-                task.bizId().isEmpty() ? List.of() : orders.of(task.bizId()).totals(),
+                task.bizId().isEmpty() ? OrderLedger.Account.NONE : orders.of(task.bizId()),
                 call.caller().may(Permission.PAYLOAD) ? changes.attempts(task.id(), call.actor()) : List.of(),
                 task.status() == TaskStatus.PENDING ? routeStatus.find(task.route()) : Optional.empty(),
                 changes.requiresApproval());

@@ -61,6 +61,26 @@ public final class AdminApiMixin {
         }
     }
 
+    /** Streams a file to standard output. If its name contains the mark, the warning goes to standard error. */
+    public int download(String path, String mark, String warning) {
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter err = spec.commandLine().getErr();
+        try {
+            ApiAccess.Response response = api.download(path, out);
+            if (!response.isSuccess()) {
+                err.println("tallygate: " + DisplayText.text(response.text()));
+                return response.exit();
+            }
+            if (response.body().path("disposition").asText().contains(mark)) {
+                err.println("tallygate: " + warning);
+            }
+            return out.checkError() ? Exit.UNAVAILABLE : Exit.OK;
+        } catch (ApiAccess.Unreachable e) {
+            err.println("tallygate: " + e.getMessage());
+            return Exit.UNAVAILABLE;
+        }
+    }
+
     /** Serialises JSON with control and bidirectional characters escaped. */
     private static String json(JsonNode body) {
         StringBuilder safe = new StringBuilder();

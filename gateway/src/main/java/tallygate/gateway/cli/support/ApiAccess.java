@@ -5,6 +5,9 @@ import static tallygate.gateway.cli.support.Terminal.message;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -83,6 +86,40 @@ public final class ApiAccess {
 
     public Response get(String path) throws Unreachable {
         return send(request(path).GET());
+    }
+
+    /**
+     * Copies a successful response to the writer as it arrives.
+     *
+     * @return on success, the Content-Disposition header as the field {@code disposition}
+     */
+    public Response download(String path, Writer out) throws Unreachable {
+        HttpRequest request = request(path).GET().build();
+        try (HttpClient client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(TIMEOUT)
+                .build()) {
+            HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            try (var body = new InputStreamReader(response.body(), StandardCharsets.UTF_8)) {
+                if (response.statusCode() != 200) {
+                    return new Response(response.statusCode(), MAPPER.readTree(body));
+                }
+                body.transferTo(out);
+            }
+            return new Response(
+                    200,
+                    MAPPER.createObjectNode()
+                            .put(
+                                    "disposition",
+                                    response.headers()
+                                            .firstValue("Content-Disposition")
+                                            .orElse("")));
+        } catch (IOException e) {
+            throw new Unreachable(noResponse(request.uri(), e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Unreachable("interrupted");
+        }
     }
 
     /** Sends a POST with a fresh idempotency key. */

@@ -38,7 +38,7 @@ public final class PaymentColumns {
         }
         ledger.sourceTask().ifPresent(task -> lines.add(new Header("source", task + " " + ledger.sourceEvent())));
         if (!ledger.assignedOrder().isEmpty()) {
-            lines.add(new Header("assigned", ledger.assignedAtMillis() + " " + ledger.assignedOrder()));
+            lines.add(assignment(ledger.assignedOrder(), ledger.assignedAtMillis()));
         }
         return lines.isEmpty() ? null : RequestBytes.headers(lines);
     }
@@ -86,6 +86,11 @@ public final class PaymentColumns {
         var ledger =
                 new PaymentInfo.Ledger(effect, rank, sourceTask, source[1], assigned[1], Long.parseLong(assigned[0]));
         return new PaymentInfo(row.getInt(column), ids, reverses, uncaptured, batchId, formerAccounts, ledger);
+    }
+
+    /** The line that records an operator's choice of order. The last one counts. */
+    public static Header assignment(String order, long atMillis) {
+        return new Header("assigned", atMillis + " " + order);
     }
 
     /** A number, a space and a text. */

@@ -145,6 +145,8 @@ final class ApprovedActionExecutor {
                         "delivery approved");
             case EDIT -> edit(approval, new TaskId(number(what)), detail);
             case ERASE -> erase(new TaskId(number(what)), detail);
+            case LedgerCorrections.ASSIGN -> new LedgerCorrections(session).assign(new TaskId(number(what)), detail);
+            case LedgerCorrections.VOID -> new LedgerCorrections(session).voidEvent(new TaskId(number(what)));
             case REVOKE -> revoke(what, detail, approved.requestedBy());
             case HeldTaskReleaser.ONE -> new HeldTaskReleaser(session).releaseOne(number(what), detail);
             case HeldTaskReleaser.SOME -> new HeldTaskReleaser(session).releaseAll(approval, detail, approved);

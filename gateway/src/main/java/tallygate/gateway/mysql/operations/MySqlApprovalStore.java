@@ -164,6 +164,30 @@ public final class MySqlApprovalStore implements ApprovalStore {
     }
 
     @Override
+    public long requestAssignment(TaskId task, String order, Actor actor, String reason) {
+        return requestCorrection(
+                what(LedgerCorrections.ASSIGN, task),
+                order,
+                LocalizedText.of("effect.assign", task, order),
+                actor,
+                reason);
+    }
+
+    @Override
+    public long requestVoid(TaskId task, Actor actor, String reason) {
+        return requestCorrection(
+                what(LedgerCorrections.VOID, task), "", LocalizedText.of("effect.void", task), actor, reason);
+    }
+
+    private long requestCorrection(
+            Approval.What what, String detail, LocalizedText effect, Actor actor, String reason) {
+        return transactor.run("request correction", Transactor.Mode.TRANSACTION, session -> {
+            new LedgerCorrections(session).check(what.action(), new TaskId(Long.parseLong(what.objectId())));
+            return executeUnlessRequired(session, request(session, what, detail, effect, actor, reason), actor);
+        });
+    }
+
+    @Override
     public long requestRevocation(Revocation revocation, Actor actor, String reason) {
         var effect = LocalizedText.of("effect.revoke", revocation.endpoint(), revocation.from(), revocation.key());
         var what = new Approval.What(ApprovedActionExecutor.REVOKE, "endpoint", revocation.endpoint());

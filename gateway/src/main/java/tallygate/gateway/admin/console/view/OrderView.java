@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.api.TasksApi;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.operations.TimelineEntry;
+import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.payment.OrderTotals;
 
 /**
@@ -23,7 +25,7 @@ public record OrderView(
         List<TaskView> tasks,
         List<TimelineEntry> happenings,
         boolean isAsked,
-        List<OrderTotals> totals,
+        OrderLedger.Account ledger,
         List<TasksApi.AttemptView> attempts,
         Optional<LaneView> route,
         boolean requiresApproval) {
@@ -48,6 +50,25 @@ public record OrderView(
         return task.bizId().isEmpty()
                 ? context.text("common.task-named", task.id())
                 : context.text("order.order-named", task.bizId());
+    }
+
+    public List<OrderTotals> totals() {
+        return ledger.totals();
+    }
+
+    /** Another task of the order that is in a worse state than the requested one. The banner reports it first. */
+    public Optional<TaskView> worse() {
+        return tasks.stream()
+                .filter(other -> !other.followsCarrier() && severity(other) > severity(task))
+                .max(Comparator.comparingInt(OrderView::severity));
+    }
+
+    private static int severity(TaskView task) {
+        return switch (task.status()) {
+            case "failed" -> 2;
+            case "pending", "processing" -> 1;
+            default -> 0;
+        };
     }
 
     public String tone() {

@@ -1,0 +1,88 @@
+package tallygate.gateway.admin.api;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import tallygate.gateway.admin.web.AdminRequest;
+import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.payment.LedgerStore;
+
+/**
+ * The period and filters of a request for the ledger.
+ *
+ * @param through inclusive
+ * @param account empty for all
+ * @param currency empty for all
+ */
+public record LedgerQuery(
+        LocalDate from, LocalDate through, ZoneId zone, String account, String currency, boolean isTest) {
+    static final int DAYS_MAX = 1_100;
+
+    /** @param today in the given zone; the period defaults to the 30 days up to it */
+    public static LedgerQuery of(AdminRequest call, ZoneId defaultZone, Function<ZoneId, LocalDate> today) {
+        ZoneId zone = call.query("zone").map(LedgerQuery::zone).orElse(defaultZone);
+        LocalDate through =
+                call.query("through").map(text -> day("through", text)).orElse(today.apply(zone));
+        LocalDate from = call.query("from").map(text -> day("from", text)).orElse(through.minusDays(29));
+        long days = ChronoUnit.DAYS.between(from, through) + 1;
+        if (days < 1 || days > DAYS_MAX) {
+            throw ProblemException.badRequest(
+                    "through", LocalizedText.of("ledger.invalid-period", from, through, DAYS_MAX));
+        }
+        return new LedgerQuery(
+                from,
+                through,
+                zone,
+                call.query("account").orElse(""),
+                call.query("currency").orElse("").toUpperCase(Locale.ROOT),
+                call.query("test").filter("true"::equals).isPresent());
+    }
+
+    private static LocalDate day(String field, String text) {
+        try {
+            LocalDate day = LocalDate.parse(text);
+            if (day.getYear() >= 1970 && day.getYear() < 9999) {
+                return day;
+            }
+        } catch (DateTimeException _) {
+            // Reported below.
+        }
+        throw ProblemException.badRequest(field, LocalizedText.of("ledger.invalid-day"));
+    }
+
+    private static ZoneId zone(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException _) {
+            throw ProblemException.badRequest("zone", LocalizedText.of("ledger.invalid-zone"));
+        }
+    }
+
+    /** @param names an account's current and earlier names */
+    public LedgerStore.Filter filter(Function<String, List<String>> names) {
+        return new LedgerStore.Filter(
+                from.atStartOfDay(zone).toInstant(),
+                through.plusDays(1).atStartOfDay(zone).toInstant(),
+                account.isEmpty() ? List.of() : names.apply(account),
+                currency,
+                isTest);
+    }
+
+    public LedgerQuery narrowed(LocalDate day, String toAccount, String toCurrency) {
+        return new LedgerQuery(day, day, zone, toAccount, toCurrency, isTest);
+    }
+
+    /** A link to a page with these filters. */
+    public String address(String path) {
+        return path + "?from=" + from + "&through=" + through + "&zone=" + LocalUrls.encode(zone.getId())
+                + (account.isEmpty() ? "" : "&account=" + LocalUrls.encode(account))
+                + (currency.isEmpty() ? "" : "&currency=" + LocalUrls.encode(currency))
+                + (isTest ? "&test=true" : "");
+    }
+}

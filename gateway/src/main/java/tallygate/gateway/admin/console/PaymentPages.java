@@ -1,0 +1,66 @@
+package tallygate.gateway.admin.console;
+
+import java.util.List;
+import java.util.Map;
+import tallygate.gateway.admin.api.LedgerApi;
+import tallygate.gateway.admin.api.LedgerQuery;
+import tallygate.gateway.admin.console.view.PaymentsView;
+import tallygate.gateway.admin.console.view.Views;
+import tallygate.gateway.admin.web.AdminRequest;
+import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.identity.Permission;
+
+/** The ledger in the console: totals, entries, the export and an operator's corrections. */
+public final class PaymentPages {
+    private static final int ROWS = 100;
+
+    private final Views views;
+    private final LedgerApi ledger;
+
+    public PaymentPages(Views views, LedgerApi ledger) {
+        this.views = views;
+        this.ledger = ledger;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get("/payments", Permission.READ, "", this::totals),
+                AdminRoute.get("/payments/entries", Permission.READ, "", this::entries),
+                AdminRoute.get("/payments.csv", Permission.READ, "", call -> ledger.export(query(call), call.actor())),
+                AdminRoute.post("/tasks/{id}/assign-order", Permission.OPERATE, "", this::assign)
+                        .requiringConfirmation(),
+                AdminRoute.post("/tasks/{id}/void", Permission.OPERATE, "", this::voidEvent)
+                        .requiringConfirmation());
+    }
+
+    private LedgerQuery query(AdminRequest call) {
+        return ledger.query(call, views.context(call).zone());
+    }
+
+    private AdminResponse totals(AdminRequest call) {
+        LedgerQuery query = query(call);
+        boolean isComplete = ledger.isComplete();
+        var view = new PaymentsView(query, ledger.totals(query), ledger.accounts(), isComplete);
+        return views.page(call, "payments", Map.of("view", view));
+    }
+
+    private AdminResponse entries(AdminRequest call) {
+        LedgerQuery query = query(call);
+        LedgerApi.Entries page = ledger.entries(query, call.query("after"), ROWS);
+        String next = page.next()
+                .map(cursor -> query.address("/payments/entries") + "&after=" + LocalUrls.encode(cursor))
+                .orElse("");
+        return views.page(call, "paymentEntries", Map.of("query", query, "entries", page.rows(), "next", next));
+    }
+
+    private AdminResponse assign(AdminRequest call) {
+        return AdminResponse.seeOther("/approvals/"
+                + ledger.requestAssignment(call, call.requiredField("orderId"), call.requiredField("reason")));
+    }
+
+    private AdminResponse voidEvent(AdminRequest call) {
+        return AdminResponse.seeOther("/approvals/" + ledger.requestVoid(call, call.requiredField("reason")));
+    }
+}

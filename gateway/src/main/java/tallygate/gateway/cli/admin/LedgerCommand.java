@@ -1,0 +1,96 @@
+package tallygate.gateway.cli.admin;
+
+import static tallygate.gateway.cli.support.Terminal.message;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tallygate.callback.provider.read.Amounts;
+import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.cli.support.Table;
+
+/** Reads and corrects the ledger through the management API. */
+@Command(name = "ledger", mixinStandardHelpOptions = true)
+public final class LedgerCommand {
+    @Command(mixinStandardHelpOptions = true)
+    int totals(@Mixin AdminApiMixin gateway, @Mixin Period period) {
+        return gateway.run(api -> api.get(period.path("/api/v1/ledger/totals")), LedgerCommand::table);
+    }
+
+    private static String table(JsonNode response) {
+        Table table = new Table().fields("day", "account", "currency");
+        for (String sum : List.of("collected", "refunded", "disputed", "net")) {
+            table.column(
+                    sum,
+                    line -> BigDecimal.valueOf(
+                                    line.path(sum + "Minor").asLong(),
+                                    Amounts.isoDecimals(line.path("currency").asText())
+                                            .orElse(0))
+                            .toPlainString());
+        }
+        return table.rows(response.path("totals"))
+                + (response.path("complete").asBoolean() ? "" : "\n" + message("ledger.incomplete"));
+    }
+
+    @Command(mixinStandardHelpOptions = true)
+    int export(@Mixin AdminApiMixin gateway, @Mixin Period period) {
+        return gateway.download(period.path("/api/v1/ledger/export"), "-incomplete", message("ledger.incomplete"));
+    }
+
+    @Command(mixinStandardHelpOptions = true)
+    int assign(
+            @Mixin AdminApiMixin gateway,
+            @Mixin TasksCommand.ReasonOption why,
+            @Parameters(index = "0", paramLabel = "TASK", descriptionKey = "TASK") long task,
+            @Parameters(index = "1", paramLabel = "ORDER", descriptionKey = "ORDER") String order) {
+        return gateway.run(
+                api -> api.post(
+                        "/api/v1/tasks/" + task + "/assign-order", Map.of("orderId", order, "reason", why.reason)),
+                AdminApiMixin::approvalOrAccepted);
+    }
+
+    @Command(name = "void", mixinStandardHelpOptions = true)
+    int voidEvent(
+            @Mixin AdminApiMixin gateway,
+            @Mixin TasksCommand.ReasonOption why,
+            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
+        return gateway.run(
+                api -> api.post("/api/v1/tasks/" + task + "/void", Map.of("reason", why.reason)),
+                AdminApiMixin::approvalOrAccepted);
+    }
+
+    /** The days and filters of a report. */
+    static final class Period {
+        @Option(names = "--from", paramLabel = "DAY", descriptionKey = "ledger-from")
+        Optional<String> from = Optional.empty();
+
+        @Option(names = "--through", paramLabel = "DAY", descriptionKey = "ledger-through")
+        Optional<String> through = Optional.empty();
+
+        @Option(names = "--account", paramLabel = "ACCOUNT", descriptionKey = "ledger-account")
+        Optional<String> account = Optional.empty();
+
+        @Option(names = "--zone", paramLabel = "ZONE", descriptionKey = "ledger-zone")
+        Optional<String> zone = Optional.empty();
+
+        @Option(names = "--test", descriptionKey = "ledger-test")
+        boolean isTest;
+
+        String path(String path) {
+            Map<String, Optional<?>> parameters = new LinkedHashMap<>();
+            parameters.put("from", from);
+            parameters.put("through", through);
+            parameters.put("account", account);
+            parameters.put("zone", zone);
+            parameters.put("test", isTest ? Optional.of(true) : Optional.empty());
+            return AdminApiMixin.path(path, parameters);
+        }
+    }
+}

@@ -1,0 +1,372 @@
+package tallygate.gateway.mysql.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static tallygate.gateway.admin.EventBuilder.event;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts.Basis;
+import tallygate.gateway.admin.EventBuilder;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.mysql.RealRig;
+import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.encryption.PayloadKeys;
+import tallygate.gateway.mysql.encryption.WrappingKeys;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.LedgerRow;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.Insertion;
+import tallygate.gateway.task.IntakeStore;
+import tallygate.gateway.task.LastOutcome;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskTransition;
+import tallygate.gateway.task.WorkStore;
+import tallygate.signature.RawRequest;
+
+/** Booking transactions on a real database, step by step and without a running gateway. */
+@Tag("integration")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class BookingTest {
+    private static final Actor OPERATOR = new Actor("operator", "test");
+    private static final Duration LEASE = Duration.ofSeconds(30);
+
+    private final RealRig rig = new RealRig(TestDatabases.embedded());
+    private final IntakeStore intake = rig.stores().webhookIntake("writer", rig.ids()::next);
+    private final PaymentStore payments = rig.stores().payments(BookingContext.NONE, rig.ids()::next);
+
+    @BeforeEach
+    void empty() {
+        rig.empty();
+        rig.execute("UPDATE ledger_history SET last_task_id = 0, is_complete = TRUE");
+    }
+
+    @AfterAll
+    void close() {
+        rig.close();
+    }
+
+    @Test
+    void theNumberOfStatementsDoesNotGrowWithThePayments() {
+        var statements = new AtomicInteger();
+        PaymentStore counted = observed(statements::incrementAndGet);
+        List<Integer> counts = new ArrayList<>();
+        for (int size : List.of(1, 2, 64)) {
+            List<PaymentTask> batch = IntStream.range(0, size)
+                    .boxed()
+                    .flatMap(i -> checkout(size + "-" + i).stream())
+                    .map(PaymentTask::of)
+                    .toList();
+            statements.set(0);
+            counted.bookNew(batch, _ -> false, 1, LEASE);
+            counts.add(statements.get());
+        }
+        assertThat(counts.subList(1, 3))
+                .as("state, lock, payments, entries, tasks and commit")
+                .containsExactly(6, 6);
+        assertThat(rig.number("SELECT COUNT(*) FROM ledger_entry WHERE delta_minor = 100 AND order_id <> ''"))
+                .isEqualTo(67);
+    }
+
+    @Test
+    void aCrashAtAnyStatementLosesNothingAndBooksNothingTwice() {
+        boolean hasCrashed = true;
+        int crashes = 0;
+        for (; hasCrashed; crashes++) {
+            String id = "p" + crashes;
+            book(event("session-" + id, "paid:" + id, 100)
+                    .ids(id)
+                    .order("wrong-" + id)
+                    .rank(2));
+            deliverAll();
+            TaskId intent = store(
+                            event("intent-" + id, "paid:" + id, 100).ids(id).order(id))
+                    .id();
+            var left = new AtomicInteger(crashes);
+            try {
+                observed(() -> {
+                            if (left.getAndDecrement() == 0) {
+                                throw new StoreException(StoreException.Kind.UNAVAILABLE, "crash");
+                            }
+                        })
+                        .book(List.of(intent));
+                hasCrashed = false;
+            } catch (StoreException e) {
+                assertThat(e).hasMessage("crash");
+            }
+            payments.book(List.of(intent));
+            assertThat(deliverAll()).containsExactlyInAnyOrder("-100 on wrong-" + id, "100 on " + id);
+        }
+        assertThat(crashes).isGreaterThan(8);
+    }
+
+    @Test
+    void twoNodesBookOnePaymentOnce() {
+        for (int i = 0; i < 20; i++) {
+            CompletableFuture.allOf(checkout("race-" + i).stream()
+                            .map(task -> CompletableFuture.runAsync(
+                                    () -> payments.book(List.of(task.id())), Thread::startVirtualThread))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+        }
+        rig.advance(Duration.ofSeconds(5));
+        bookDue();
+        assertThat(deliverAll()).hasSize(20).doesNotHaveDuplicates().allMatch(call -> call.startsWith("100 on race-"));
+    }
+
+    @Test
+    void aDamagedPaymentIsReportedAndDelaysNoOther() {
+        book(event("paid", "paid:pay_1", 100).order("A"));
+        deliverAll();
+        rig.execute("UPDATE payment SET state = '{\"facts\": 7}'");
+        TaskId refund = store(event("refund", "refunded:1", 10)).id();
+        TaskId other = store(event("other", "paid:q", 5).ids("q").order("B")).id();
+
+        payments.book(List.of(refund, other));
+
+        assertThat(deliverAll()).containsExactly("5 on B");
+        assertThat(rig.row(refund).lastError()).contains("not booked", "facts");
+        assertThat(discrepancies("booking-failed")).isOne();
+    }
+
+    @Test
+    void anEntryThatWasOnlyRefusedEndsUndeliveredWithItsReversal() {
+        book(event("session", "paid:pay_1", 100).order("customer").rank(2));
+        fail(LastOutcome.REFUSED);
+        book(event("intent", "paid:pay_1", 100).order("A"));
+
+        assertThat(deliverAll()).containsExactly("100 on A");
+        assertThat(rig.stores().ledger().ofOrder("customer"))
+                .extracting(LedgerRow::delivery)
+                .containsExactly(LedgerRow.Delivery.NONE, LedgerRow.Delivery.NONE);
+        assertThat(rig.number("SELECT COUNT(*) FROM async_task WHERE effect_key = 'shop:paid:pay_1' AND status = 4"))
+                .as("the key stays taken, so that an earlier version does not book it again after a rollback")
+                .isOne();
+    }
+
+    @Test
+    void afterAnUnknownOutcomeTheEntryAndItsReversalAreBothDelivered() {
+        book(event("session", "paid:pay_1", 100).order("customer").rank(2));
+        fail(LastOutcome.UNKNOWN);
+        book(event("intent", "paid:pay_1", 100).order("A"));
+
+        assertThat(deliverAll()).containsExactlyInAnyOrder("100 on customer", "-100 on customer", "100 on A");
+    }
+
+    @Test
+    void anOperatorMovesAPaymentWithItsRefundAndVoidsAnEvent() {
+        TaskId paid = book(event("paid", "paid:pay_1", 100).order("A"));
+        book(event("sibling", "paid:pay_1", 100));
+        TaskId refund = book(event("refund", "refunded:1", 10));
+        deliverAll();
+
+        rig.stores().approvals(false).requestAssignment(refund, "B", OPERATOR, "wrong order");
+        bookDue();
+        assertThat(deliverAll()).containsExactlyInAnyOrder("-100 on A", "10 on A", "100 on B", "-10 on B");
+
+        rig.stores().approvals(false).requestVoid(paid, OPERATOR, "forged");
+        bookDue();
+        assertThat(deliverAll()).as("its undelivered sibling goes with it").containsExactly("-100 on B");
+        assertThatThrownBy(() -> rig.stores().approvals(false).requestVoid(paid, OPERATOR, "again"))
+                .hasMessageContaining("already voided");
+    }
+
+    @Test
+    void eventsWithoutARuleShareOneDiscrepancyUntilItIsResolved() {
+        book(event("1").type("chargeback").unbooked());
+        book(event("2").type("chargeback").ids("q").unbooked());
+        assertThat(discrepancies("unbooked-event")).isOne();
+
+        rig.execute("UPDATE discrepancy SET status = 2, resolved_by = 'operator'");
+        book(event("3").type("chargeback").unbooked());
+        book(event("4").type("chargeback").unbooked());
+        assertThat(discrepancies("unbooked-event")).isOne();
+    }
+
+    @Test
+    void aConflictOfOrdersIsReportedUntilAnOperatorDecides() {
+        TaskId first = book(event("first", "paid:pay_1", 100).order("A"));
+        book(event("second", "paid:pay_1", 100).order("B").second(1));
+        assertThat(discrepancies("order-conflict")).isOne();
+
+        rig.stores().approvals(false).requestAssignment(first, "A", OPERATOR, "checked");
+        bookDue();
+        assertThat(discrepancies("order-conflict")).isZero();
+        assertThat(deliverAll()).containsExactly("100 on A");
+    }
+
+    /** The rows are those of version 0.2.0: flags 9 are tracked and booked, 265 adds a running total. */
+    @Test
+    void bookingWaitsForOlderNodesAndThenContinuesFromTheirTasks() {
+        rig.execute("""
+            INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
+            VALUES (7, 1, 'old', '0.2.0', '', 0, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE)
+            """);
+        rig.execute("""
+            INSERT INTO async_task (id, source, endpoint, route, event_id, provider_txn_id, biz_id, amount_minor, currency, effect_key,
+                                    status, lease_epoch, attempts, payment_flags, payment_facts)
+            VALUES (1, 'shop', 'e', 'orders', 'paid', 'pay_1', 'A', 100, 'EUR', 'shop:paid:pay_1', 2, 1, 1, 9, 'id: pay_1\\n'),
+                   (2, 'shop', 'e', 'orders', 'r1', 'pay_1', 'A', 10, 'EUR', 'shop:refunded:1', 2, 1, 1, 265, 'id: pay_1\\n'),
+                   (3, 'shop', 'e', 'orders', 'other', 'q', 'B', 5, 'EUR', 'shop:paid:q', 2, 1, 1, 9, 'id: q\\n')
+            """);
+        book(event("again", "paid:pay_1", 100).order("A"));
+        book(event("r2", "refunded:2", 30).basis(Basis.RUNNING_TOTAL));
+        assertThat(payments.enterHistory()).isEqualTo(LedgerState.WAITING_FOR_OLDER_NODES);
+        assertThat(deliverAll()).isEmpty();
+
+        rig.advance(Duration.ofMinutes(2));
+        bookDue();
+        assertThat(deliverAll()).containsExactly("-20 on A");
+        assertThat(payments.state()).isEqualTo(LedgerState.ENTERING_HISTORY);
+
+        assertThat(payments.enterHistory()).isEqualTo(LedgerState.COMPLETE);
+        assertThat(deliverAll()).isEmpty();
+        assertThat(rig.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(75);
+    }
+
+    @Test
+    void theStoredFormOfAPaymentStaysReadable() {
+        String stored = """
+            {"facts":[{"event":"e","account":"shop","ids":["p"],"effect":"refunded:1","minor":5,"currency":"EUR",\
+            "basis":"RUNNING_TOTAL","reverses":"paid:p","uncaptured":3,"final":true,"deliveredOrder":"A","order":"B",\
+            "tier":"MODIFICATION","rank":2,"time":1000,"mode":"TEST","source":"HISTORY","state":"HELD","follows":"c"}],\
+            "entries":[{"account":"shop","key":"refund-reversed:1:refunded-correction-1","corrects":"refunded:1","minor":5,\
+            "currency":"EUR","order":"A","payment":"p","time":1000,"reverses":"refunded:1","test":true,"unverified":true}],\
+            "tasks":[{"id":9,"scope":"@audit","route":"audit","event":"e"}],\
+            "carriers":[{"scope":"@audit","key":"refunded:1","task":9},{"key":"refunded:1"}]}\
+            """;
+        assertThat(PaymentCodec.encode(PaymentCodec.decode(stored.getBytes(StandardCharsets.UTF_8))))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(stored);
+    }
+
+    private List<NewTask> checkout(String id) {
+        return List.of(
+                store(event("charge-" + id, "paid:" + id, 100).ids(id, "ch-" + id)),
+                store(event("intent-" + id, "paid:" + id, 100).ids(id, "ch-" + id)),
+                store(event("session-" + id, "paid:" + id, 100).ids(id).order(id)));
+    }
+
+    private NewTask store(EventBuilder builder) {
+        PaymentEvent event = builder.build();
+        EventRouting.Routed routed = EventRouting.to("orders", false, false)
+                .route("shop", event, EventRouting.Origin.SINGLE)
+                .getFirst();
+        var request = new RawRequest("POST", "https", "", "/", List.of(), event.content(), "");
+        var task = new NewTask(
+                rig.ids().next(),
+                "shop",
+                "e",
+                "stripe",
+                "orders",
+                event,
+                routed.effectKey(),
+                request,
+                new NewTask.Start.Due(),
+                routed.payment());
+        return ((Insertion.Unbooked) intake.insert(List.of(task), 0, LEASE).getFirst()).stored();
+    }
+
+    private TaskId book(EventBuilder builder) {
+        TaskId task = store(builder).id();
+        payments.book(List.of(task));
+        return task;
+    }
+
+    private void bookDue() {
+        List<TaskId> due = payments.due(Duration.ofDays(1));
+        if (!due.isEmpty()) {
+            payments.book(due);
+        }
+    }
+
+    private List<LeasedTask> claim() {
+        return rig.work().claim(WorkStore.Scan.DUE, Set.of("orders"), 200, 1, LEASE, true);
+    }
+
+    private List<String> deliverAll() {
+        List<String> calls = new ArrayList<>();
+        for (LeasedTask task : claim()) {
+            rig.work().apply(List.of(new TaskTransition.Done(task.lease())));
+            calls.add(task.effect()
+                    .map(effect -> effect.deltaMinor() + " on " + task.bizId())
+                    .orElse("no effect"));
+        }
+        return calls;
+    }
+
+    private void fail(LastOutcome outcome) {
+        rig.work().apply(List.of(new TaskTransition.Fail(claim().getFirst().lease(), outcome, "failed")));
+    }
+
+    private long discrepancies(String kind) {
+        return rig.number("SELECT COUNT(*) FROM discrepancy WHERE status = 0 AND kind = '" + kind + "'");
+    }
+
+    /** A store that calls the observer before each statement and commit. If that throws, the connection is dropped. */
+    private PaymentStore observed(Runnable observer) {
+        Transactor watched = transactor(observer);
+        Transactor plain = transactor(() -> {});
+        var cipher = new PayloadCipher(new PayloadKeys(WrappingKeys.NONE, plain));
+        return new MySqlPaymentStore(watched, new LaneIds(plain), cipher, BookingContext.NONE, rig.ids()::next);
+    }
+
+    private Transactor transactor(Runnable observer) {
+        return new Transactor() {
+            @Override
+            public <T> T run(String what, Mode mode, Work<T> work) {
+                try (Connection connection = rig.database().connect()) {
+                    return Transactor.inside(
+                            new JdbcSession(watch(Connection.class, connection, observer)), what, mode, work);
+                } catch (SQLException e) {
+                    throw new IllegalStateException(e);
+                }
+            }
+        };
+    }
+
+    private static <T> T watch(Class<T> type, T real, Runnable observer) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    if (method.getName().startsWith("execute")
+                            || method.getName().equals("commit")) {
+                        observer.run();
+                    }
+                    try {
+                        Object result = method.invoke(real, arguments);
+                        return result instanceof PreparedStatement statement
+                                ? watch(PreparedStatement.class, statement, observer)
+                                : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+}
