@@ -7,8 +7,14 @@ import tallygate.gateway.cli.check.Checkpoint.BilingualText;
 /** An operator's statement about something the gateway cannot check. It is always labelled as unverified. */
 final class Attestation {
     /** Checks that the gateway cannot complete on its own. */
-    static final Set<String> POINTS =
-            Set.of("saga-idempotent", "saga-intermediate", "consumer-commits-first", "broker-bounds");
+    static final Set<String> POINTS = Set.of(
+            "saga-idempotent",
+            "saga-intermediate",
+            "consumer-commits-first",
+            "broker-bounds",
+            "merchant-identity",
+            "reconciliation",
+            "encryption");
 
     private Attestation() {}
 

@@ -69,14 +69,21 @@ public final class ChecklistCommand implements Callable<Integer> {
         Evidence evidence = database.stores().evidence(Clock.systemUTC());
         AuditChainStore chain = database.stores().auditChain();
         var audit = new CallbackChecks.Audit(chain.verify(), chain.unexplained(UNEXPLAINED_MAX));
-        List<Checkpoint> points = new ArrayList<>(new CallbackChecks(database.config(), evidence, audit, attested)
+        List<Checkpoint> points =
+                new ArrayList<>(new PaymentChecks(database.config(), database.bindings(), attested).evaluate());
+        points.addAll(new CallbackChecks(database.config(), evidence, audit, attested)
                 .evaluate(LastDrill.read(database.config().dataDir())));
         points.addAll(new SagaChecks(database.config(), evidence, attested).evaluate());
         return points;
     }
 
     private void print(List<Checkpoint> points, Language language) {
+        List<String> notApplicable = new ArrayList<>();
         for (Checkpoint point : points) {
+            if (point.verdict() == Checkpoint.Verdict.NOT_APPLICABLE) {
+                notApplicable.add(point.key());
+                continue;
+            }
             running.out()
                     .println("[" + point.verdict().words().in(language) + "] " + point.key() + ": "
                             + point.point().in(language));
@@ -85,8 +92,14 @@ public final class ChecklistCommand implements Callable<Integer> {
                 running.out().println("    → " + point.remedy().in(language));
             }
         }
+        if (!notApplicable.isEmpty()) {
+            running.out()
+                    .println("[" + Checkpoint.Verdict.NOT_APPLICABLE.words().in(language) + "] "
+                            + String.join(", ", notApplicable));
+        }
         long open = points.stream().filter(Checkpoint::isOpen).count();
-        var end = Checkpoint.BilingualText.of(open == 0 ? "checklist.passed" : "checklist.failed", open, points.size());
+        var end = Checkpoint.BilingualText.of(
+                open == 0 ? "checklist.passed" : "checklist.failed", open, points.size() - notApplicable.size());
         running.out().println(end.in(language));
     }
 

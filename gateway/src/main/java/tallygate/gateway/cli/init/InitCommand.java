@@ -31,7 +31,7 @@ import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.Terminal;
 
-/** Writes a first configuration and prints what to do next. */
+/** Writes a configuration, or adds providers to one, and prints what to do next. */
 @Command(name = "init", mixinStandardHelpOptions = true)
 public final class InitCommand implements Callable<Integer> {
     enum Format {
@@ -77,6 +77,12 @@ public final class InitCommand implements Callable<Integer> {
         }
         try {
             config.write();
+        } catch (StarterConfig.MergeException e) {
+            spec.commandLine()
+                    .getErr()
+                    .println("tallygate: "
+                            + StarterConfig.text("init.cannot-add", file, String.valueOf(e.getMessage())));
+            return Exit.CANNOT_CREATE;
         } catch (IOException e) {
             spec.commandLine()
                     .getErr()
@@ -86,7 +92,11 @@ public final class InitCommand implements Callable<Integer> {
                                     : message("init.unwritable", file, e)));
             return Exit.CANNOT_CREATE;
         }
-        print("init.written", file, file.resolveSibling("secrets"));
+        if (config.isNew()) {
+            print("init.written", file, file.resolveSibling("secrets"));
+        } else {
+            spec.commandLine().getOut().println(StarterConfig.text("init.added", file));
+        }
         if (format == Format.ENVELOPE) {
             print("init.receiver", file.resolveSibling(StarterConfig.RECEIVER_SECRET));
         } else {
@@ -97,7 +107,9 @@ public final class InitCommand implements Callable<Integer> {
                 providers.named(name).orElseThrow(),
                 credentials,
                 providers.notes(name).orElseThrow()));
-        print("init.database", file.resolveSibling(StarterConfig.DATABASE_SCRIPT), StarterConfig.GRANT);
+        if (config.isNew()) {
+            print("init.database", file.resolveSibling(StarterConfig.DATABASE_SCRIPT), StarterConfig.GRANT);
+        }
         spec.commandLine().getOut().flush();
         return Exit.OK;
     }
@@ -167,6 +179,10 @@ public final class InitCommand implements Callable<Integer> {
         credentials
                 .provider()
                 .ifPresent(provider -> provider.warnings().forEach(warning -> print("init.warning", warning)));
+        String unreported = notes.text("reconciliation-only", language);
+        if (!unreported.isEmpty()) {
+            spec.commandLine().getOut().println(StarterConfig.text("init.reconciliation-only", unreported));
+        }
         print("init.live");
     }
 

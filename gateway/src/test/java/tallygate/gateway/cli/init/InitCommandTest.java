@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.catalog.Providers;
+import tallygate.config.GatewayConfig;
+import tallygate.config.Loading;
 import tallygate.gateway.cli.Main;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.house.Repository;
@@ -97,6 +100,34 @@ class InitCommandTest {
         try (var files = Files.walk(folder)) {
             assertThat(files.filter(Files::isRegularFile)).containsExactly(existing);
         }
+    }
+
+    @Test
+    void addsAProviderAndKeepsEveryLine() throws IOException {
+        run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER);
+        Path file = folder.resolve("tallygate.yaml");
+        Files.writeString(file, Files.readString(file).replace("routes:", "# ours\nroutes:  # too"));
+        List<String> before = Files.readAllLines(file);
+
+        assertThat(run(0, "init", "--provider", "alipay", "--forward-to", RECEIVER))
+                .contains("Added to", "Reconcile this account");
+
+        assertThat(Files.readAllLines(file)).containsSubsequence(before);
+        GatewayConfig config = ((Loading.Loaded) GatewayConfig.load(file, Map.of())).config();
+        assertThat(config.routes()).containsOnlyKeys("stripe", "alipay");
+        assertThat(config.statements()).containsOnlyKeys("stripe", "alipay");
+        run(0, "check-config");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"endpoints: []\n", "routes:\n    stripe: { handler: { kind: log } }\n"})
+    void leavesAFileAloneThatCannotTakeTheProvider(String yaml) throws IOException {
+        Path file = Files.writeString(folder.resolve("tallygate.yaml"), yaml);
+
+        assertThat(run(Exit.CANNOT_CREATE, "init", "--provider", "stripe", "--forward-to", RECEIVER))
+                .contains("unchanged");
+        assertThat(file).hasContent(yaml);
+        assertThat(folder.resolve("secrets")).isEmptyDirectory();
     }
 
     @Test

@@ -37,6 +37,8 @@ class ChecklistTest {
     @SuppressWarnings("NullAway.Init")
     private Path folder;
 
+    private String endpoints = "";
+
     private record Run(int exit, String out, String err) {}
 
     private Run run(String... more) throws IOException {
@@ -46,7 +48,7 @@ class ChecklistTest {
                 "database: { url: \"" + database.settings().url() + "\", username: \""
                         + database.settings().username() + "\", password: \""
                         + database.settings().password() + "\" }\ndata-dir: \"" + folder + "\"\n"
-                        + ChecklistPointsTest.YAML);
+                        + ChecklistPointsTest.YAML + endpoints);
         List<String> words = new ArrayList<>(List.of("checklist", "--config", file.toString()));
         words.addAll(List.of(more));
         StringWriter out = new StringWriter();
@@ -114,6 +116,22 @@ class ChecklistTest {
         Run broken = run(json());
         assertThat(broken.exit()).isEqualTo(Exit.REFUSED);
         assertThat(open(broken)).containsExactly("scan-index", "saga-idempotent", "saga-dead-letter");
+    }
+
+    @Test
+    void reportsEndpointsThatAreNotReadyForRealPayments() throws Exception {
+        endpoints = """
+            endpoints:
+              - { name: cards, provider: stripe, secrets: [whsec_0123456789], api-key: sk_test_0123456789, route: mails }
+              - { name: adyen, provider: adyen, secrets: ["%s"], route: mails }
+              - { name: ipn, provider: paypal-ipn, route: mails }
+            """.formatted("5A".repeat(32));
+        Run run = run(json());
+
+        assertThat(open(run)).startsWith("live-keys", "booking", "merchant-identity", "reconciliation", "encryption");
+        assertThat(run.out())
+                .contains("test keys: cards.", "adyen: capture", "No merchant-id: ipn.")
+                .doesNotContain("sk_test");
     }
 
     @Test

@@ -1,0 +1,125 @@
+package tallygate.gateway.cli.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import tallygate.config.Credential;
+import tallygate.config.EndpointConfig;
+import tallygate.config.GatewayConfig;
+import tallygate.config.text.Language;
+import tallygate.config.text.Messages;
+import tallygate.gateway.bootstrap.factory.EndpointBindings;
+import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+
+/** The go-live checks for endpoints: whether real payments are booked, reconciled and protected. */
+final class PaymentChecks {
+    /** A valid notification of these providers may concern another merchant, unless the endpoint names its own. */
+    private static final Set<String> SHARED_BETWEEN_MERCHANTS =
+            Set.of("alipay", "unionpay", "wechatpay-v3", "wechatpay-v3-sm", "paypal-ipn", "square");
+
+    private final GatewayConfig config;
+    private final EndpointBindings bindings;
+    private final Map<String, String> attested;
+
+    PaymentChecks(GatewayConfig config, EndpointBindings bindings, Map<String, String> attested) {
+        this.config = config;
+        this.bindings = bindings;
+        this.attested = attested;
+    }
+
+    List<Checkpoint> evaluate() {
+        return List.of(
+                check("live-keys", endpoints(PaymentChecks::isForTesting)),
+                check("booking", bookingWarnings()),
+                check("merchant-identity", endpoints(PaymentChecks::acceptsOtherMerchants)),
+                reconciliation(),
+                check("encryption", config.privacy().keys().isEmpty() ? List.of("privacy.keys") : List.of()));
+    }
+
+    private List<String> endpoints(Predicate<EndpointConfig> isFaulty) {
+        return config.endpoints().stream()
+                .filter(isFaulty)
+                .map(EndpointConfig::name)
+                .toList();
+    }
+
+    private static boolean isForTesting(EndpointConfig endpoint) {
+        return value(endpoint, "environment").equals("test")
+                || endpoint.credentials().value("test-private-key").isPresent()
+                || value(endpoint, "api-key").matches("([a-z]+_)?test_.*");
+    }
+
+    private static boolean acceptsOtherMerchants(EndpointConfig endpoint) {
+        return SHARED_BETWEEN_MERCHANTS.contains(endpoint.provider())
+                && endpoint.credentials().value("merchant-id").isEmpty()
+                && (endpoint.credentials().value("app-id").isEmpty()
+                        || !endpoint.provider().matches("alipay|wechatpay-.*"));
+    }
+
+    private static String value(EndpointConfig endpoint, String key) {
+        return endpoint.credentials().value(key).orElse(null) instanceof Credential.Text text
+                ? text.secret().reveal()
+                : "";
+    }
+
+    private List<String> bookingWarnings() {
+        List<String> warnings = new ArrayList<>();
+        for (EndpointConfig endpoint : config.endpoints()) {
+            var provider = bindings.bound().get(endpoint.name());
+            if (provider == null) {
+                warnings.add(endpoint.name() + ": its credentials are invalid or cannot be read here");
+            } else {
+                provider.warnings().forEach(warning -> warnings.add(endpoint.name() + ": " + warning));
+            }
+        }
+        return warnings;
+    }
+
+    /** Also names the movements for which a provider sends no webhook. */
+    private Checkpoint reconciliation() {
+        Checkpoint checked = check(
+                "reconciliation", endpoints(endpoint -> !config.statements().containsKey(endpoint.account())));
+        var evidence = new BilingualText(
+                checked.evidence().english() + unreportedMovements("en"),
+                checked.evidence().chinese() + unreportedMovements("zh"));
+        return new Checkpoint(checked.key(), checked.point(), checked.verdict(), evidence, checked.remedy());
+    }
+
+    private String unreportedMovements(String language) {
+        var text = new StringBuilder();
+        for (EndpointConfig endpoint : config.endpoints()) {
+            bindings.providers()
+                    .notes(endpoint.provider())
+                    .map(notes -> notes.text("reconciliation-only", language))
+                    .filter(note -> !note.isEmpty())
+                    .ifPresent(note -> text.append(" [")
+                            .append(endpoint.name())
+                            .append("] ")
+                            .append(note));
+        }
+        return text.toString();
+    }
+
+    private Checkpoint check(String key, List<String> faults) {
+        BilingualText title = text(key + ".title", "");
+        if (config.endpoints().isEmpty()) {
+            return Checkpoint.notApplicable(key, title, text("no-endpoints", ""));
+        }
+        BilingualText found = text(faults.isEmpty() ? "nothing-found" : key + ".found", String.join("; ", faults));
+        BilingualText stated = Attestation.words(attested, key);
+        return Checkpoint.evaluated(
+                key,
+                title,
+                faults.isEmpty() || attested.containsKey(key),
+                new BilingualText(found.english() + stated.english(), found.chinese() + stated.chinese()),
+                text(key + ".remedy", ""));
+    }
+
+    private static BilingualText text(String key, Object argument) {
+        return new BilingualText(
+                Messages.of("golive", Language.ENGLISH).get(key, argument),
+                Messages.of("golive", Language.CHINESE).get(key, argument));
+    }
+}
