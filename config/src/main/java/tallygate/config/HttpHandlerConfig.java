@@ -34,7 +34,8 @@ public record HttpHandlerConfig(
         StatusSet permanent,
         StatusSet retry,
         HttpClientConfig client,
-        ResignConfig resign)
+        ResignConfig resign,
+        Optional<String> body)
         implements HandlerConfig {
     /** The request format. */
     public enum Format {
@@ -70,6 +71,9 @@ public record HttpHandlerConfig(
     private static final Key<StatusSet> RETRY =
             Key.of("retry", Kinds.statuses(), Words.of("http-handler.retry")).or("[]");
 
+    private static final Key<String> BODY = Key.of("body", Kinds.line(4000), Words.of("http-handler.body"))
+            .orAbsent(Words.of("http-handler.body.default"));
+
     static final Group GROUP = Group.of(
                     "http",
                     Words.of("http-handler.section"),
@@ -79,6 +83,7 @@ public record HttpHandlerConfig(
                     CONNECT_TIMEOUT,
                     SECRET,
                     FORMAT,
+                    BODY,
                     ResignConfig.RESIGN,
                     ResignConfig.KEY,
                     ResignConfig.KEY_ID,
@@ -110,6 +115,11 @@ public record HttpHandlerConfig(
                         "already-done",
                         "permanent",
                         "retry")
+                .must(
+                        body.isEmpty() || format == Format.ENVELOPE,
+                        "cannot be combined with format: original",
+                        "body",
+                        "format")
                 .hold();
     }
 
@@ -140,6 +150,7 @@ public record HttpHandlerConfig(
         StatusSet retry = section.value(RETRY);
         HttpClientConfig client = HttpClientConfig.from(section, url);
         ResignConfig resign = ResignConfig.from(section);
+        Optional<String> body = section.optional(BODY);
         warn(section, format);
         return section.make(
                 () -> url.map(u -> new HttpHandlerConfig(
@@ -153,7 +164,8 @@ public record HttpHandlerConfig(
                         permanent,
                         retry,
                         client,
-                        resign)),
+                        resign,
+                        body)),
                 Optional::empty);
     }
 
@@ -173,7 +185,7 @@ public record HttpHandlerConfig(
     @Override
     public String toString() {
         return ("HttpHandlerConfig[url=%s, timeout=%s, connectTimeout=%s, secrets=%s, format=%s,"
-                        + " success=%s, alreadyDone=%s, permanent=%s, retry=%s%s%s]")
+                        + " success=%s, alreadyDone=%s, permanent=%s, retry=%s%s%s%s]")
                 .formatted(
                         url,
                         timeout,
@@ -185,6 +197,7 @@ public record HttpHandlerConfig(
                         permanent,
                         retry,
                         client.equals(HttpClientConfig.DEFAULT) ? "" : ", client=" + client,
-                        resign.equals(ResignConfig.DEFAULT) ? "" : ", resign=" + resign);
+                        resign.equals(ResignConfig.DEFAULT) ? "" : ", resign=" + resign,
+                        body.map(text -> ", body=" + text).orElse(""));
     }
 }

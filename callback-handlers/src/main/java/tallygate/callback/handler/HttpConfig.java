@@ -3,6 +3,7 @@ package tallygate.callback.handler;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,9 +18,16 @@ import tallygate.callback.outbound.HttpTarget;
  * @param timeouts for each call
  * @param secrets {@code whsec_} + base64: the envelope is signed with each of them; empty: unsigned
  * @param answers overrides of the default meaning of status codes
+ * @param body replaces the envelope
  */
 public record HttpConfig(
-        URI url, Format format, Timeouts timeouts, List<String> secrets, Answers answers, ClientOptions client)
+        URI url,
+        Format format,
+        Timeouts timeouts,
+        List<String> secrets,
+        Answers answers,
+        ClientOptions client,
+        Optional<BodyExpression> body)
         implements HandlerConfig {
     public HttpConfig {
         secrets = List.copyOf(secrets);
@@ -29,6 +37,11 @@ public record HttpConfig(
 
     public HttpConfig(URI url, Format format, Timeouts timeouts, List<String> secrets, Answers answers) {
         this(url, format, timeouts, secrets, answers, ClientOptions.DEFAULT);
+    }
+
+    public HttpConfig(
+            URI url, Format format, Timeouts timeouts, List<String> secrets, Answers answers, ClientOptions client) {
+        this(url, format, timeouts, secrets, answers, client, Optional.empty());
     }
 
     /** Envelope format with a 5 s timeout. */

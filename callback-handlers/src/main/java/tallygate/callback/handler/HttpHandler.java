@@ -69,12 +69,13 @@ final class HttpHandler implements NonBlockingHandler {
     public CompletionStage<Optional<Outcome>> tryHandle(
             Delivery delivery, CompletionStage<?> cancelled, Consumer<FailedCall> onFailedCall) {
         if (!(config.format() instanceof HttpConfig.Format.Envelope(HttpConfig.SuccessWhen success))
+                || config.body().isPresent()
                 || !delivery.statusUrl().isEmpty()
                 || !tools.tokens().isKeyLoaded()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         long started = tools.nanos().getAsLong();
-        return calls.tryCall(() -> post(delivery), cancelled)
+        return calls.tryCall(() -> post(delivery, Envelope.of(delivery)), cancelled)
                 .thenApply(called -> called.map(result -> outcome(
                         result,
                         answer -> read(delivery, answer, false, success),
@@ -97,8 +98,16 @@ final class HttpHandler implements NonBlockingHandler {
     private Outcome envelope(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
         Optional<HttpTarget> status =
                 delivery.statusUrl().isEmpty() ? Optional.empty() : accepted.target(delivery.statusUrl());
-        HttpCall call = status.isPresent() ? pollStatus(delivery, status.get()) : post(delivery);
-        return send(call, answer -> read(delivery, answer, status.isPresent(), success));
+        if (status.isPresent()) {
+            return send(pollStatus(delivery, status.get()), answer -> read(delivery, answer, true, success));
+        }
+        byte[] body;
+        try {
+            body = DeliveryPreview.body(delivery, config.body());
+        } catch (IllegalArgumentException e) {
+            return new Outcome.Permanent("not sent: " + e.getMessage());
+        }
+        return send(post(delivery, body), answer -> read(delivery, answer, false, success));
     }
 
     private Outcome send(HttpCall call, Function<Called.Answered, Outcome> classifier) throws InterruptedException {
@@ -182,8 +191,7 @@ final class HttpHandler implements NonBlockingHandler {
                 : new Outcome.Retry(notSent.why(), Optional.empty());
     }
 
-    private HttpCall post(Delivery delivery) {
-        byte[] body = Envelope.of(delivery);
+    private HttpCall post(Delivery delivery, byte[] body) {
         var headers = new ArrayList<Header>();
         headers.add(new Header("Content-Type", "application/json"));
         headers.addAll(signature(delivery, body));

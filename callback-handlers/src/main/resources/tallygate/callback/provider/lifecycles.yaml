@@ -173,3 +173,72 @@ xendit:
     - body: '{"id":"inv${id}","external_id":"${order}","status":"PAID","paid_amount":${amount},"currency":"${currency}","payment_id":"ewc_${id}"}'
   refund:
     - body: '{"event":"refund.succeeded","data":{"id":"rfd-${refund-minor}${id}","payment_id":"ewc_${id}","invoice_id":"inv${id}","amount":${refund},"currency":"${currency}","status":"SUCCEEDED"}}'
+
+airwallex:
+  currency: USD
+  unit: major
+  checkout:
+    - body: '{"id":"e${event}","account_id":"${merchant-id}","name":"payment_intent.succeeded","data":{"object":{"id":"int_${id}","merchant_order_id":"${order}","amount":${amount},"currency":"${currency}"}}}'
+  refund:
+    - body: '{"id":"e${event}","account_id":"${merchant-id}","name":"refund.settled","data":{"object":{"id":"rfd_${refund-minor}${id}","payment_intent_id":"int_${id}","amount":${refund},"currency":"${currency}"}}}'
+  dispute:
+    - body: '{"id":"e${event}","account_id":"${merchant-id}","name":"payment_dispute.requires_response","data":{"object":{"id":"d${id}","payment_intent_id":"int_${id}","stage":"CHARGEBACK","amount":${rest},"currency":"${currency}"}}}'
+
+antom:
+  currency: USD
+  checkout:
+    - body: '{"notifyType":"PAYMENT_RESULT","result":{"resultStatus":"S"},"paymentRequestId":"${order}","paymentId":"P${id}","paymentAmount":{"value":"${amount}","currency":"${currency}"}}'
+  refund:
+    - body: '{"notifyType":"REFUND_RESULT","result":{"resultStatus":"S"},"refundStatus":"SUCCESS","refundId":"R${refund-minor}${id}","refundRequestId":"${refund-minor}${id}","refundAmount":{"value":"${refund}","currency":"${currency}"},"metadata":"{\"order_id\":\"${order-in-json}\"}"}'
+  dispute:
+    - body: '{"paymentRequestId":"${order}","paymentId":"P${id}","disputeId":"D${id}","disputeType":"CHARGEBACK","disputeNotificationType":"DISPUTE_JUDGED","disputeAmount":{"value":"${rest}","currency":"${currency}"},"disputeJudgedResult":"ACCEPT_BY_MERCHANT","disputeJudgedAmount":{"value":"${rest}","currency":"${currency}"}}'
+
+# The currency is the endpoint's.
+authorizenet:
+  currency: USD
+  unit: major
+  checkout:
+    - body: '{"notificationId":"${event}","eventType":"net.authorize.payment.authcapture.created","payload":{"id":"${id}","responseCode":1,"authAmount":${amount},"invoiceNumber":"${order}"}}'
+  refund:
+    - body: '{"notificationId":"${event}","eventType":"net.authorize.payment.refund.created","payload":{"id":"${refund-minor}${id}","responseCode":1,"authAmount":${refund},"invoiceNumber":"${order}"}}'
+
+cashfree:
+  currency: INR
+  unit: major
+  checkout:
+    - body: '{"type":"PAYMENT_SUCCESS_WEBHOOK","data":{"order":{"order_id":"${order}"},"payment":{"cf_payment_id":"${id}","payment_status":"SUCCESS","payment_amount":${amount},"payment_currency":"${currency}"}}}'
+  refund:
+    - body: '{"type":"REFUND_STATUS_WEBHOOK","data":{"refund":{"cf_refund_id":"${refund-minor}${id}","cf_payment_id":"${id}","order_id":"${order}","refund_amount":${refund},"refund_currency":"${currency}","refund_status":"SUCCESS"}}}'
+  dispute:
+    - body: '{"type":"DISPUTE_CLOSED","data":{"dispute":{"dispute_id":"${id}","dispute_type":"CHARGEBACK","dispute_amount":${rest},"dispute_amount_currency":"${currency}","dispute_status":"CHARGEBACK_MERCHANT_LOST"},"order_details":{"order_id":"${order}","cf_payment_id":"${id}"}}}'
+
+redsys:
+  currency: EUR
+  checkout: [{}]
+  refund:
+    - body: '{"Ds_Order":"${order}","Ds_MerchantCode":"${merchant-id}","Ds_TransactionType":"3","Ds_Response":"0900","Ds_AuthorisationCode":"${refund-minor}","Ds_Amount":"${refund}","Ds_Currency":"978"}'
+
+shopify:
+  currency: USD
+  unit: major
+  checkout:
+    - type: orders/paid
+      body: '{"id":${id},"name":"${order}","currency":"${currency}","total_price":"${amount}","financial_status":"paid"}'
+    - type: order_transactions/create
+      body: '{"id":1${id},"order_id":${id},"kind":"sale","status":"success","amount":"${amount}","currency":"${currency}"}'
+  refund:
+    - type: order_transactions/create
+      body: '{"id":${refund-minor}${id},"order_id":${id},"kind":"refund","status":"success","amount":"${refund}","currency":"${currency}"}'
+  dispute:
+    - type: disputes/create
+      body: '{"id":2${id},"order_id":${id},"type":"chargeback","status":"needs_response","amount":"${rest}","currency":"${currency}"}'
+
+# Effects are identified by their event ids here.
+worldpay-access:
+  currency: EUR
+  checkout:
+    - body: '{"eventId":"c${id}","eventDetails":{"classification":"payment","downstreamReference":"${id}","transactionReference":"${order}","type":"sentForSettlement","amount":{"value":${amount},"currencyCode":"${currency}"}}}'
+  refund:
+    - body: '{"eventId":"r${refund-minor}${id}","eventDetails":{"classification":"payment","downstreamReference":"${id}","transactionReference":"${order}","type":"sentForRefund","amount":{"value":${refund},"currencyCode":"${currency}"}}}'
+  dispute:
+    - body: '{"eventId":"d${id}","eventDetails":{"classification":"payment","transactionReference":"${order}","type":"chargedBack","amount":{"value":${rest},"currencyCode":"${currency}"}}}'

@@ -65,6 +65,7 @@ import tallygate.gateway.admin.console.RejectedPages;
 import tallygate.gateway.admin.console.RejectedPayloadPages;
 import tallygate.gateway.admin.console.ReleasePages;
 import tallygate.gateway.admin.console.ReplayPages;
+import tallygate.gateway.admin.console.RequestPages;
 import tallygate.gateway.admin.console.RouteStatusReader;
 import tallygate.gateway.admin.console.SagaPages;
 import tallygate.gateway.admin.console.StatementPages;
@@ -104,6 +105,7 @@ import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaStarter;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskSubmissionService;
+import tallygate.gateway.worker.DeliveryFactory;
 
 /** Builds the admin API and the console. {@link #routes} lists every route of the management listener. */
 public final class AdminModule {
@@ -273,6 +275,14 @@ public final class AdminModule {
                         this::facts,
                         routeStatus,
                         mentions())
+                .routes());
+        routes.addAll(new RequestPages(
+                        views,
+                        stores.admin(),
+                        operations,
+                        DeliveryFactory::of,
+                        () -> configuration.get().config(),
+                        this::facts)
                 .routes());
         routes.addAll(new ReleasePages(new ReleasesApi(stores.admin(), approvals())).routes());
         routes.addAll(new FailedPages(views, plans(), jobs(), stores.bulk()).routes());

@@ -14,6 +14,7 @@ import tallygate.gateway.cli.admin.ImportTasksCommand;
 import tallygate.gateway.cli.admin.JobsCommand;
 import tallygate.gateway.cli.admin.KeysCommand;
 import tallygate.gateway.cli.admin.LanesCommand;
+import tallygate.gateway.cli.admin.LedgerCommand;
 import tallygate.gateway.cli.admin.RejectedCommand;
 import tallygate.gateway.cli.admin.ReloadCommand;
 import tallygate.gateway.cli.admin.ReplayCommand;
@@ -50,10 +51,11 @@ public final class Main {
             new Entry("keys", KeysCommand::new),
             new Entry("health", HealthCommand::new),
             new Entry("reconcile", ReconcileCommand::new),
+            new Entry("ledger", LedgerCommand::new),
             new Entry("tasks", TasksCommand::new),
             new Entry("jobs", JobsCommand::new),
             new Entry("replay", ReplayCommand::new),
-            new Entry("lanes", LanesCommand::new),
+            new Entry("routes", LanesCommand::new),
             new Entry("audit", AuditCommand::new),
             new Entry("user", UserCommand::new),
             new Entry("token", TokenCommand::new),

@@ -1,5 +1,6 @@
 package tallygate.gateway.ingest;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +39,22 @@ final class EndpointRouter {
         int query = target.indexOf('?');
         String path = query < 0 ? target : target.substring(0, query);
         if (!path.startsWith(EndpointTable.PREFIX)) {
-            return Optional.ofNullable(byPath.get(path));
+            return Optional.ofNullable(byPath.get(path)).or(() -> belowOwnPath(path));
         }
         int from = EndpointTable.PREFIX.length();
         int slash = path.indexOf('/', from);
         Optional<ActiveEndpoint> match =
                 Optional.ofNullable(byName.get(slash < 0 ? path.substring(from) : path.substring(from, slash)));
         return slash < 0 || CanonicalPath.is(path) ? match : Optional.empty();
+    }
+
+    /** Some shops put the order number after the registered path. The longest registered path wins. */
+    private Optional<ActiveEndpoint> belowOwnPath(String path) {
+        return byPath.entrySet().stream()
+                .filter(entry -> entry.getKey().endsWith("/") && path.startsWith(entry.getKey()))
+                .max(Comparator.comparingInt(entry -> entry.getKey().length()))
+                .filter(_ -> CanonicalPath.is(path))
+                .map(Map.Entry::getValue);
     }
 
     /** Toggles the trailing slash. Senders differ on it, and a redirect would lose the body. */

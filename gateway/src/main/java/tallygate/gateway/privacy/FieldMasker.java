@@ -69,11 +69,14 @@ final class FieldMasker {
                 string(kind, quote, depth > 0);
             } else if (Character.isLetterOrDigit(next) || next == '-' || next == '+') {
                 int end = indexOfAny(",}]\r\n\\");
-                replaceTo(
-                        end,
-                        NO_VALUE.matcher(text.substring(at, end).strip()).matches()
-                                ? SensitiveFields.Kind.ORDINARY
-                                : kind);
+                if (NO_VALUE.matcher(text.substring(at, end).strip()).matches()) {
+                    copyTo(end);
+                } else {
+                    // A masked number becomes a string, so that the text stays JSON.
+                    out.append(quote);
+                    replaceTo(end, kind);
+                    out.append(quote);
+                }
             } else {
                 depth += next == '{' || next == '[' ? 1 : next == '}' || next == ']' ? -1 : 0;
                 copyTo(Math.min(text.length(), at + (next == '\\' ? 2 : 1)));

@@ -1,12 +1,43 @@
 package tallygate.gateway.worker;
 
+import java.time.Duration;
 import tallygate.callback.Delivery;
+import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.TaskContent;
+import tallygate.gateway.task.TaskRow;
 
 /** Converts a leased task into the handler's input. */
-final class DeliveryFactory {
+public final class DeliveryFactory {
     private DeliveryFactory() {}
+
+    /** The latest attempt of a stored task, or its first if none was made. */
+    public static Delivery of(TaskRow task, TaskContent content) {
+        return of(new LeasedTask(
+                new Lease(task.id(), task.leaseEpoch()),
+                task.source(),
+                task.endpoint(),
+                task.provider(),
+                task.route(),
+                task.bizType(),
+                task.bizId(),
+                task.eventId(),
+                task.eventType(),
+                task.effectKey(),
+                task.amountMinor(),
+                task.currency(),
+                task.retryCount(),
+                Math.max(1, task.attempts()),
+                task.crashes(),
+                task.createdAt(),
+                Duration.ZERO,
+                "",
+                content.request(),
+                content.content(),
+                task.payment(),
+                task.lastOutcome()));
+    }
 
     static Delivery of(LeasedTask task) {
         return new Delivery(

@@ -4,18 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.admin.ApiTest.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.house.Repository;
 
@@ -129,5 +135,36 @@ class OpenApiTest {
             }
         });
         assertThat(wrong).isEmpty();
+    }
+
+    @Test
+    void describesEveryReleasedFieldAndTheEnvelope() {
+        List<String> undescribed = new ArrayList<>();
+        Stream.concat(
+                        Repository.text(Path.of("gateway/src/test/resources/openapi-0.1.0.txt"))
+                                .lines(),
+                        Stream.of("Envelope", "EnvelopeEffect"))
+                .map(line -> line.split(" ", 2)[0])
+                .forEach(schema -> document.at("/components/schemas/" + schema + "/properties").properties().stream()
+                        .filter(field -> !field.getValue().has("description"))
+                        .forEach(field -> undescribed.add(schema + "." + field.getKey())));
+        assertThat(undescribed).isEmpty();
+        assertThat(document.at("/components/schemas/EnvelopeEffect/properties/kind/enum"))
+                .extracting(JsonNode::asText)
+                .containsExactlyInAnyOrderElementsOf(
+                        Arrays.stream(EffectKind.values()).map(EffectKind::code).toList());
+    }
+
+    @Test
+    void theEnvelopeSchemaHasTheFieldsThatAreSent() throws IOException {
+        JsonNode request = json(rig.get("/api/v1/tasks/" + rig.task("evt-sent") + "/request"));
+        JsonNode sent = new ObjectMapper().readTree(request.path("body").asText());
+        JsonNode schema = document.at("/components/schemas/Envelope");
+
+        assertThat(sent.path("eventId").asText()).isEqualTo("evt-sent");
+        assertThat(schema.path("properties").fieldNames())
+                .toIterable()
+                .containsAll(sent.properties().stream().map(Map.Entry::getKey).toList());
+        assertThat(schema.path("required")).isNotEmpty().allMatch(name -> sent.has(name.asText()));
     }
 }

@@ -8,8 +8,18 @@ import java.util.List;
 
 /** Validates values against the subset of JSON Schema that we generate, and reports any other keyword. */
 final class SchemaCheck {
-    private static final List<String> KNOWN =
-            List.of("$ref", "type", "format", "enum", "properties", "required", "items", "additionalProperties");
+    private static final List<String> KNOWN = List.of(
+            "$ref",
+            "type",
+            "format",
+            "enum",
+            "properties",
+            "required",
+            "items",
+            "additionalProperties",
+            "title",
+            "description",
+            "examples");
 
     private final JsonNode document;
 

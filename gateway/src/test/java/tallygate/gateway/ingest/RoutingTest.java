@@ -121,7 +121,7 @@ class RoutingTest {
 
     @ParameterizedTest
     @Tag("O-027")
-    @ValueSource(strings = {"/pay/notify/text", "/pay/notify/text/", "/pay/notify/text?x=1"})
+    @ValueSource(strings = {"/pay/notify/text", "/pay/notify/text/", "/pay/notify/text?x=1", "/pay/notify/text/G5"})
     void routesAliasPaths(String target) {
         rig.intake.replace(new EndpointTable(List.of(withAlias("shop", "/pay/notify/text"))));
         Exchange exchange = rig.send(IntakeRig.request("POST", target, "evt_1 100"));
@@ -131,7 +131,14 @@ class RoutingTest {
 
     @ParameterizedTest
     @Tag("O-029")
-    @ValueSource(strings = {"/pay/notify/tex%74", "/pay//notify/text", "/PAY/notify/text", "/pay/notify/text/x"})
+    @ValueSource(
+            strings = {
+                "/pay/notify/tex%74",
+                "/pay//notify/text",
+                "/PAY/notify/text",
+                "/pay/notify/textx",
+                "/pay/notify/text/../x"
+            })
     void anAliasHasOneSpelling(String target) {
         rig.intake.replace(new EndpointTable(List.of(withAlias("shop", "/pay/notify/text"))));
         assertThat(rig.send(IntakeRig.request("POST", target, "evt_1 100")).status())

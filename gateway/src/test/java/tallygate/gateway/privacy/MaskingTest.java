@@ -38,11 +38,11 @@ class MaskingTest {
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
         {"line1": "12 Sample Avenue, Flat 3", "amount": 5} | {"line1": "12••••", "amount": 5}
         {"name":"Ann \\"Nan\\" O'Neil","id":"a"} | {"name":"An••••","id":"a"}
-        {"name":{"given_name":"Testgiven","x":["Other",7]},"id":"a"} | {"name":{"given_name":"Te••••","x":["••••",••••]},"id":"a"}
-        {"receipt_email":null,"phone":15550100199,"surname":""} | {"receipt_email":null,"phone":15••••,"surname":""}
+        {"name":{"given_name":"Testgiven","x":["Other",7]},"id":"a"} | {"name":{"given_name":"Te••••","x":["••••","••••"]},"id":"a"}
+        {"receipt_email":null,"phone":15550100199,"surname":""} | {"receipt_email":null,"phone":"15••••","surname":""}
         {"billingAddress.street":"Sample Road","shopperName":"张三"} | {"billingAddress.street":"Sa••••","shopperName":"••••"}
         {"msg":"{\\"buyer_logon_id\\":\\"a b c d e\\",\\"n\\":1}"} | {"msg":"{\\"buyer_logon_id\\":\\"a ••••\\",\\"n\\":1}"}
-        {"secret":"ps_abc","client_secret":"pi_1_secret_2","cvc":123} | {"secret":"•••","client_secret":"•••","cvc":•••}
+        {"secret":"ps_abc","client_secret":"pi_1_secret_2","cvc":123} | {"secret":"•••","client_secret":"•••","cvc":"•••"}
         {"description":"for ann@example.com"} | {"description":"for ••••"}
         {"event_name":"order_created","product_name":"Tea"} | {"event_name":"order_created","product_name":"Tea"}
         {"address":"12 Sample Av | {"address":"12••••

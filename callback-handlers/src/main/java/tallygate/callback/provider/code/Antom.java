@@ -172,7 +172,7 @@ final class Antom implements Scheme {
     private record Sender(String clientId, String keyVersion, EndpointOptions options) {}
 
     private static RawRequest generate(Sender sender, SampleEvent event, String url, Instant at, SignatureMaker key) {
-        String body = AntomEvents.sample(event, at);
+        String body = event.contentOr(AntomEvents.sample(event, at));
         RawRequest unsigned = TestRequests.json(url, List.of(), body);
         String time = at.toString();
         byte[] signature = key.sign(

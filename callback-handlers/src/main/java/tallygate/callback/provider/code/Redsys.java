@@ -230,7 +230,7 @@ final class Redsys implements Scheme {
                 + ",\"Ds_Terminal\":\"1\",\"Ds_Response\":\"0000\",\"Ds_TransactionType\":"
                 + TestRequests.quoted(event.type().isEmpty() ? "0" : event.type())
                 + ",\"Ds_AuthorisationCode\":" + TestRequests.quoted(event.transactionId()) + "}";
-        String parameters = WireText.BASE64.encode(json.getBytes(StandardCharsets.UTF_8));
+        String parameters = WireText.BASE64.encode(event.contentOr(json).getBytes(StandardCharsets.UTF_8));
         byte[] signature = key.forOrder(event.orderId()).of(parameters.getBytes(StandardCharsets.US_ASCII));
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("Ds_SignatureVersion", VERSION);

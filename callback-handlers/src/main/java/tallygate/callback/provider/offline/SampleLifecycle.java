@@ -106,6 +106,7 @@ public final class SampleLifecycle {
         Map<String, String> values = new HashMap<>(Map.of("merchant-id", DEFAULT_IDENTITY, "app-id", DEFAULT_IDENTITY));
         values.putAll(payment.identity());
         values.put("order", payment.order());
+        values.put("order-in-json", escape(payment.order(), "{"));
         values.put("amount", amounts.text(payment.amountMinor(), currency));
         values.put("refund", amounts.text(payment.refundMinor(), currency));
         values.put("rest", amounts.text(payment.amountMinor() - payment.refundMinor(), currency));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import tallygate.config.text.Language;
 
 /** Generates the OpenAPI 3.1 document from the routes, so that the two cannot diverge. */
@@ -44,6 +45,7 @@ public final class OpenApi {
         document.put("servers", List.of(Map.of("url", "/")));
         document.put("security", List.of(Map.of("token", List.of())));
         document.put("paths", paths);
+        document.put("webhooks", Map.of("delivery", Map.of("post", delivery())));
         document.put(
                 "components",
                 Map.of(
@@ -58,6 +60,7 @@ public final class OpenApi {
         Map<String, Object> operation = new LinkedHashMap<>();
         operation.put("summary", route.doc().summary(Language.ENGLISH));
         operation.put("operationId", operationId(route));
+        operation.put("tags", List.of(route.pattern().split("/", -1)[3].replace("lanes", "routes")));
         route.access()
                 .needs()
                 .ifPresent(needs -> operation.put("description", "Needs the permission " + needs.word() + "."));
@@ -70,7 +73,54 @@ public final class OpenApi {
                 .ifPresent(type -> operation.put(
                         "requestBody",
                         Map.of("required", true, "content", content("application/json", schemas.of(type)))));
+        if (route.isUpload()) {
+            operation.put(
+                    "requestBody",
+                    Map.of(
+                            "required",
+                            true,
+                            "description",
+                            "The file's bytes.",
+                            "content",
+                            content("application/octet-stream", Map.of("type", "string", "format", "binary"))));
+        }
         operation.put("responses", responses(route));
+        return operation;
+    }
+
+    private Map<String, Object> delivery() {
+        Map<String, Object> operation = new LinkedHashMap<>();
+        operation.put("summary", "A delivery to a route's receiver");
+        operation.put(
+                "description", "Add effect.deltaMinor to the order named by bizId, once for each idempotency key.");
+        operation.put("security", List.of());
+        operation.put(
+                "parameters",
+                List.of(
+                        parameter("Idempotency-Key", "header", true, "equals idempotencyKey"),
+                        parameter("webhook-id", "header", true, "Standard Webhooks: the message id"),
+                        parameter("webhook-timestamp", "header", true, "Standard Webhooks: seconds since the epoch"),
+                        parameter(
+                                "webhook-signature",
+                                "header",
+                                false,
+                                "Standard Webhooks: present if the route has a secret")));
+        operation.put(
+                "requestBody",
+                Map.of("required", true, "content", content("application/json", schemas.of(Envelope.class))));
+        operation.put(
+                "responses",
+                new TreeMap<>(Map.of(
+                        "2XX", Map.of("description", "Done."),
+                        "425",
+                                Map.of(
+                                        "description",
+                                        "The order does not exist yet; the task waits without using a retry."),
+                        "4XX",
+                                Map.of(
+                                        "description",
+                                        "The task fails, except that 401, 403, 404, 408 and 429 are retried."),
+                        "5XX", Map.of("description", "Retried on schedule."))));
         return operation;
     }
 

@@ -11,10 +11,12 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.ResourceBundle;
 import java.util.TreeMap;
 
 /** JSON Schema of records, as {@link Json} writes them. */
@@ -22,6 +24,8 @@ final class Schemas {
     /** Generated clients depend on schema names, so these keep the prefix under which they were released. */
     private static final Map<String, String> RELEASED_PREFIXES =
             Map.of("ApprovalsApi", "DecisionsApi", "DiscrepanciesApi", "DifferencesApi", "SagaAdminStore", "SagaDesk");
+
+    private static final ResourceBundle ANNOTATIONS = ResourceBundle.getBundle("tallygate.openapi", Locale.ROOT);
 
     private final Map<String, Map<String, Object>> named = new TreeMap<>();
 
@@ -100,17 +104,41 @@ final class Schemas {
             Map<String, Object> properties = new LinkedHashMap<>();
             List<String> required = new ArrayList<>();
             for (RecordComponent component : c.getRecordComponents()) {
-                properties.put(component.getName(), of(component.getGenericType()));
+                properties.put(
+                        component.getName(), annotated(name, component.getName(), of(component.getGenericType())));
                 if (!component.getType().getName().startsWith("java.util.Optional")) {
                     required.add(component.getName());
                 }
             }
             Map<String, Object> schema = new LinkedHashMap<>();
+            annotation(name + ".title").ifPresent(title -> schema.put("title", title));
             schema.put("type", "object");
             schema.put("properties", properties);
             schema.put("required", required);
             named.put(name, schema);
         }
         return Map.of("$ref", "#/components/schemas/" + name);
+    }
+
+    private static Map<String, Object> annotated(String schema, String field, Map<String, Object> type) {
+        String key = schema + "." + field;
+        Map<String, Object> property = new LinkedHashMap<>(type);
+        // SCHEMA.title names the schema, not a field.
+        annotation(field.equals("title") ? field : key)
+                .or(() -> annotation(field))
+                .ifPresent(text -> property.put("description", text));
+        annotation(key + ".enum").ifPresent(values -> property.put("enum", List.of(values.split(" "))));
+        annotation(field + ".example")
+                .filter(_ -> "string".equals(type.get("type")))
+                .ifPresent(example -> property.put("examples", List.of(example)));
+        if (key.equals("Envelope.amountMinor")) {
+            // The API omits absent values; the envelope sends this one as null.
+            property.put("type", List.of("integer", "null"));
+        }
+        return property;
+    }
+
+    private static Optional<String> annotation(String key) {
+        return ANNOTATIONS.containsKey(key) ? Optional.of(ANNOTATIONS.getString(key)) : Optional.empty();
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import tallygate.callback.handler.AmqpConfig;
+import tallygate.callback.handler.BodyExpression;
 import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.handler.KafkaConfig;
@@ -101,7 +102,8 @@ final class HandlerFactory {
                 http.secrets().stream().map(Secret::reveal).toList(),
                 new HttpConfig.Answers(
                         statuses(http.alreadyDone()), statuses(http.retry()), statuses(http.permanent())),
-                ClientOptionsLoader.load(http.client()));
+                ClientOptionsLoader.load(http.client()),
+                http.body().map(text -> BodyExpression.compile(text)));
     }
 
     private static Set<Integer> statuses(StatusSet statuses) {

@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 
-/** Shows, pauses and resumes routes, which the API calls lanes. */
-@Command(name = "lanes", aliases = "routes", mixinStandardHelpOptions = true)
+/** Shows, pauses, resumes and retries routes, which the API calls lanes. */
+@Command(name = "routes", aliases = "lanes", mixinStandardHelpOptions = true)
 public final class LanesCommand {
 
     private static Table table() {
@@ -105,6 +106,16 @@ public final class LanesCommand {
             @Mixin TasksCommand.ReasonOption why,
             @Parameters(paramLabel = "ROUTE", descriptionKey = "ROUTE") String route) {
         return change(gateway, why, route, "resume");
+    }
+
+    @Command(name = "retry-now", mixinStandardHelpOptions = true)
+    int retryNow(
+            @Mixin AdminApiMixin gateway,
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "") String reason,
+            @Parameters(paramLabel = "ROUTE", descriptionKey = "ROUTE") String route) {
+        return gateway.run(
+                api -> api.post(path(route) + "/retry-now", Map.of("reason", reason)),
+                result -> message("route.retried", route, result.path("tasks").asInt()));
     }
 
     private static int change(AdminApiMixin gateway, TasksCommand.ReasonOption why, String route, String action) {

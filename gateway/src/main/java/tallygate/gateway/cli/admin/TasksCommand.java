@@ -143,4 +143,15 @@ public final class TasksCommand {
         @SuppressWarnings("NullAway.Init")
         String reason;
     }
+
+    @Command(mixinStandardHelpOptions = true)
+    int request(
+            @Mixin AdminApiMixin gateway,
+            @Option(names = "--body", paramLabel = "EXPRESSION", defaultValue = "") String expression,
+            @Option(names = "--curl") boolean asCurl,
+            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
+        return gateway.run(
+                api -> api.get("/api/v1/tasks/" + task + "/request?body=" + AdminApiMixin.encoded(expression)),
+                request -> request.path(asCurl ? "curl" : "body").asText());
+    }
 }

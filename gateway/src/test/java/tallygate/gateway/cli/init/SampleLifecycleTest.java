@@ -2,6 +2,7 @@ package tallygate.gateway.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.PaymentEvent;
@@ -21,6 +23,7 @@ import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.offline.SampleLifecycle;
+import tallygate.house.Repository;
 import tallygate.signature.RawRequest;
 
 /** Plays every sample lifecycle against the credentials that {@code init} generates. */
@@ -36,7 +39,12 @@ class SampleLifecycleTest {
             "paddle",
             "paypal",
             "razorpay",
-            "square");
+            "square",
+            "airwallex",
+            "antom",
+            "cashfree",
+            "shopify",
+            "worldpay-access");
 
     static Set<String> providers() {
         return SampleLifecycle.all().keySet();
@@ -51,6 +59,9 @@ class SampleLifecycleTest {
                 .values());
         if (Set.of("midtrans", "xendit").contains(name)) {
             keys.put("trust-unsigned-fields", new Credentials.Value.Text("true"));
+        }
+        if (name.equals("authorizenet")) {
+            keys.put("currency", new Credentials.Value.Text("USD"));
         }
         if (name.equals("unionpay")) {
             keys.clear();
@@ -92,5 +103,17 @@ class SampleLifecycleTest {
                 .allMatch(event -> event.hold().isEmpty())
                 .extracting(PaymentEvent::bizId)
                 .contains("A<&\"7");
+    }
+
+    /** Mercado Pago's webhooks carry only an id; its API, which knows no invented payment, supplies the rest. */
+    @Test
+    void coversEveryLifecycleProviderThatSignsItsWebhooks() {
+        assertThat(PROVIDERS.names().stream()
+                        .filter(name ->
+                                !PROVIDERS.named(name).orElseThrow().isUnsigned() && !name.equals("mercadopago"))
+                        .filter(name -> Repository.text(Path.of("docs/en/providers/" + name + ".md"))
+                                .contains("level: **lifecycle**")))
+                .isNotEmpty()
+                .isSubsetOf(providers());
     }
 }
