@@ -18,7 +18,7 @@
 !{var text = listings.text(); var account = report.account().source(); var period = report.period(); var month = YearMonth.from(period.first());}
 !{var title = account + " " + (period.equals(Period.of(month)) ? month.toString() : listings.say(period.sentence()));}
 @template.layout(context = context, title = title, content = @`
-<div class="lead"><div><p class="crumb"><a href="/books">${context.text("common.reconciliation")}</a></p><h1>${title}</h1><p>${text.get("lead", account, listings.say(period.sentence()), report.account().zone().getId())}</p></div>
+<div class="lead"><div><p class="crumb"><a href="/books">${context.text("common.reconciliation")}</a></p><h1>${title}</h1><p>${text.get("lead", account, listings.say(period.sentence()), report.account().zoneName())}</p></div>
 <a class="button" href="${BookListings.address(account, "", Period.of(month.minusMonths(1)))}">${text.get("previous")}</a>
 <a class="button" href="${BookListings.address(account, "", Period.of(month.plusMonths(1)))}">${text.get("next")}</a>
 @if(context.may("reconcile"))<form method="post" action="/statements/run"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="account" value="${account}"><input type="hidden" name="day" value="${period.first().toString()}"><input type="hidden" name="through" value="${period.last().toString()}"><button>${text.get("run")}</button></form>@endif

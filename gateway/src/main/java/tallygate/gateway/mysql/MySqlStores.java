@@ -317,7 +317,7 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public StatementStore statements() {
-        return new MySqlStatementStore(pool);
+        return new MySqlStatementStore(pool, ledger());
     }
 
     public DiscrepancyStore discrepancies() {

@@ -3,6 +3,7 @@ package tallygate.gateway.reconcile;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +108,10 @@ public record Account(
 
     public StatementFormat.Day day(LocalDate date) {
         return format.day(date, zone);
+    }
+
+    public String zoneName() {
+        return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
     }
 
     public LocalDate dayOf(Instant time) {

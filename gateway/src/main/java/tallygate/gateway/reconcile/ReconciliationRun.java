@@ -1,5 +1,6 @@
 package tallygate.gateway.reconcile;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ import tallygate.gateway.task.TaskId;
 final class ReconciliationRun {
     private static final int CHUNK = 256;
     private static final int POOL_MAX = 10_000;
+    private static final Duration RECENT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final int POLLS_MAX = 20;
 
     /** The stored result of a row without a callback, until recovery has been tried. */
     private static final String UNDECIDED = "";
@@ -77,6 +81,7 @@ final class ReconciliationRun {
     }
 
     List<RunReport> execute(boolean dryRun, Progress progress) throws InterruptedException {
+        awaitRecentWebhooks();
         matchRows(dryRun, progress);
         Map<LocalDate, List<CompletenessCertificate>> certificates = new HashMap<>();
         if (!dryRun) {
@@ -115,6 +120,15 @@ final class ReconciliationRun {
         return period.days().stream()
                 .map(day -> report(day, dryRun, certificates.getOrDefault(day, List.of())))
                 .toList();
+    }
+
+    /** Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds it. */
+    private void awaitRecentWebhooks() throws InterruptedException {
+        for (int polls = 0;
+                polls < POLLS_MAX && store.hasUnfinishedTasks(account.source(), now.minus(RECENT), now.plusMillis(1));
+                polls++) {
+            Thread.sleep(POLL);
+        }
     }
 
     private static void checkInterrupt() throws InterruptedException {

@@ -126,6 +126,9 @@ public interface StatementStore {
     /** Removes matched tasks from the pool and returns their days. */
     Set<LocalDate> removeMatchedFromPool(String source);
 
+    /** Whether a task that was stored in this time is still being booked or delivered. Held tasks do not count. */
+    boolean hasUnfinishedTasks(String source, Instant storedFrom, Instant storedUntil);
+
     /** Oldest first. */
     List<Pooled> pooled(String source, int limit);
 

@@ -185,7 +185,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
                         "lead",
                         report.account().source(),
                         report.period().sentence().in(language),
-                        report.account().zone().getId())));
+                        report.account().zoneName())));
         rows.add(List.of(
                 "",
                 "",

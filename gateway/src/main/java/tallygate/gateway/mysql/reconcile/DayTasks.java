@@ -166,7 +166,7 @@ final class DayTasks {
     }
 
     /** Task ids grow with time. */
-    private static long firstIdAt(Instant time) {
+    static long firstIdAt(Instant time) {
         return Math.max(0, time.toEpochMilli() - TaskIds.EPOCH_MILLIS) << ID_SHIFT;
     }
 }

@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,8 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.Payment;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.DayTotals;
 import tallygate.gateway.reconcile.LocalPayment;
@@ -46,9 +49,11 @@ public final class MySqlStatementStore implements StatementStore {
     private static final DayTasks.Query UNMATCHED = DayTasks.Query.of(StatementSql.UNMATCHED_TASKS);
 
     private final Transactor transactor;
+    private final LedgerStore ledger;
 
-    public MySqlStatementStore(Transactor transactor) {
+    public MySqlStatementStore(Transactor transactor, LedgerStore ledger) {
         this.transactor = transactor;
+        this.ledger = ledger;
     }
 
     @Override
@@ -139,8 +144,12 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public Map<String, List<LocalPayment>> byPayments(String source, Collection<String> ids) {
+        Map<String, Payment> booked = ledger.payments(
+                source, ids.stream().filter(id -> !id.isEmpty()).distinct().toList());
         return transactor.run(
-                "tasks by payment", Transactor.Mode.READ, session -> PaymentTaskQueries.find(session, source, ids));
+                "tasks by payment",
+                Transactor.Mode.READ,
+                session -> PaymentTaskQueries.find(session, source, ids, booked));
     }
 
     @Override
@@ -374,6 +383,20 @@ public final class MySqlStatementStore implements StatementStore {
             session.prepare(StatementSql.UNPOOL).add(IdColumns.column(source)).update();
             return days;
         });
+    }
+
+    @Override
+    public boolean hasUnfinishedTasks(String source, Instant storedFrom, Instant storedUntil) {
+        return transactor.run(
+                "unfinished tasks",
+                Transactor.Mode.READ,
+                session -> !DayCounts.list(
+                                session.prepare(StatementSql.ANY_UNFINISHED)
+                                        .add(DayTasks.firstIdAt(storedFrom))
+                                        .add(DayTasks.firstIdAt(storedUntil))
+                                        .add(IdColumns.column(source)),
+                                row -> row.getLong("id"))
+                        .isEmpty());
     }
 
     @Override

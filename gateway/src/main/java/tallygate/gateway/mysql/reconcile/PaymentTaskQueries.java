@@ -15,7 +15,7 @@ import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.payment.MySqlLedgerStore;
+import tallygate.gateway.payment.Payment;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.statement.RowIds;
 
@@ -47,10 +47,11 @@ final class PaymentTaskQueries {
             """.formatted(from, column), "?");
     }
 
-    static Map<String, List<LocalPayment>> find(JdbcSession session, String source, Collection<String> ids)
+    static Map<String, List<LocalPayment>> find(
+            JdbcSession session, String source, Collection<String> ids, Map<String, Payment> booked)
             throws SQLException {
         PaymentTaskQueries queries = new PaymentTaskQueries();
-        queries.loadFromLedger(session, source, ids);
+        queries.loadCarriers(session, source, booked);
         // The tasks of an earlier version are not in the ledger until its history has been entered.
         queries.load(
                 session,
@@ -60,21 +61,17 @@ final class PaymentTaskQueries {
         return ids.stream().distinct().collect(Collectors.toMap(id -> id, queries::tasksOf));
     }
 
-    private void loadFromLedger(JdbcSession session, String source, Collection<String> ids) throws SQLException {
+    private void loadCarriers(JdbcSession session, String source, Map<String, Payment> booked) throws SQLException {
         Map<Long, Set<String>> idsByTask = new HashMap<>();
-        MySqlLedgerStore.payments(
-                        session,
-                        source,
-                        ids.stream().filter(id -> !id.isEmpty()).distinct().toList())
-                .forEach((id, payment) -> {
-                    for (Entry entry : payment.entries()) {
-                        payment.taskOf(entry)
-                                .filter(_ -> !entry.isCorrection())
-                                .ifPresent(task -> idsByTask
-                                        .computeIfAbsent(task.value(), _ -> new HashSet<>())
-                                        .add(id));
-                    }
-                });
+        booked.forEach((id, payment) -> {
+            for (Entry entry : payment.entries()) {
+                payment.taskOf(entry)
+                        .filter(_ -> !entry.isCorrection())
+                        .ifPresent(task -> idsByTask
+                                .computeIfAbsent(task.value(), _ -> new HashSet<>())
+                                .add(id));
+            }
+        });
         for (List<Long> batch : RelatedMovementQueries.padded(List.copyOf(idsByTask.keySet()))) {
             Params params = session.prepare(StatementSql.BY_ID.exactly(batch.size()));
             for (long task : batch) {

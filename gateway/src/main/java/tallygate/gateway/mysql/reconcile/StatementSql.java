@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
 
 /** SQL for statement files, their rows and the pool of unmatched tasks. */
 public final class StatementSql {
@@ -81,6 +83,10 @@ public final class StatementSql {
 
     static final MultiRowSql BY_ORDER =
             MultiRowSql.of(TASK_COLUMNS + " FORCE INDEX (k_biz) WHERE t.source = ? AND t.biz_id IN ((…))", "?");
+
+    static final String ANY_UNFINISHED =
+            "SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id >= ? AND id < ? AND source = ? AND status IN (%d, %d) AND wait_reason <> %d LIMIT 1"
+                    .formatted(TaskStatus.PENDING.code(), TaskStatus.PROCESSING.code(), WaitReason.HELD.code());
 
     static final MultiRowSql BY_ID = MultiRowSql.of(TASK_COLUMNS + " FORCE INDEX (PRIMARY) WHERE t.id IN ((…))", "?");
 
