@@ -153,12 +153,6 @@ public final class BooksApi {
                                 })
                         .body(BankAmount.class)
                         .responseType(PayoutView.class),
-                AdminRoute.get(
-                        "/api/v1/discrepancies.csv",
-                        Permission.READ,
-                        "discrepancies.export",
-                        call -> exportDiscrepancies(
-                                call, DiscrepanciesApi.statuses(call.queries("status")), StatementsApi.language(call))),
                 AdminRoute.post(
                                 "/api/v1/discrepancies/{id}/deliver",
                                 Permission.RECONCILE,
