@@ -35,6 +35,7 @@ public final class CodeProviders {
                 PayPalIpn.DEFINITION,
                 Paytm.DEFINITION,
                 UnionPay.DEFINITION,
-                WechatVirtual.DEFINITION);
+                WechatVirtual.DEFINITION,
+                AppStore.DEFINITION);
     }
 }

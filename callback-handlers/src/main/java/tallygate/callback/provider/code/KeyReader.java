@@ -44,6 +44,10 @@ final class KeyReader {
         return credentials.text(key).map(String::strip).orElse("");
     }
 
+    List<String> texts(String key) {
+        return credentials.texts(key).stream().map(String::strip).toList();
+    }
+
     /** Reads a single secret and registers it as a key. */
     String secret(String key) {
         String found = text(key);

@@ -104,7 +104,8 @@ public final class CodeEndpoints {
                 PHONEPE_SALT,
                 TOSS,
                 PAYTM,
-                WECHAT_VIRTUAL);
+                WECHAT_VIRTUAL,
+                AppStoreTest.ENDPOINT);
     }
 
     public static List<SampleEndpoint> all() {

@@ -1,0 +1,230 @@
+package tallygate.callback.provider.code;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.cert.CertPathValidator;
+import java.security.cert.CertificateFactory;
+import java.security.cert.PKIXParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.CallbackMaker;
+import tallygate.callback.provider.CredentialKey;
+import tallygate.callback.provider.CredentialKey.Kind;
+import tallygate.callback.provider.EndpointOptions;
+import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.read.CompactJws;
+import tallygate.callback.provider.read.JsonReader;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Moments;
+import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.ProviderCertificate;
+import tallygate.signature.RawRequest;
+import tallygate.signature.Reason;
+import tallygate.signature.SigningKey;
+import tallygate.signature.UnusableKeyException;
+import tallygate.signature.VerificationKey;
+import tallygate.signature.WireText;
+
+/**
+ * App Store Server Notifications V2: a JWS that carries its certificate chain, with the transaction as another JWS inside.
+ * The checks are those of Apple's library in its offline mode.
+ *
+ * @param roots by serial number
+ */
+record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, EndpointOptions options) implements Scheme {
+    private static final Responses RESPONSES = Responses.statusOnly();
+    private static final String ES256 = "SHA256withECDSAinP1363Format";
+
+    /** Any developer has a certificate under Apple's root. Only the App Store's chain has these extensions. */
+    private static final String SIGNER_EXTENSION = "1.2.840.113635.100.6.11.1";
+
+    private static final String INTERMEDIATE_EXTENSION = "1.2.840.113635.100.6.2.1";
+
+    static final ProviderDefinition DEFINITION = Definition.signed(
+            "app-store",
+            "App Store Server Notifications V2",
+            List.of(
+                    CredentialKey.required(
+                            "root-certificate",
+                            Kind.CERTIFICATE,
+                            "Apple Root CA - G3 from apple.com/certificateauthority, as PEM"),
+                    CredentialKey.required("bundle-id", Kind.PLAIN, "the app's bundle id, or a list of them"),
+                    CredentialKey.optional(
+                            "test-certificate",
+                            Kind.CERTIFICATE,
+                            "a chain of three certificates of your own, for test callbacks only"),
+                    CredentialKey.optional(
+                            KeyReader.TEST_PRIVATE_KEY,
+                            Kind.TEST_PRIVATE_KEY,
+                            "the P-256 key of its first certificate")),
+            AppStore::bindKeys);
+
+    private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
+        Map<String, X509Certificate> roots = new HashMap<>();
+        for (ProviderCertificate root : reader.certificates("root-certificate")) {
+            reader.hold("root-certificate", root);
+            reader.read("root-certificate", () -> x509(root.der())).ifPresent(read -> roots.put(root.serial(), read));
+        }
+        List<String> bundleIds = reader.texts("bundle-id");
+        List<ProviderCertificate> chain = reader.certificates("test-certificate");
+        String key = reader.text(KeyReader.TEST_PRIVATE_KEY);
+        Optional<SigningKey> testKey =
+                key.isEmpty() ? Optional.empty() : reader.read(KeyReader.TEST_PRIVATE_KEY, () -> SigningKey.read(key));
+        Optional<CallbackMaker> maker = testKey.map(own -> new CallbackGenerator<SigningKey>(
+                        own,
+                        () -> SigningKey.generate(VerificationKey.Family.EC),
+                        false,
+                        (event, url, at, signer) -> TestRequests.json(
+                                url,
+                                List.of(),
+                                "{\"signedPayload\":\""
+                                        + sign(
+                                                AppStoreEvents.sample(
+                                                        event,
+                                                        bundleIds.getFirst(),
+                                                        options,
+                                                        payload -> sign(payload, chain, signer)),
+                                                chain,
+                                                signer)
+                                        + "\"}"))
+                // A change in the middle of the body would hit a certificate instead of the payload.
+                .withBodyTampering(AppStore::withOtherPayload));
+        return () -> CodedProvider.of(new AppStore(Map.copyOf(roots), bundleIds, options), RESPONSES, reader, maker)
+                .slow();
+    }
+
+    @Override
+    public Judgement verify(RawRequest request, Optional<Instant> at)
+            throws VerificationException, UnreadableException {
+        CompactJws notification =
+                CompactJws.parse(Require.signature(JsonReader.read(Require.signedBody(request)), "/signedPayload"));
+        String root = verifySignature(notification, at);
+        JsonValue subject = AppStoreEvents.subject(notification.payload());
+        checkApp(subject);
+        Require.identity("appAppleId", options.appIds(), subject.scalarAt("/appAppleId"));
+        JsonValue transaction = new JsonValue.Nothing();
+        if (!subject.scalarAt("/signedTransactionInfo").isEmpty()) {
+            CompactJws signed = CompactJws.parse(subject.scalarAt("/signedTransactionInfo"));
+            verifySignature(signed, at);
+            transaction = signed.payload();
+            checkApp(transaction);
+        }
+        PaymentEvent event = AppStoreEvents.read(notification.payload(), transaction);
+        return new Judgement.Genuine(
+                List.of(event), new String(event.content(), StandardCharsets.UTF_8), root, RESPONSES.success());
+    }
+
+    /** Apple signs every developer's notifications with the same key, so a missing bundle id is rejected too. */
+    private void checkApp(JsonValue payload) throws VerificationException {
+        if (!bundleIds.contains(payload.scalarAt("/bundleId"))) {
+            throw new VerificationException(
+                    Reason.MERCHANT_MISMATCH,
+                    "bundleId is '" + Require.sanitized(payload.scalarAt("/bundleId"))
+                            + "', which differs from bundle-id");
+        }
+    }
+
+    /** Returns the serial number of the root that the chain leads to. */
+    private String verifySignature(CompactJws jws, Optional<Instant> at) throws VerificationException {
+        if (!jws.header().scalarAt("/alg").equals("ES256")) {
+            throw new VerificationException(Reason.ALGORITHM_NOT_ALLOWED, "ES256 is required");
+        }
+        try {
+            List<X509Certificate> chain = new ArrayList<>();
+            for (JsonValue certificate : JsonFields.member(jws.header(), "x5c").elements()) {
+                chain.add(x509(WireText.BASE64.decode(certificate.scalar()).orElse(new byte[0])));
+            }
+            if (chain.size() != 3
+                    || chain.getFirst().getExtensionValue(SIGNER_EXTENSION) == null
+                    || chain.get(1).getExtensionValue(INTERMEDIATE_EXTENSION) == null) {
+                throw new VerificationException(Reason.CERTIFICATE_UNTRUSTED, "x5c is not a chain of the App Store");
+            }
+            Instant signedAt = Moments.epochMillis(jws.payload().scalarAt("/signedDate"))
+                    .or(() -> at)
+                    .orElse(chain.getFirst().getNotBefore().toInstant());
+            String root = rootOf(chain, signedAt);
+            Signature signature = Signature.getInstance(ES256);
+            signature.initVerify(chain.getFirst().getPublicKey());
+            signature.update(jws.signingInput());
+            Require.signatureMatches(
+                    signature.verify(jws.signature()), "the certificate in x5c did not sign this payload");
+            return root;
+        } catch (UnusableKeyException e) {
+            throw new VerificationException(Reason.BODY_MALFORMED, "x5c holds something other than certificates");
+        } catch (GeneralSecurityException e) {
+            throw new VerificationException(
+                    Reason.SIGNATURE_MISMATCH, "the signature does not fit the certificate in x5c");
+        }
+    }
+
+    private String rootOf(List<X509Certificate> chain, Instant at) throws VerificationException {
+        for (Map.Entry<String, X509Certificate> root : roots.entrySet()) {
+            if (leadsTo(root.getValue(), chain, at)) {
+                return root.getKey();
+            }
+        }
+        throw new VerificationException(
+                Reason.CERTIFICATE_UNTRUSTED, "x5c has no valid chain to root-certificate at " + at);
+    }
+
+    private static boolean leadsTo(X509Certificate root, List<X509Certificate> chain, Instant at) {
+        try {
+            var parameters = new PKIXParameters(Set.of(new TrustAnchor(root, null)));
+            parameters.setRevocationEnabled(false);
+            parameters.setDate(Date.from(at));
+            CertPathValidator.getInstance("PKIX")
+                    .validate(
+                            CertificateFactory.getInstance("X.509").generateCertPath(chain.subList(0, 2)), parameters);
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    private static X509Certificate x509(byte[] der) {
+        try {
+            return (X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
+        } catch (GeneralSecurityException e) {
+            throw new UnusableKeyException("is not an X.509 certificate");
+        }
+    }
+
+    private static Optional<RawRequest> withOtherPayload(RawRequest request) {
+        String body = new String(request.body(), StandardCharsets.US_ASCII).replaceFirst("\\.[^.]+\\.", ".e30.");
+        return Optional.of(TestRequests.json(request.url(), List.of(), body));
+    }
+
+    static String sign(String payload, List<ProviderCertificate> chain, SigningKey key) {
+        String unsigned = CompactJws.unsigned(
+                chain.stream()
+                        .map(certificate -> TestRequests.quoted(WireText.BASE64.encode(certificate.der())))
+                        .collect(Collectors.joining(",", "{\"alg\":\"ES256\",\"x5c\":[", "]}")),
+                payload);
+        try {
+            Signature signature = Signature.getInstance(ES256);
+            signature.initSign(KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key.pkcs8())));
+            signature.update(unsigned.getBytes(StandardCharsets.US_ASCII));
+            return unsigned + "." + CompactJws.encode(signature.sign());
+        } catch (GeneralSecurityException e) {
+            throw new UnusableKeyException("test-private-key must be a P-256 key");
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package tallygate.callback.provider.code;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.EndpointOptions;
+import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.read.AmountUnit;
+import tallygate.callback.provider.read.Amounts;
+import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.JsonWriter;
+import tallygate.callback.provider.read.Moments;
+
+/** Reads verified App Store notifications. Prices and percentages are in thousandths. */
+final class AppStoreEvents {
+    private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
+    private static final Set<String> CHARGES = Set.of("ONE_TIME_CHARGE", "SUBSCRIBED", "DID_RENEW");
+
+    private AppStoreEvents() {}
+
+    /** The member that names the app, which depends on the notification's type. */
+    static JsonValue subject(JsonValue notification) {
+        return Stream.of("data", "summary", "externalPurchaseToken", "appData")
+                .map(name -> JsonFields.member(notification, name))
+                .filter(member -> !member.members().isEmpty())
+                .findFirst()
+                .orElseGet(JsonValue.Nothing::new);
+    }
+
+    static PaymentEvent read(JsonValue notification, JsonValue transaction) {
+        var members = new LinkedHashMap<>(notification.members());
+        members.put("transactionInfo", transaction);
+        byte[] content = JsonWriter.write(new JsonValue.Fields(members)).getBytes(StandardCharsets.UTF_8);
+        String type = notification.scalarAt("/notificationType");
+        String subtype = notification.scalarAt("/subtype");
+        String id = transaction.scalarAt("/transactionId");
+        JsonValue subject = subject(notification);
+        String environment = subject.scalarAt("/environment");
+        boolean isRefund = type.equals("REFUND") || type.equals("REFUND_REVERSED");
+        // An upgrade is charged at once. Other changes of plan repeat the current transaction.
+        boolean isCharge = CHARGES.contains(type) || subtype.equals("UPGRADE");
+        EventDraft draft = new EventDraft(EventIds.orDigest(notification.scalarAt("/notificationUUID"), content))
+                .type(type)
+                .status(subtype)
+                .bizType(isRefund ? "refund" : isCharge ? "payment" : id.isEmpty() ? "notice" : "subscription")
+                .firstOrder(transaction.scalarAt("/appAccountToken"), transaction.scalarAt("/originalTransactionId"))
+                .transaction(id)
+                .payment(id)
+                .amount(amount(transaction, isRefund), AMOUNTS, transaction.scalarAt("/currency"))
+                .occurredAt(Moments.epochMillis(
+                        isCharge ? transaction.scalarAt("/purchaseDate") : notification.scalarAt("/signedDate")))
+                .test(
+                        environment.isEmpty()
+                                ? subject.scalarAt("/externalPurchaseId").startsWith("SANDBOX")
+                                : !environment.equals("Production"))
+                .hold(type.equals("TEST") ? Judgement.Genuine.PROBE : "");
+        if (transaction.scalarAt("/inAppOwnershipType").equals("FAMILY_SHARED")) {
+            draft.movesNoMoneyIf(true);
+        } else if (isCharge) {
+            draft.effect(EffectKind.PAID, id).mayMoveMoneyIf(true);
+        } else if (type.equals("REFUND")) {
+            // A transaction can be refunded again after a reversal.
+            String date = transaction.scalarAt("/revocationDate");
+            draft.effect(EffectKind.REFUNDED, date.isEmpty() ? id : id + ":" + date);
+        } else if (isRefund) {
+            draft.effect(EffectKind.REFUND_REVERSED, id + ":" + notification.scalarAt("/notificationUUID"))
+                    .reverses(EffectKind.REFUNDED, "*");
+        }
+        return draft.build(content);
+    }
+
+    /** In major units. A prorated refund is rounded to the currency's minor unit. */
+    private static String amount(JsonValue transaction, boolean isRefund) {
+        String price = transaction.scalarAt("/price");
+        if (!price.matches("[0-9]{1,15}")) {
+            return "";
+        }
+        BigDecimal amount = new BigDecimal(price).movePointLeft(3);
+        String percentage = transaction.scalarAt("/revocationPercentage");
+        if (isRefund && percentage.matches("[0-9]{1,6}")) {
+            amount = amount.multiply(new BigDecimal(percentage).movePointLeft(5))
+                    .setScale(
+                            Amounts.isoDecimals(transaction.scalarAt("/currency"))
+                                    .orElse(2),
+                            RoundingMode.HALF_UP);
+        }
+        return amount.stripTrailingZeros().toPlainString();
+    }
+
+    static String sample(SampleEvent event, String bundleId, EndpointOptions options, UnaryOperator<String> sign) {
+        String currency = event.currency().isEmpty() ? "USD" : event.currency();
+        String app = "\"bundleId\":" + TestRequests.quoted(bundleId) + ",\"environment\":\"Production\"";
+        String transaction = "{" + app + ",\"transactionId\":" + TestRequests.quoted(event.transactionId())
+                + ",\"appAccountToken\":" + TestRequests.quoted(event.orderId()) + ",\"currency\":"
+                + TestRequests.quoted(currency)
+                + ",\"price\":"
+                + new BigDecimal(AMOUNTS.text(event.amountMinor().orElse(0), currency))
+                        .movePointRight(3)
+                        .toPlainString()
+                + "}";
+        return "{\"notificationType\":" + TestRequests.quoted(event.type().isEmpty() ? "ONE_TIME_CHARGE" : event.type())
+                + ",\"notificationUUID\":" + TestRequests.quoted(event.eventId()) + ",\"version\":\"2.0\",\"data\":{"
+                + app
+                + ",\"appAppleId\":" + TestRequests.quoted(options.appId().orElse("1"))
+                + ",\"signedTransactionInfo\":\"" + sign.apply(transaction) + "\"}}";
+    }
+}
