@@ -167,8 +167,8 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
             draft.test(object.scalarAt("/livemode").equals("false"));
         }
         return draft.payment(JsonFields.first(object, "/payment_intent", "/charge", "/id"))
-                // The second reference, client_reference_id, exists only on Checkout sessions.
-                .firstOrder(object.scalarAt("/metadata/order_id"), "", object.scalarAt("/metadata/orderId"))
+                // The references in between exist only on invoices and Checkout sessions.
+                .firstOrder(object.scalarAt("/metadata/order_id"), "", "", "", object.scalarAt("/metadata/orderId"))
                 .transaction(object.scalarAt("/id"))
                 .status(object.scalarAt("/status"))
                 .occurredAt(seconds(object.scalarAt("/created")));

@@ -104,7 +104,7 @@ final class EventReader {
         Optional<Amounts> unit = amount(scope, draft);
         time(scope, draft);
         digest(scope, draft);
-        override(scope, draft.fixDigest(), order);
+        override(scope, draft.fixDigest());
         draft.payment(readField(scope, "payment", rule.links().payment()))
                 .inheritsOrder(anyMatches(rule.links().inheritsOrder(), scope));
         rule.links().references().all(scope).forEach(draft::reference);
@@ -118,10 +118,10 @@ final class EventReader {
         return draft.build(content);
     }
 
-    private void override(Scope scope, EventDraft draft, Choice.Match order) throws UnreadableException {
+    private void override(Scope scope, EventDraft draft) throws UnreadableException {
         EventRule.Overrides overrides = rule.overrides();
         overridden(scope, "status", overrides.status()).ifPresent(draft::status);
-        overrideOrder(scope, draft, order);
+        overrideOrder(scope, draft);
         overridden(scope, "transaction", overrides.transaction()).ifPresent(draft::transaction);
         overridden(scope, "id", overrides.id()).ifPresent(draft::replaceId);
         for (EventRule.AmountChoice choice : overrides.amounts()) {
@@ -136,18 +136,20 @@ final class EventReader {
         }
     }
 
-    /** An override that replaces the order ranks by its own position; one that fills a gap ranks after {@code order:}. */
-    private void overrideOrder(Scope scope, EventDraft draft, Choice.Match order) throws UnreadableException {
-        Optional<Choice.Match> override = rule.overrides()
-                .order()
-                .match(scope)
-                .filter(match -> !match.text().isEmpty() && !match.text().equals(order.text()));
-        if (override.isPresent()) {
-            int preceding = order.text().isEmpty()
-                    ? rule.fields().order().alternatives().size()
-                    : 0;
-            draft.order(override.get().text(), preceding + override.get().position());
-            scope.event("order", override.get().text());
+    /** An override ranks by its own position, and after all of {@code order:} if the list begins with {@code event:order}. */
+    private void overrideOrder(Scope scope, EventDraft draft) throws UnreadableException {
+        Choice overrides = rule.overrides().order();
+        Optional<Choice.Match> match =
+                overrides.match(scope).filter(found -> !found.text().isEmpty());
+        if (match.isEmpty()) {
+            return;
+        }
+        boolean extendsOrder =
+                overrides.alternatives().getFirst().value().written().equals("event:order");
+        if (!extendsOrder || match.get().position() > 1) {
+            int preceding = extendsOrder ? rule.fields().order().alternatives().size() : 0;
+            draft.order(match.get().text(), preceding + match.get().position());
+            scope.event("order", match.get().text());
         }
     }
 

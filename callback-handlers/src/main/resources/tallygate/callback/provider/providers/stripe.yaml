@@ -111,10 +111,12 @@ events:
     - { when: { "event:transaction": ["ch_*", "py_*", "in_*"] }, value: "event:transaction" }
   overrides:
     order:
-      - event:order
+      - json:/data/object/metadata/order_id
       - json:/data/object/parent/subscription_details/metadata/order_id
-      - json:/data/object/parent/subscription_details/metadata/orderId
       - json:/data/object/subscription_details/metadata/order_id
+      - json:/data/object/client_reference_id
+      - json:/data/object/metadata/orderId
+      - json:/data/object/parent/subscription_details/metadata/orderId
       - json:/data/object/subscription_details/metadata/orderId
     amount:
       - { when: { "event:type": "payment_intent.*", "event:status": [processing, canceled, "requires_*"] }, value: "json:/data/object/amount", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
@@ -164,6 +166,7 @@ samples:
 
 page:
   support: lifecycle
+  order: "metadata.order_id, parent.subscription_details.metadata.order_id, subscription_details.metadata.order_id, client_reference_id, metadata.orderId, parent.subscription_details.metadata.orderId, subscription_details.metadata.orderId"
   refunds: booked
   chargebacks: booked
   subscribe: "payment_intent.succeeded, charge.succeeded, charge.captured, checkout.session.completed, checkout.session.async_payment_succeeded, refund.created, refund.updated, refund.failed, charge.refund.updated, charge.dispute.funds_withdrawn, charge.dispute.funds_reinstated, invoice.paid, invoice_payment.paid"
