@@ -82,7 +82,8 @@ public final class SampleLifecycle {
         List<SampleEvent> events = new ArrayList<>();
         for (Object entry : webhooks) {
             Map<?, ?> webhook = (Map<?, ?>) entry;
-            String eventId = digits(UUID.randomUUID());
+            String seed = payment + "/" + step + "/" + events.size() + "/" + at;
+            String eventId = digits(UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)));
             String id = digits(UUID.nameUUIDFromBytes(payment.order().getBytes(StandardCharsets.UTF_8)));
             Map<String, String> values = values(payment, at);
             values.put("event", eventId);
