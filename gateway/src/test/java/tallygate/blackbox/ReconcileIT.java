@@ -166,7 +166,7 @@ class ReconcileIT {
         isSaid(reconcile("show"), 0, "nothing is open");
         isSaid(run(), 1, "NOT COMPLETE", "new discrepancies 1");
         isSaid(run(), 1, "new discrepancies 0");
-        isSaid(reconcile("show"), 1, "callback-missing shop-eu paid:pi_evt_2", "theirs 2000 USD");
+        isSaid(reconcile("show"), 1, "callback-missing shop-eu paid:pi_evt_2", "20.00 USD");
         JsonNode open = new ObjectMapper().readTree(reconcile("show", "--json").out());
         assertThat(open).hasSize(1);
         api(
@@ -190,16 +190,11 @@ class ReconcileIT {
                 .hasSize(64);
         assertThat(certificates.path(0).path("certificate").path("account").asText())
                 .isEqualTo("shop-eu");
-        isSaid(
-                reconcile("show", "--day", day),
-                1,
-                "NOT COMPLETE, because:",
-                "1 statement rows: callback-missing",
-                digest);
+        isSaid(reconcile("show", "--day", day), 1, "NOT COMPLETE, because:", "payment without webhook", digest);
 
         // The late callback makes the day complete.
         paid("evt_2", 2000);
         await().atMost(Duration.ofSeconds(60)).until(() -> run().exit() == 0);
-        isSaid(reconcile("show", "--day", day), 0, "COMPLETE", "difference 0 (minor units)");
+        isSaid(reconcile("show", "--day", day), 0, "COMPLETE", "we booked 30.99 USD");
     }
 }

@@ -66,6 +66,7 @@ class WithoutScriptTest {
         Page page = withoutScript("fin");
         page.navigate("/statements/upload");
         page.selectOption("select[name=account]", "stripe-eu");
+        page.click("main summary");
         page.fill("input[name=day]", "2026-05-09");
         page.setInputFiles(
                 "input[name=file]", new FilePayload("may.csv", "text/csv", BILL.getBytes(StandardCharsets.UTF_8)));
