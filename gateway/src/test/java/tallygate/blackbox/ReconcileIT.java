@@ -47,7 +47,7 @@ class ReconcileIT {
             statements:
               shop-eu: { format: stripe, recover: never }
             """.formatted(SECRET)).awaitReady();
-        day = LocalDate.ofInstant(Instant.now(), ZoneOffset.UTC).toString();
+        day = LocalDate.ofInstant(Instant.now(), ZoneOffset.UTC).minusDays(1).toString();
         paid("evt_1", 1099);
         await().atMost(Duration.ofSeconds(60)).until(this::isDone);
         bill = Files.writeString(folder.resolve("bill.csv"), """
