@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.operations;
 
+import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
@@ -157,12 +158,12 @@ public final class OperationsSql {
         """;
 
     static final String TALLY = """
-        SELECT status, status = 0 AND (wait_reason <> 0 OR next_retry_time > UTC_TIMESTAMP(3)) AS waits, COUNT(*),
+        SELECT status, status = 0 AND (wait_reason <> 0 OR next_retry_time > UTC_TIMESTAMP(3) AND lane <> %d) AS waits, COUNT(*),
                MIN(created_at), SUM(payment_flags & 2 <> 0)
-          FROM (SELECT status, wait_reason, next_retry_time, created_at, payment_flags
+          FROM (SELECT status, lane, wait_reason, next_retry_time, created_at, payment_flags
                   FROM async_task ORDER BY id DESC LIMIT ?) newest
          GROUP BY 1, 2
-        """;
+        """.formatted(LaneIds.BOOKING);
 
     static final String WAIT_FAILED =
             "SELECT COUNT(*) FROM (SELECT 1 AS one FROM async_task WHERE status = 3 LIMIT 1000) some";
