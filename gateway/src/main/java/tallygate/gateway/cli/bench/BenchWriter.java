@@ -213,7 +213,8 @@ final class BenchWriter {
                     model.currency(),
                     model.status(),
                     model.occurredAt(),
-                    model.effect().map(effect -> new PaymentEvent.Effect(effect.kind(), "pi_" + name)),
+                    // Without an effect the ledger takes no part, so this measures the writer alone.
+Optional.empty(),
                     model.digest(),
                     model.content());
             return new Judgement.Genuine(List.of(event), "", "bench", success);
