@@ -301,6 +301,7 @@
                   <includes>
                     <include>EmbeddedStoreTest</include>
                     <include>EmbeddedSagasTest</include>
+                    <include>BookingTest</include>
                     <include>PlanChecksTest</include>
                     <include>ReconciliationTest</include>
                     <include>RetentionStoreTest</include>

@@ -38,6 +38,9 @@ class ConsoleApiParityTest {
 
     /** Pages whose API counterpart has another path. */
     private static final Map<String, List<String>> OTHER_WORDS = Map.ofEntries(
+            Map.entry("GET /payments", List.of("GET /api/v1/ledger/totals")),
+            Map.entry("GET /payments/entries", List.of("GET /api/v1/ledger/entries")),
+            Map.entry("GET /payments.csv", List.of("GET /api/v1/ledger/export")),
             Map.entry("GET /tasks.csv", List.of("GET /api/v1/search")),
             Map.entry("GET /tasks", List.of("GET /api/v1/search", "GET /api/v1/tasks")),
             Map.entry("GET /tasks/{}", List.of("GET /api/v1/tasks/{}", "GET /api/v1/tasks/{}/timeline")),

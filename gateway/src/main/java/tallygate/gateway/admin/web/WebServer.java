@@ -60,8 +60,9 @@ public final class WebServer implements AutoCloseable {
                 .workerGroup(1)
                 .maxNumConnections(CONNECTIONS_MAX)
                 .http2MaxStreamsPerConnection(STREAMS_MAX)
-// Lets a client finish sending a refused upload, so that it reads the response instead of a stream reset.
-.requestAutoAbortDelay(Duration.ofSeconds(2))
+                // Lets a client finish sending a refused upload, so that it reads the response instead of a stream
+                // reset.
+                .requestAutoAbortDelay(Duration.ofSeconds(2))
                 .maxRequestLength(UPLOAD_MAX)
                 .requestTimeoutMillis(REQUEST_MAX.toMillis())
                 .idleTimeout(IDLE_MAX)

@@ -214,7 +214,7 @@ final class BenchWriter {
                     model.status(),
                     model.occurredAt(),
                     // Without an effect the ledger takes no part, so this measures the writer alone.
-Optional.empty(),
+                    Optional.empty(),
                     model.digest(),
                     model.content());
             return new Judgement.Genuine(List.of(event), "", "bench", success);

@@ -1,8 +1,8 @@
 package tallygate.gateway.mysql.operations;
 
-import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.task.LaneIds;
 
 /** Console queries. Each scans a bounded range of one index. */
 public final class OperationsSql {

@@ -13,6 +13,10 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,7 +44,7 @@ import tallygate.gateway.cli.Main;
 class EveryCommandIT {
     private static final String SECRET = "whsec_every0123456789";
     private static final List<String> GROUPS =
-            List.of("tasks", "jobs", "lanes", "audit", "user", "token", "keys", "rejected");
+            List.of("ledger", "tasks", "jobs", "lanes", "audit", "user", "token", "keys", "rejected");
     private static final Duration SOON = Duration.ofSeconds(120);
 
     private final Set<String> ran = new TreeSet<>();
@@ -293,6 +297,46 @@ class EveryCommandIT {
 
     @Test
     @Order(7)
+    void ledger() throws Exception {
+        Instant lateEvening = Instant.now()
+                .minus(Duration.ofDays(10))
+                .truncatedTo(ChronoUnit.DAYS)
+                .plus(Duration.ofHours(23));
+        String day = LocalDate.ofInstant(lateEvening, ZoneOffset.UTC).toString();
+        send("idle", StripeCallback.signed("""
+            {"id":"evt_yen","type":"payment_intent.succeeded","created":%d,"data":{"object":{"id":"pi_yen",\
+            "amount_received":500,"currency":"jpy","metadata":{"order_id":"=1+1,x"}}}}\
+            """.formatted(lateEvening.getEpochSecond()), SECRET), 200);
+        send("idle", StripeCallback.signed("""
+            {"id":"evt_back","type":"refund.created","created":%d,"data":{"object":{"id":"re_1","status":"succeeded",\
+            "amount":250,"currency":"usd","payment_intent":"pi_evt_done"}}}\
+            """.formatted(lateEvening.getEpochSecond()), SECRET), 200);
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(runForText("ledger", "export", "--from", day, "--through", day))
+                        .contains(
+                                "occurred_at,account,provider,order_id,payment_id,kind,amount,currency,effect_key,delivery")
+                        .contains(day
+                                + "T23:00:00Z,idle,stripe,\"'=1+1,x\",pi_yen,paid,500,JPY,idle:paid:pi_yen,delivered")
+                        .contains(",order-evt_done,pi_evt_done,refunded,-2.50,USD,idle:refunded:re_1,delivered"));
+        assertThat(runForText("ledger", "totals", "--from", day, "--through", day))
+                .containsPattern(day + " +idle +USD +0.00 +2.50 +0.00 +-2.50");
+        assertThat(json("ledger", "totals", "--from", day, "--through", day, "--zone", "Asia/Tokyo")
+                        .path("totals"))
+                .as("there it is the next day")
+                .isEmpty();
+        assertThat(json("ledger", "totals", "--account", "idle").path("totals").findValuesAsText("netMinor"))
+                .containsExactly("500", "-250", "1099");
+
+        assertThat(runForText("ledger", "assign", task("evt_yen"), "A-1", "--reason", "typo"))
+                .contains("approv");
+        assertThat(runForText("ledger", "void", task("evt_back"), "--reason", "forged"))
+                .contains("approv");
+        refused(Exit.DATA, "ledger", "export", "--from", "yesterday");
+        refused(Exit.DATA, "ledger", "totals", "--from", "2026-02-01", "--through", "2026-01-01");
+    }
+
+    @Test
+    @Order(8)
     void noneIsLeftOut() {
         Set<String> all = new TreeSet<>();
         for (String group : GROUPS) {
@@ -303,7 +347,7 @@ class EveryCommandIT {
     }
 
     @Test
-    @Order(8)
+    @Order(9)
     void reloadReportsSuccessAndProblems() throws IOException {
         assertThat(json("reload").path("detail").asText()).startsWith("reloaded");
         gateway.write("routes: { orders: { handler: { kind: pigeon } } }");
