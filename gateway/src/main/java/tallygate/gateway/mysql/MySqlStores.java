@@ -45,6 +45,7 @@ import tallygate.gateway.mysql.operations.MySqlRetentionStore;
 import tallygate.gateway.mysql.operations.MySqlRevocationStore;
 import tallygate.gateway.mysql.operations.MySqlTaskImport;
 import tallygate.gateway.mysql.payment.BookingIntakeStore;
+import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.payment.MySqlPaymentStore;
 import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
@@ -119,6 +120,8 @@ import tallygate.gateway.task.WorkStore;
 /** Creates all stores for one MySQL or MariaDB database. Connections are opened lazily, so the gateway can start without it. */
 public final class MySqlStores implements AutoCloseable {
     private static final Duration WORK_TIMEOUT = Duration.ofSeconds(5);
+    private static final DiscrepancyWriter DISCREPANCIES =
+            new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain);
 
     private final DatabaseSettings settings;
     private final ConnectionFactory connector;
@@ -211,13 +214,13 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public PaymentStore payments(BookingContext context, Supplier<TaskId> newIds) {
-        return new MySqlPaymentStore(pool, lanes, cipher, context, newIds);
+        return new MySqlPaymentStore(pool, DISCREPANCIES, lanes, cipher, context, newIds);
     }
 
     /** A payment store with a dedicated connection, for {@link PaymentStore#bookNew} and {@link PaymentStore#book}. */
     public PaymentStore booker(BookingContext context, Supplier<TaskId> newIds) {
         return new MySqlPaymentStore(
-                openDedicated("booker", WORK_TIMEOUT).inTransactions(), lanes, cipher, context, newIds);
+                openDedicated("booker", WORK_TIMEOUT).inTransactions(), DISCREPANCIES, lanes, cipher, context, newIds);
     }
 
     public LedgerStore ledger() {

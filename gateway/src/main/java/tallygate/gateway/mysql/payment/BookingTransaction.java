@@ -20,7 +20,6 @@ import tallygate.gateway.mysql.ingest.FollowUpInserts;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.PaymentTaskRows.Damage;
-import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingPlanner;
@@ -52,7 +51,12 @@ final class BookingTransaction {
         """.formatted(LaneIds.BOOKING);
 
     /** What every booking on a node uses. */
-    record Tools(LaneIds lanes, PayloadCipher cipher, BookingContext context, Supplier<TaskId> newIds) {}
+    record Tools(
+            DiscrepancyWriter discrepancies,
+            LaneIds lanes,
+            PayloadCipher cipher,
+            BookingContext context,
+            Supplier<TaskId> newIds) {}
 
     /** Tasks that are connected by payment ids, with the keys of those ids. */
     private static final class Group {
@@ -262,7 +266,7 @@ final class BookingTransaction {
         }
         report();
         for (Map.Entry<TaskId, Damage> task : damaged.entrySet()) {
-            defer(session, task.getKey(), task.getValue());
+            defer(session, tools, task.getKey(), task.getValue());
         }
     }
 
@@ -275,12 +279,14 @@ final class BookingTransaction {
                 }
             }
             for (DiscrepancyFinding finding : result.settled()) {
-                MySqlDiscrepancyStore.explain(
-                        session,
-                        finding.source(),
-                        finding.reference(),
-                        finding.kind(),
-                        "The events no longer disagree.");
+                tools.discrepancies()
+                        .resolver()
+                        .resolve(
+                                session,
+                                finding.source(),
+                                finding.reference(),
+                                finding.kind(),
+                                "The events no longer disagree.");
             }
         }
     }
@@ -289,20 +295,21 @@ final class BookingTransaction {
     private void open(DiscrepancyFinding finding) throws SQLException {
         DiscrepancyFinding numbered = finding;
         for (int group = 2;
-                MySqlDiscrepancyStore.open(session, numbered) instanceof DiscrepancyStore.Opened.Settled
+                tools.discrepancies().opener().open(session, numbered) instanceof DiscrepancyStore.Opened.Settled
                         && finding.kind().equals(LedgerFindings.UNBOOKED);
                 group++) {
             numbered = LedgerFindings.numbered(finding, group);
         }
     }
 
-    static void defer(JdbcSession session, TaskId task, Damage damage) throws SQLException {
+    static void defer(JdbcSession session, Tools tools, TaskId task, Damage damage) throws SQLException {
         log.error("task={} could not be booked; trying again in 60 s: {}", task, damage.cause());
         session.prepare(DEFER)
                 .add(TextColumns.truncate("not booked: " + damage.cause(), TextColumns.ERROR_MAX))
                 .add(task.value())
                 .update();
-        MySqlDiscrepancyStore.open(
-                session, LedgerFindings.bookingFailed(damage.account(), task.value(), damage.cause()));
+        tools.discrepancies()
+                .opener()
+                .open(session, LedgerFindings.bookingFailed(damage.account(), task.value(), damage.cause()));
     }
 }

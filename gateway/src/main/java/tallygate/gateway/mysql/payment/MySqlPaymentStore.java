@@ -59,9 +59,14 @@ public final class MySqlPaymentStore implements PaymentStore {
     private final BookingTransaction.Tools tools;
 
     public MySqlPaymentStore(
-            Transactor database, LaneIds lanes, PayloadCipher cipher, BookingContext context, Supplier<TaskId> newIds) {
+            Transactor database,
+            DiscrepancyWriter discrepancies,
+            LaneIds lanes,
+            PayloadCipher cipher,
+            BookingContext context,
+            Supplier<TaskId> newIds) {
         this.database = database;
-        this.tools = new BookingTransaction.Tools(lanes, cipher, context, newIds);
+        this.tools = new BookingTransaction.Tools(discrepancies, lanes, cipher, context, newIds);
     }
 
     @Override
@@ -123,7 +128,7 @@ public final class MySqlPaymentStore implements PaymentStore {
             try (ResultSet row = session.prepare(ACCOUNT).add(task.value()).query()) {
                 if (row.next()) {
                     String account = EffectKeys.account(PaymentTaskRows.text(row, "source", null));
-                    BookingTransaction.defer(session, task, new PaymentTaskRows.Damage(account, cause));
+                    BookingTransaction.defer(session, tools, task, new PaymentTaskRows.Damage(account, cause));
                 }
             }
             return task;

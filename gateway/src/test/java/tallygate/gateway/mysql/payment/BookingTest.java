@@ -33,6 +33,7 @@ import tallygate.gateway.mysql.encryption.PayloadKeys;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.LedgerRow;
@@ -335,7 +336,13 @@ class BookingTest {
         Transactor watched = transactor(observer);
         Transactor plain = transactor(() -> {});
         var cipher = new PayloadCipher(new PayloadKeys(WrappingKeys.NONE, plain));
-        return new MySqlPaymentStore(watched, new LaneIds(plain), cipher, BookingContext.NONE, rig.ids()::next);
+        return new MySqlPaymentStore(
+                watched,
+                new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain),
+                new LaneIds(plain),
+                cipher,
+                BookingContext.NONE,
+                rig.ids()::next);
     }
 
     private Transactor transactor(Runnable observer) {

@@ -1,0 +1,20 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.SQLException;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+
+/** Opens and resolves discrepancies inside a booking's transaction. */
+public record DiscrepancyWriter(Opener opener, Resolver resolver) {
+    @FunctionalInterface
+    public interface Opener {
+        DiscrepancyStore.Opened open(JdbcSession session, DiscrepancyFinding finding) throws SQLException;
+    }
+
+    @FunctionalInterface
+    public interface Resolver {
+        boolean resolve(JdbcSession session, String source, String reference, String kind, String how)
+                throws SQLException;
+    }
+}
