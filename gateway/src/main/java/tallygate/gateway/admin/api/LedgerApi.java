@@ -117,10 +117,11 @@ public final class LedgerApi {
                 filtered(AdminRoute.get("/api/v1/ledger/entries", Permission.READ, "ledger.entries", this::entries))
                         .lists(LedgerEntry.class),
                 filtered(AdminRoute.get(
-                        "/api/v1/ledger/export",
-                        Permission.READ,
-                        "ledger.export",
-                        call -> export(query(call, ZoneOffset.UTC), call.actor()))),
+                                "/api/v1/ledger/export",
+                                Permission.READ,
+                                "ledger.export",
+                                call -> export(query(call, ZoneOffset.UTC), call.actor())))
+                        .responseType(AdminRoute.Csv.class),
                 AdminRoute.post("/api/v1/tasks/{id}/assign-order", Permission.OPERATE, "ledger.assign", this::assign)
                         .body(OrderAssignment.class)
                         .responseType(TasksApi.Asked.class)

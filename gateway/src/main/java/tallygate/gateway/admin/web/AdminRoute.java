@@ -20,6 +20,9 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
         this(method, pattern, access, doc, action, false);
     }
 
+    /** The response type of a route that streams {@code text/csv}. */
+    public record Csv() {}
+
     /** Handles a request; may block. */
     @FunctionalInterface
     public interface Action {

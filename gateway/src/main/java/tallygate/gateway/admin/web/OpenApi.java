@@ -162,7 +162,11 @@ public final class OpenApi {
                 .responseType()
                 .ifPresent(type -> done.put(
                         "content",
-                        content("application/json", route.doc().isList() ? page(schemas.of(type)) : schemas.of(type))));
+                        type == AdminRoute.Csv.class
+                                ? content("text/csv", Map.of("type", "string"))
+                                : content(
+                                        "application/json",
+                                        route.doc().isList() ? page(schemas.of(type)) : schemas.of(type))));
         responses.put("2XX", done);
         Map<String, Object> problem = new LinkedHashMap<>();
         problem.put("description", "Error");

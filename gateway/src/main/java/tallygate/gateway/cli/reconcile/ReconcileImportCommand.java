@@ -12,6 +12,8 @@ import picocli.CommandLine.Parameters;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.statement.Period;
 
 /** Imports or previews statement files. */
 @Command(name = "import", mixinStandardHelpOptions = true)
@@ -40,24 +42,41 @@ final class ReconcileImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        StatementFiles imports = new StatementFiles(
-                reconciling,
-                selection.period(),
-                selection.account(),
-                files,
-                new StatementFiles.Options(sha1, dryRun, replace));
+        // Programs that read the JSON of a range expect one result per day and file, as released.
+        List<Optional<Period>> periods = selection
+                .period()
+                .filter(_ -> reconciling.asJson())
+                .map(range -> range.days().stream()
+                        .map(day -> Optional.of(Period.of(day)))
+                        .toList())
+                .orElse(List.of(selection.period()));
+        List<StatementFiles> imports = periods.stream()
+                .map(period -> new StatementFiles(
+                        reconciling,
+                        period,
+                        selection.account(),
+                        files,
+                        new StatementFiles.Options(sha1, dryRun, replace)))
+                .toList();
         return reconciling.run(
                 database -> {
                     Optional<Account> found = reconciling.account(database, selection.account());
                     if (found.isEmpty()) {
                         return Exit.REFUSED;
                     }
-                    imports.importInto(
-                            new ReconciliationFactory(database.config(), database.bindings())
-                                    .importer(database.stores(), Clock.systemUTC()),
-                            found.get());
+                    StatementImport importer = new ReconciliationFactory(database.config(), database.bindings())
+                            .importer(database.stores(), Clock.systemUTC());
+                    for (StatementFiles period : imports) {
+                        period.importInto(importer, found.get());
+                    }
                     return Exit.OK;
                 },
-                imports::upload);
+                api -> {
+                    int exit = Exit.OK;
+                    for (int i = 0; i < imports.size() && exit == Exit.OK; i++) {
+                        exit = imports.get(i).upload(api);
+                    }
+                    return exit;
+                });
     }
 }
