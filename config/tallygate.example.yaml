@@ -149,6 +149,9 @@ routes:                                        # all examples
       url: http://127.0.0.1:9000/notify.php
       format: original
       success-when: { status: [200], body: success }
+      resign: auto                             # sign an aged timestamp afresh
+      # signing-key: own-key.pem               # for public-key schemes such as WeChat Pay
+      # signing-key-id: PUB_KEY_ID_TALLYGATE
     retry:
       fixed: { delay: 30s, retries: 20 }
       on-refused: { schedule: [1m, 10m] }
@@ -249,6 +252,11 @@ statements:
       merchant: Merchant
       pay-words: ["payment"]
       refund-words: ["refund"]
+      chargeback-words: ["chargeback"]
+      chargeback-reversal-words: ["chargeback won"]
+      fee-words: ["fee"]
+      # net-currency: Payout currency
+      # subscription: Subscription
       payout-words: ["payout"]
       unit: major
       currency: EUR

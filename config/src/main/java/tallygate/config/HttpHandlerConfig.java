@@ -72,7 +72,8 @@ public record HttpHandlerConfig(
             Key.of("retry", Kinds.statuses(), Words.of("http-handler.retry")).or("[]");
 
     private static final Key<String> BODY = Key.of("body", Kinds.line(4000), Words.of("http-handler.body"))
-            .orAbsent(Words.of("http-handler.body.default"));
+            .orAbsent(Words.of("http-handler.body.default"))
+            .since("0.3.0");
 
     static final Group GROUP = Group.of(
                     "http",

@@ -22,12 +22,15 @@ public record ResignConfig(boolean isEnabled, Optional<Path> key, String keyId) 
 
     static final Key<String> RESIGN = Key.of(
                     "resign", Kinds.choice(List.of("auto", "off")), Words.of("http-handler.resign"))
-            .or("auto");
+            .or("auto")
+            .since("0.3.0");
     static final Key<Path> KEY = Key.of(
                     "signing-key", Kinds.pemFile("PRIVATE KEY"), Words.of("http-handler.signing-key"))
-            .orAbsent(Words.of("http-handler.signing-key.default"));
+            .orAbsent(Words.of("http-handler.signing-key.default"))
+            .since("0.3.0");
     static final Key<String> KEY_ID = Key.of("signing-key-id", Kinds.line(128), Words.of("http-handler.signing-key-id"))
-            .or(DEFAULT_KEY_ID);
+            .or(DEFAULT_KEY_ID)
+            .since("0.3.0");
 
     static ResignConfig from(Section section) {
         var config =

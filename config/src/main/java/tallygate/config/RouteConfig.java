@@ -137,8 +137,8 @@ public record RouteConfig(
         Effects effects = section.value(EFFECTS);
         List<String> events = section.optional(EVENTS).orElse(List.of());
         boolean isSaga = handler.filter(SagaHandlerConfig.class::isInstance).isPresent();
-        Duration siblingWait = section.optional(ORDER_WAIT, () -> isSaga ? SAGA_ORDER_WAIT : SIBLING_WAIT);
-        Duration orderWait = isSaga ? siblingWait : section.optional(ORDER_WAIT).orElse(Duration.ZERO);
+        Duration orderWait = section.optional(ORDER_WAIT, () -> isSaga ? SAGA_ORDER_WAIT : Duration.ZERO);
+        Duration siblingWait = isSaga ? orderWait : section.optional(ORDER_WAIT).orElse(SIBLING_WAIT);
         CareConfig care = CareConfig.from(section);
         RetryConfig retry = section.one("retry", RetryConfig::from);
         EarlyConfig early = section.one("early", EarlyConfig::from);

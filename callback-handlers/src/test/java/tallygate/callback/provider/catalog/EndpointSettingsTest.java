@@ -122,7 +122,7 @@ class EndpointSettingsTest {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
         RawRequest signed = fixture.request();
         String field =
-                "(?i)\\b(\\w*signature\\w*|sign|skey|\\w*hash|\\w*checksum|mac|md5sig|sha2sig|CheckMacValue|TradeSha|encrypt)(?=[\"=>])";
+                "(?i)\\b(\\w*signature\\w*|sign|skey|\\w*hash|\\w*checksum|mac|md5sig|sha2sig|CheckMacValue|TradeSha|encrypt|signedPayload)(?=[\"=>])";
         byte[] body = new String(signed.body(), StandardCharsets.UTF_8)
                 .replaceAll(field, "no_$1")
                 .getBytes(StandardCharsets.UTF_8);
