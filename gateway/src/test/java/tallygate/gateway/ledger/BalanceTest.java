@@ -8,6 +8,9 @@ import static tallygate.gateway.ledger.OrderReference.Tier.DELIVERED;
 import static tallygate.gateway.ledger.OrderReference.Tier.MODIFICATION;
 import static tallygate.gateway.ledger.OrderReference.Tier.OPERATOR;
 import static tallygate.gateway.ledger.OrderReference.Tier.PAYMENT;
+import static tallygate.gateway.ledger.Report.Basis.AFTER_TARGET;
+import static tallygate.gateway.ledger.Report.Basis.CAPTURED_FUNDS;
+import static tallygate.gateway.ledger.Report.Basis.CORRECTS_PAYMENT;
 import static tallygate.gateway.ledger.Report.Basis.LATEST_STATE;
 import static tallygate.gateway.ledger.Report.Basis.RUNNING_TOTAL;
 import static tallygate.gateway.ledger.Report.Basis.UNKNOWN;
@@ -209,6 +212,35 @@ class BalanceTest {
                         "paid:p 100, payment-reversed:p -100",
                         effect("paid:p", 100),
                         effect("payment-reversed:p").amount(7, "USD").reverses("paid:p")),
+                of(
+                        "a refund of captured funds is no release",
+                        "paid:p 70, refunded:1 -30",
+                        effect("paid:p", 70).uncaptured(30),
+                        effect("refunded:1", 30).basis(CAPTURED_FUNDS)),
+                of(
+                        "captures replace an assumed automatic capture",
+                        "captured:1 0, captured:2 0, paid:p 70, payment-reversed:p 0",
+                        effect("paid:p", 100),
+                        effect("captured:1", 30).basis(CORRECTS_PAYMENT),
+                        effect("captured:2", 40).basis(CORRECTS_PAYMENT),
+                        effect("payment-reversed:p").basis(CORRECTS_PAYMENT).reverses("paid:p")),
+                of(
+                        "without captures, an expiry reverses it",
+                        "paid:p 100, payment-reversed:p -100",
+                        effect("paid:p", 100),
+                        effect("payment-reversed:p").basis(CORRECTS_PAYMENT).reverses("paid:p")),
+                of(
+                        "a capture without its payment counts",
+                        "captured:1 30",
+                        effect("captured:1", 30).basis(CORRECTS_PAYMENT)),
+                of(
+                        "a dispute that ended earlier returns no later chargeback",
+                        "chargeback-reversed:a ?, charged-back:1 -100",
+                        effect("charged-back:1", 100).at(2),
+                        effect("chargeback-reversed:a")
+                                .basis(AFTER_TARGET)
+                                .reverses("charged-back:*")
+                                .at(1)),
                 of(
                         "a reversal of a reversal",
                         "captured:1 60, captured:again 60, payment-reversed:1 -60",
