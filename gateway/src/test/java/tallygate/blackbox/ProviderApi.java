@@ -57,7 +57,11 @@ public final class ProviderApi implements AutoCloseable {
                     new Question(exchange.getRequestURI().toString(), authorization == null ? "" : authorization));
             String known = answers.get(exchange.getRequestURI().getPath());
             int status = isAway ? 503 : known == null ? 404 : 200;
-            byte[] body = (status == 200 ? known : "{\"code\":\"NOT_FOUND_PAYMENT\"}").getBytes(StandardCharsets.UTF_8);
+            // Each provider's own "no such id": Mollie's API is under /v2, Toss's under /v1.
+            String unknown = exchange.getRequestURI().getPath().startsWith("/v2/")
+                    ? "{\"status\":404,\"title\":\"Not Found\",\"detail\":\"No payment exists with token tr_forged.\"}"
+                    : "{\"code\":\"NOT_FOUND_PAYMENT\"}";
+            byte[] body = (status == 200 ? known : unknown).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);

@@ -243,8 +243,8 @@ final class RoutePlanner {
 
     private void finish(TaskDraft draft) {
         boolean isSibling = !draft.isCarrier() && draft.isUndecided && link(draft);
-        boolean wasSent = draft.task.progress().attempts() > 0;
-        if (draft.isCarrier() ? !draft.has(Flag.BOOKED) : draft.order.isEmpty() || !wasSent || draft.isRunnable()) {
+        // An event that delivers no entry keeps the reference that it names.
+        if (draft.isCarrier() ? !draft.has(Flag.BOOKED) : draft.order.isEmpty()) {
             setOrder(draft, payment.balance().orders().getOrDefault(draft.fact.eventId(), ""));
         }
         boolean isSuppressed = isSibling && !draft.isDeliveredSibling() && !draft.mayBeApplied();

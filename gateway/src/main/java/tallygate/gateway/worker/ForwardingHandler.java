@@ -37,10 +37,10 @@ public final class ForwardingHandler implements Handler {
     private static final String SIGNATURE_STALE = "signature-stale";
 
     /** A younger signature is forwarded as it is. */
-    private static final Duration FRESH = Duration.ofSeconds(30);
+    private static final Duration FRESH = Duration.ofMinutes(2);
 
-    /** Of a short window, most is left for the transfer and the receiver's clock. */
-    private static final int FRESH_PARTS_OF_WINDOW = 5;
+    /** Of a short window, half is left for the transfer and the receiver's clock. */
+    private static final int FRESH_PARTS_OF_WINDOW = 2;
 
     /**
      * The endpoint that a task came from.

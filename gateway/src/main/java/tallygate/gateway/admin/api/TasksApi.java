@@ -134,7 +134,7 @@ public final class TasksApi {
                 span.from(),
                 span.to(),
                 limit + 1);
-        AdminStore.ScanResult found = store.scan(query);
+        AdminStore.ScanResult found = JustStored.afterBooking(() -> store.scan(query), AdminStore.ScanResult::tasks);
         List<TaskView> tasks = found.tasks().stream().map(TaskView::of).toList();
         Page<TaskView> page = tasks.size() > limit || found.end().isEmpty()
                 ? Page.of(tasks, limit, TaskView::id)
@@ -175,7 +175,7 @@ public final class TasksApi {
     }
 
     private AdminResponse show(AdminRequest call) {
-        TaskRow task = find(call);
+        TaskRow task = JustStored.afterBooking(() -> find(call), List::of);
         return AdminResponse.ok(TaskView.of(task, store.copies(task.id()), OptionalLong.empty()));
     }
 

@@ -166,6 +166,7 @@ class EveryCommandIT {
                         .asInt())
                 .isEqualTo(1);
         assertThat(runForText("tasks", "timeline", task("evt_done"))).contains("received", "copy", "done");
+        assertThat(runForText("tasks", "request", one, "--body", "bizId")).contains("order-evt_0");
         assertThat(runForText("tasks", "attempts", one)).contains("http://127.0.0.1:1");
         assertThat(runForText("tasks", "list", "--order-prefix", "order-evt_d", "--event-type", "payment_intent.*"))
                 .contains("ORDER", "order-evt_done")
@@ -222,6 +223,7 @@ class EveryCommandIT {
         assertThat(runForText("lanes", "show", "orders")).contains("orders  paused");
         assertThat(runForText("lanes", "resume", "orders", "--reason", "it is back"))
                 .doesNotContain("paused");
+        assertThat(runForText("lanes", "retry-now", "orders")).contains("orders");
         refused(Exit.DATA, "lanes", "show", "nowhere");
         refused(Exit.USAGE, "lanes", "pause", "orders");
     }
