@@ -15,7 +15,10 @@ final class Receipt {
 
     static Receipt of(Insertion committed) {
         return new Receipt(
-                committed.task(), committed instanceof Insertion.Fresh || committed instanceof Insertion.Earlier);
+                committed.task(),
+                committed instanceof Insertion.Fresh
+                        || committed instanceof Insertion.Earlier
+                        || committed instanceof Insertion.Unbooked);
     }
 
     /** The cache holds committed rows only. */
