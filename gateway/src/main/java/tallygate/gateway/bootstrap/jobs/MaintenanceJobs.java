@@ -13,6 +13,7 @@ import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.operations.BulkRetryRunner;
 import tallygate.gateway.operations.RevocationStore;
+import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
@@ -88,7 +89,15 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     private void startStorageJobs() {
         var retention = new RetentionJob(stores.retention(), stores.rejected(), accounts::config, runtime.meters());
-        jobs.definePaced("retention", RetentionJob.INTERVAL, retention::run).start();
+        jobs.definePaced(
+                        "retention",
+                        RetentionJob.INTERVAL,
+                        // The ledger must read the tasks of earlier versions before they expire, and holds their locks
+                        // meanwhile.
+                        () -> stores.ledger().state() == LedgerState.ENTERING_HISTORY
+                                ? NextRun.after(RetentionJob.INTERVAL)
+                                : retention.run())
+                .start();
         var keys = new PayloadKeyJob(stores.vault(), runtime.alerts());
         jobs.schedule("payload-keys", PayloadKeyJob.INTERVAL, keys::checkKeys);
         jobs.definePaced(

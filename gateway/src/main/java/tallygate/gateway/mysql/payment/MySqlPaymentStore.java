@@ -208,6 +208,9 @@ public final class MySqlPaymentStore implements PaymentStore {
                 int half = tasks.size() / 2;
                 return enter(tasks.subList(0, half)) && enter(tasks.subList(half, tasks.size()));
             }
+            if (e.getCause() instanceof SQLException) {
+                return false;
+            }
             defer(tasks.getFirst(), String.valueOf(e.getMessage()));
             return true;
         }
