@@ -13,7 +13,7 @@
     <form class="in flow" method="post" action="/statements/upload" enctype="multipart/form-data">
       <input type="hidden" name="form" value="${context.formToken()}">
       <label><span>${text.get("account")}</span><select name="account" required>@for(var account : accounts)<option value="${account}">${account}</option>@endfor</select></label>
-      <details class="fold"><summary>${text.get("upload.more")}</summary><div class="flow">
+      <details><summary>${text.get("upload.more")}</summary><div class="flow">
 <p class="line"><label><span>${text.get("upload.day")}</span><input type="date" name="day"></label><label><span>${text.get("upload.through")}</span><input type="date" name="through"></label></p>
       <label><span>${text.get("upload.sha1")}</span><input name="sha1" maxlength="40" pattern="[0-9a-fA-F]{40}" autocomplete="off"></label>
       <label class="check"><input type="checkbox" name="replace" value="true"><span>${text.get("upload.replace")}</span></label>

@@ -117,7 +117,7 @@ class ConsoleBrowserTest {
         page.navigate("/lanes");
         page.click("main table a:has-text('orders')");
         for (String action : List.of("Pause", "Resume")) {
-            page.fill("main input[name=reason]", "the shop is being moved");
+            page.fill("main form:has(button:has-text('" + action + "')) input[name=reason]", "the shop is being moved");
             page.click("main button:has-text('" + action + "')");
         }
         page.navigate("/endpoints/shop-stripe");
