@@ -34,6 +34,8 @@ class ApiResponsesTest {
     private static final Set<String> OF_ANOTHER_KIND = Set.of("/api/v1/openapi.json", "/api/v1/reload");
 
     private static final Set<String> WITHOUT_OBJECT = new TreeSet<>(List.of(
+            "/api/v1/books/{account}",
+            "/api/v1/books/{account}/export",
             "/api/v1/certificates",
             "/api/v1/discrepancies/{id}",
             "/api/v1/endpoints/{endpoint}/keys/{key}/signed",

@@ -31,7 +31,7 @@ import tallygate.gateway.task.WorkStore;
 
 /**
  * Random operations give the same results and rows in memory and on a real database, so the simulation's findings
- * apply to both. Time advances in ten-minute steps, so machine speed is irrelevant.
+ * apply to both. Time advances in ten-minute steps, so machine speed is irrelevant. The tasks have no effects, because the in-memory store has no ledger.
  */
 @Tag("integration")
 class StoreEquivalenceTest {
@@ -130,9 +130,7 @@ class StoreEquivalenceTest {
             Samples sample = Samples.due(real.ids().next(), "evt_" + random.nextInt(60))
                     .withContent("content " + random.nextInt(8) / 7)
                     .withRoute(random.nextBoolean() ? "orders" : "mails");
-            if (random.nextInt(3) == 0) {
-                sample = sample.withEffectKey("effect-" + random.nextInt(20));
-            }
+
             return switch (random.nextInt(4)) {
                 case 0 -> sample;
                 case 1 -> sample.withStart(new NewTask.Start.Held("held"));

@@ -158,7 +158,7 @@ interface DuplicateContract extends StoreContract {
 
     @Test
     default void firstRowOfBatchCarriesSharedEffect() {
-        NewTask one = Samples.leased(rig().ids().next(), "a")
+        NewTask one = Samples.due(rig().ids().next(), "a")
                 .withEffectKey("stripe-eu:paid:k")
                 .task();
         NewTask two = Samples.leased(rig().ids().next(), "b")
@@ -222,6 +222,7 @@ interface DuplicateContract extends StoreContract {
         NewTask fresh = Samples.leased(rig().ids().next(), "a").task();
         NewTask conflict = Samples.due(rig().ids().next(), "b").withContent("2").task();
         NewTask taken = Samples.due(rig().ids().next(), "c")
+                .withOrder("order-z")
                 .withEffectKey("stripe-eu:paid:k")
                 .task();
         NewTask clash = Samples.due(known.id(), "d").task();
