@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.mysql.task.LaneIds;
 
 /** Concurrent duplicates on a real database. */
 @Tag("integration")
@@ -75,14 +76,22 @@ class RealDuplicatesTest {
 
     @Test
     @Tag("O-079")
-    void oneMoneyEffectUnderManyEventIdsOnTwoNodesIsHandedOverOnce() throws Exception {
+    void oneMoneyEffectUnderManyEventIdsOnTwoNodesIsBookedOnce() throws Exception {
         try (RealNode one = new RealNode(database, 1, 1);
                 RealNode two = new RealNode(database, 2, 1)) {
             List<Exchange> exchanges = senders(
                     2, loop -> i -> (loop == 0 ? one : two).post("evt_" + loop + "_" + i + " 100 pay_" + i % 100), 500);
             assertThat(exchanges).hasSize(1_000).allMatch(Exchange::isAcknowledged);
-            assertThat(rows()).isEqualTo(1_000);
-            assertThat(one.workers.given.size() + two.workers.given.size()).isEqualTo(100);
+            assertThat(number("SELECT COUNT(*) FROM async_task WHERE event_id LIKE 'evt%'"))
+                    .isEqualTo(1_000);
+            await().atMost(Duration.ofSeconds(60)).until(() -> {
+                one.bookDue();
+                return number("SELECT COUNT(*) FROM async_task WHERE lane = " + LaneIds.BOOKING) == 0;
+            });
+            assertThat(number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(100 * 100);
+            assertThat(number("SELECT COUNT(*) FROM async_task WHERE status = 0"))
+                    .as("deliveries")
+                    .isEqualTo(100);
         }
     }
 

@@ -11,6 +11,8 @@ import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
@@ -20,11 +22,13 @@ final class RealNode implements AutoCloseable {
     final RecordingHandOver workers = new RecordingHandOver(Integer.MAX_VALUE);
     final CallbackIntake intake;
     private final MySqlStores stores;
+    private final PaymentStore payments;
 
     RealNode(TestDatabase database, int number, int writers) {
         Clock clock = Clock.systemUTC();
         stores = database.open();
         TaskIds ids = new TaskIds(number, 0, clock);
+        payments = stores.payments(BookingContext.NONE, ids::next);
         Optional<NodeIdentity> identity = Optional.of(new NodeIdentity(ids, 9_000 + number));
         IngestLimits standard = IngestLimits.standard();
         intake = new CallbackIntake(
@@ -56,6 +60,11 @@ final class RealNode implements AutoCloseable {
         Exchange exchange = new Exchange();
         intake.handle(IntakeRig.request("POST", "/callbacks/shop", body), exchange);
         return exchange;
+    }
+
+    /** Books what a lost race has left in the booking lane. */
+    void bookDue() {
+        payments.book(payments.due(Duration.ofDays(1)));
     }
 
     double total(String counter) {
