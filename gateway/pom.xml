@@ -198,12 +198,19 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <!-- Tracks every buffer: the tests of tallygate.gateway.http fail on a leak. -->
+              <systemPropertyVariables>
+                <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
+                <io.netty.customResourceLeakDetector>tallygate.gateway.http.RecordedLeaks</io.netty.customResourceLeakDetector>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
         <configuration>
-          <!-- every buffer of every test is followed; the classes of tallygate.gateway.http fail on a leak -->
-          <systemPropertyVariables>
-            <io.netty.leakDetection.level>paranoid</io.netty.leakDetection.level>
-            <io.netty.customResourceLeakDetector>tallygate.gateway.http.RecordedLeaks</io.netty.customResourceLeakDetector>
-          </systemPropertyVariables>
           <!-- the exports are for the formatter, which reads sources with javac's own parser -->
           <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -Xmx1500m
             --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
@@ -279,7 +286,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What speaks SQL once more, on MySQL; not where tests are named by -Dtest. One class of it: -Dtest=… -Dtallygate.test.on-mysql -->
+    <!-- Repeats the tests tagged "mysql" on MySQL, unless -Dtest names the tests to run. -->
     <profile>
       <id>on-mysql</id>
       <activation><property><name>!test</name></property></activation>
@@ -295,20 +302,10 @@
                 <goals><goal>test</goal></goals>
                 <configuration>
                   <skip>${integration.skip}</skip>
+                  <groups>mysql</groups>
                   <excludedGroups>${integration.excluded}</excludedGroups>
                   <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>
                   <systemPropertyVariables><tallygate.test.on-mysql>true</tallygate.test.on-mysql></systemPropertyVariables>
-                  <includes>
-                    <include>EmbeddedStoreTest</include>
-                    <include>EmbeddedSagasTest</include>
-                    <include>BookingTest</include>
-                    <include>PlanChecksTest</include>
-                    <include>ReconciliationTest</include>
-                    <include>RetentionStoreTest</include>
-                    <include>TimeRangeScanTest</include>
-                    <include>UpgradeTest</include>
-                    <include>ApiTest</include>
-                  </includes>
                 </configuration>
               </execution>
             </executions>

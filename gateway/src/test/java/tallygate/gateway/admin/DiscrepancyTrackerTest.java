@@ -20,6 +20,7 @@ import tallygate.gateway.task.TaskId;
 /** Assigning, resolving and reopening discrepancies in the console and the API. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
+@Tag("mysql")
 class DiscrepancyTrackerTest {
     private final AdminRig rig = new AdminRig();
 

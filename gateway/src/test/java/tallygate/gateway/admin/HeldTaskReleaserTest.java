@@ -24,6 +24,7 @@ import tallygate.signature.Header;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("T-34")
 @Tag("integration")
+@Tag("mysql")
 class HeldTaskReleaserTest {
     private static final Actor LIN = new Actor("lin", "127.0.0.1");
     private static final Actor MARTA = new Actor("marta", "127.0.0.1");

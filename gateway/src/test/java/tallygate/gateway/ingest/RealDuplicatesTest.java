@@ -19,6 +19,7 @@ import tallygate.gateway.mysql.task.LaneIds;
 
 /** Concurrent duplicates on a real database. */
 @Tag("integration")
+@Tag("mysql")
 class RealDuplicatesTest {
     private final TestDatabase database = TestDatabases.embedded();
 

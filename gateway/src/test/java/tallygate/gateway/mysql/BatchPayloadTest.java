@@ -34,6 +34,7 @@ import tallygate.gateway.task.TaskIds;
 
 /** Erasure and re-encryption of tasks that came in one request. */
 @Tag("integration")
+@Tag("mysql")
 class BatchPayloadTest {
     private static final TestDatabases.TestDatabase DATABASE = TestDatabases.embedded();
     private static final List<String> EVENTS = List.of("buyer-one", "buyer-two", "buyer-three");

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the contract on the embedded server. */
 @Tag("integration")
+@Tag("mysql")
 class EmbeddedStoreTest extends RealStore {
     EmbeddedStoreTest() {
         super(() -> Optional.of(TestDatabases.embedded()), "it always is");

@@ -40,6 +40,7 @@ import tallygate.signature.Reason;
 /** Encryption at rest: no plaintext in the tables, transparent reads and tamper detection. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
+@Tag("mysql")
 class EncryptedPayloadTest {
     private static final String CANARY = "{\"buyer\":\"canary-buyer-4711\"}";
     private static final Actor LIN = new Actor("lin", "127.0.0.1");

@@ -15,6 +15,7 @@ import tallygate.gateway.task.TaskImport;
 /** Taking over a task table as shops have it, on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
+@Tag("mysql")
 class TaskImportTest {
     private static final TaskImport.Origin ORIGIN =
             new TaskImport.Origin("old_task", "shop", "orders", "+08:00", false);

@@ -26,6 +26,7 @@ import tallygate.gateway.task.TaskStatus;
  * index. The rows of {@link RowFactory} are dated 2020.
  */
 @Tag("integration")
+@Tag("mysql")
 class TimeRangeScanTest {
     private static final int WANTED = 250;
     private static final int OTHERS = 15_000;

@@ -28,6 +28,7 @@ import tallygate.gateway.task.TaskIds;
 
 /** Four writers of two nodes insert events of which nearly a third is in flight elsewhere at the same time. */
 @Tag("integration")
+@Tag("mysql")
 class TwoWritersTest {
     private static final int BATCHES = 60;
     private static final int ROWS = 64;

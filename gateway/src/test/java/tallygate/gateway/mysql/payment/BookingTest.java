@@ -2,7 +2,7 @@ package tallygate.gateway.mysql.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static tallygate.gateway.admin.EventBuilder.event;
+import static tallygate.gateway.payment.EventBuilder.event;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts.Basis;
-import tallygate.gateway.admin.EventBuilder;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
@@ -36,6 +35,7 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.EventBuilder;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
@@ -54,6 +54,7 @@ import tallygate.signature.RawRequest;
 
 /** Booking transactions on a real database, step by step and without a running gateway. */
 @Tag("integration")
+@Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BookingTest {
     private static final Actor OPERATOR = new Actor("operator", "test");

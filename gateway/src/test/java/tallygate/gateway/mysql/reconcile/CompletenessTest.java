@@ -31,6 +31,7 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** A day is complete only if every row is accounted for, and recovery delivers only what is certain. */
 @Tag("integration")
+@Tag("mysql")
 class CompletenessTest extends ReconcileRig {
     private static final String HEADER =
             "created_utc,currency,gross,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]\n";

@@ -25,6 +25,7 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Results that only some statement formats can produce. */
 @Tag("integration")
+@Tag("mysql")
 class FormatSpecificResultsTest extends ReconcileRig {
     private static final String ADYEN_HEADER =
             "Merchant Account,Psp Reference,Merchant Reference,Creation Date,TimeZone,Type,Modification"

@@ -24,6 +24,7 @@ import tallygate.signature.RawRequest;
 
 /** Recovery of missing callbacks, on a real database. */
 @Tag("integration")
+@Tag("mysql")
 class RecoveryTest extends ReconcileRig {
     private static PaymentEvent known(long minor) {
         return new PaymentEvent(

@@ -11,6 +11,7 @@ import tallygate.gateway.reconcile.statement.BadStatementException;
 
 /** Statement imports on a real database. */
 @Tag("integration")
+@Tag("mysql")
 class StatementImportTest extends ReconcileRig {
     @Test
     void countsEachMovementOnceAcrossRepeatedAndCorrectedFiles() throws Exception {

@@ -6,6 +6,7 @@ import tallygate.gateway.mysql.TestDatabases;
 
 /** Runs the contract on the embedded server. */
 @Tag("integration")
+@Tag("mysql")
 class EmbeddedSagasTest extends RealSagaStore {
     EmbeddedSagasTest() {
         super(() -> Optional.of(TestDatabases.embedded()), "it always is");

@@ -24,6 +24,7 @@ import tallygate.gateway.mysql.schema.Finding.Level;
 
 /** Every hot query uses its index, and the check detects one that does not. */
 @Tag("integration")
+@Tag("mysql")
 class PlanChecksTest {
     private final RealRig rig = new RealRig(TestDatabases.embedded());
 

@@ -1,11 +1,11 @@
-package tallygate.gateway.admin;
+package tallygate.gateway.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static tallygate.callback.PaymentFacts.Basis.LATEST_STATE;
 import static tallygate.callback.PaymentFacts.Basis.RUNNING_TOTAL;
 import static tallygate.callback.PaymentFacts.Basis.WHOLE_PAYMENT;
-import static tallygate.gateway.admin.EventBuilder.event;
+import static tallygate.gateway.payment.EventBuilder.event;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.lifecycle.Lifecycle;
-import tallygate.gateway.admin.PaymentCluster.Received;
-import tallygate.gateway.payment.OrderTotals;
+import tallygate.gateway.payment.PaymentCluster.Received;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.Rejection;
@@ -47,6 +46,7 @@ import tallygate.signature.Reason;
 
 /** From stored events to the receiver's ledger, on two nodes. */
 @Tag("integration")
+@Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PaymentFlowTest {
     private static final long SEED = Long.getLong("tallygate.test.seed", 17);

@@ -1,4 +1,4 @@
-package tallygate.gateway.admin;
+package tallygate.gateway.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -42,10 +42,6 @@ import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
-import tallygate.gateway.payment.BookingContext;
-import tallygate.gateway.payment.LedgerState;
-import tallygate.gateway.payment.OrderLedger;
-import tallygate.gateway.payment.OrderTotals;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;

@@ -1,4 +1,4 @@
-package tallygate.gateway.admin;
+package tallygate.gateway.payment;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
