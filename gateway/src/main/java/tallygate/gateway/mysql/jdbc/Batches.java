@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.jdbc;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 
 /** Runs a {@link MultiRowSql} statement for any number of items, in as few round trips as its sizes allow. */
@@ -33,6 +34,26 @@ public final class Batches {
                     handler.accept(rows);
                 }
             }
+        }
+    }
+
+    /**
+     * For a query whose last parameters are an IN list.
+     *
+     * @param keys text keys must be in their {@link IdColumns#column} form
+     * @param leading the values of the parameters before the list
+     */
+    public static void forEach(
+            JdbcSession session, MultiRowSql sql, Collection<?> keys, Row.Handler handler, Object... leading)
+            throws SQLException {
+        List<?> all = List.copyOf(keys);
+        for (int from = 0; from < all.size(); from += MultiRowSql.MAX) {
+            List<?> part = all.subList(from, Math.min(all.size(), from + MultiRowSql.MAX));
+            Params params = session.prepare(sql.atLeast(part.size()), leading);
+            for (int i = 0; i < MultiRowSql.roundUp(part.size()); i++) {
+                params.addAll(part.get(Math.min(i, part.size() - 1)));
+            }
+            params.forEach(handler);
         }
     }
 

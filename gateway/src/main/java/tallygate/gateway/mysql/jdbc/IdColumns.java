@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
 import java.util.HexFormat;
+import java.util.List;
 
 /**
  * Encodes external ids into 255-byte columns without truncation. A longer id is stored as {@code sha256:} plus hex,
@@ -19,6 +21,11 @@ public final class IdColumns {
     public static byte[] column(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return fitsVerbatim(text, bytes) ? bytes : digestColumn(text);
+    }
+
+    /** The columns of the distinct ids. */
+    public static List<byte[]> columns(Collection<String> ids) {
+        return ids.stream().distinct().map(IdColumns::column).toList();
     }
 
     /** The digest form, for an id that is too long or not representable. */

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,15 +33,25 @@ public final class JdbcSession implements AutoCloseable {
 
     /** @param sql must be a constant, since prepared statements are cached by text */
     public Params prepare(String sql) throws SQLException {
-        return prepare(sql, Statement.NO_GENERATED_KEYS);
+        return cached(sql, Statement.NO_GENERATED_KEYS);
+    }
+
+    /** Prepares the statement and binds the values as {@link Params#addAll} does. */
+    public Params prepare(String sql, @Nullable Object... values) throws SQLException {
+        return prepare(sql).addAll(values);
+    }
+
+    /** Returns the number of rows changed, not merely matched. */
+    public int update(String sql, @Nullable Object... values) throws SQLException {
+        return prepare(sql, values).update();
     }
 
     /** Prepares a single-row insert whose generated key {@link Params#key} returns. */
     public Params prepareForKey(String sql) throws SQLException {
-        return prepare(sql, Statement.RETURN_GENERATED_KEYS);
+        return cached(sql, Statement.RETURN_GENERATED_KEYS);
     }
 
-    private Params prepare(String sql, int keys) throws SQLException {
+    private Params cached(String sql, int keys) throws SQLException {
         Params params = prepared.get(sql);
         if (params == null) {
             params = new Params(connection.prepareStatement(sql, keys));

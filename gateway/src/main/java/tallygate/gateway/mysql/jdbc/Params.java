@@ -6,11 +6,18 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import tallygate.gateway.task.TaskId;
 
 /**
  * Binds a statement's parameters in order. JDBC retains earlier bindings, so unchanged values, which are most, are
@@ -121,6 +128,36 @@ public final class Params {
         return add(text(value));
     }
 
+    /**
+     * Binds each value by its type: numbers, booleans, text, bytes, {@link Instant}, {@link LocalDate} and {@link TaskId}. Null and
+     * empty optionals are NULL.
+     */
+    public Params addAll(@Nullable Object... values) throws SQLException {
+        for (Object value : values) {
+            addValue(value);
+        }
+        return this;
+    }
+
+    private Params addValue(@Nullable Object value) throws SQLException {
+        return switch (value) {
+            case null -> addNull(NULL_TEXT, Types.VARCHAR);
+            case Long number -> add(number.longValue());
+            case Integer number -> add(number.longValue());
+            case Boolean flag -> add(flag ? 1 : 0);
+            case String text -> add(text);
+            case byte[] bytes -> add(bytes);
+            case Instant time -> add(time);
+            case LocalDate day -> add(day.toString());
+            case TaskId task -> add(task.value());
+            case OptionalLong number -> add(number);
+            case Optional<?> optional -> addValue(optional.orElse(null));
+            default ->
+                throw new IllegalArgumentException(
+                        "cannot bind a " + value.getClass().getName());
+        };
+    }
+
     private Params addNull(Object kind, int type) throws SQLException {
         int place = next();
         if (!kind.equals(bound[place])) {
@@ -185,6 +222,48 @@ public final class Params {
 
     public ResultSet query() throws SQLException {
         return statement.executeQuery();
+    }
+
+    public void forEach(Row.Handler handler) throws SQLException {
+        try (ResultSet results = query()) {
+            var row = new Row(results);
+            while (results.next()) {
+                handler.accept(row);
+            }
+        }
+    }
+
+    public <T> List<T> list(Row.Mapper<T> mapper) throws SQLException {
+        List<T> found = new ArrayList<>();
+        forEach(row -> found.add(mapper.map(row)));
+        return found;
+    }
+
+    /** The rows by key, in the query's order. Of rows with equal keys the last counts. */
+    public <K, V> Map<K, V> map(Row.Mapper<K> key, Row.Mapper<V> value) throws SQLException {
+        Map<K, V> found = new LinkedHashMap<>();
+        forEach(row -> found.put(key.map(row), value.map(row)));
+        return found;
+    }
+
+    public <T> Optional<T> first(Row.Mapper<T> mapper) throws SQLException {
+        try (ResultSet results = query()) {
+            return results.next() ? Optional.of(mapper.map(new Row(results))) : Optional.empty();
+        }
+    }
+
+    /** For a query that always has a row, such as an aggregate. */
+    public <T> T one(Row.Mapper<T> mapper) throws SQLException {
+        return first(mapper).orElseThrow(() -> new SQLException("the query returned no row"));
+    }
+
+    /** The value of a query that always has one row of one column; 0 for NULL. */
+    public long number() throws SQLException {
+        return one(row -> row.results().getLong(1));
+    }
+
+    public boolean exists() throws SQLException {
+        return first(_ -> true).isPresent();
     }
 
     void close() throws SQLException {

@@ -1,6 +1,9 @@
 package tallygate.gateway.mysql.jdbc;
 
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tallygate.gateway.task.StoreException;
 
 /** Runs work in transactions. The only place that commits and that translates SQL errors. */
@@ -26,6 +29,32 @@ public interface Transactor {
      * @throws StoreException in all cases of failure
      */
     <T> T run(String what, Mode mode, Work<T> work);
+
+    default <T> T read(String what, Work<T> work) {
+        return run(what, Mode.READ, work);
+    }
+
+    default <T> T autocommit(String what, Work<T> work) {
+        return run(what, Mode.AUTOCOMMIT, work);
+    }
+
+    default <T> T transaction(String what, Work<T> work) {
+        return run(what, Mode.TRANSACTION, work);
+    }
+
+    /** Runs one query. The values are bound as by {@link Params#addAll}. */
+    default <T> List<T> list(String what, Row.Mapper<T> mapper, String sql, @Nullable Object... values) {
+        return read(what, session -> session.prepare(sql, values).list(mapper));
+    }
+
+    default <T> Optional<T> first(String what, Row.Mapper<T> mapper, String sql, @Nullable Object... values) {
+        return read(what, session -> session.prepare(sql, values).first(mapper));
+    }
+
+    /** Runs one statement, which commits by itself, and returns the number of rows changed. */
+    default int update(String what, String sql, @Nullable Object... values) {
+        return autocommit(what, session -> session.update(sql, values));
+    }
 
     /** Runs the work on an open session. */
     static <T> T inside(JdbcSession session, String what, Mode mode, Work<T> work) throws SQLException {
