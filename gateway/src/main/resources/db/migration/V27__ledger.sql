@@ -39,3 +39,7 @@ INSERT INTO ledger_history (id, last_task_id, is_complete) SELECT 1, 0, NOT EXIS
 
 ALTER TABLE node
   ADD COLUMN ledger_incarnation BIGINT NOT NULL DEFAULT 0 COMMENT 'differs from incarnation if the node runs a version without the ledger';
+
+-- Booking fills columns of a new row. If the row grew, its full page would split.
+ALTER TABLE async_task
+  ADD COLUMN padding VARBINARY(600) NOT NULL DEFAULT '' COMMENT 'reserves space until the event is booked';

@@ -30,6 +30,8 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
             .thenComparingLong(fact ->
                     report(fact).basis() == Basis.RUNNING_TOTAL ? -report(fact).minor() : 0);
 
+    public static final Balance EMPTY = new Balance(List.of(), Map.of(), List.of(), false);
+
     public static Balance of(List<Fact> all) {
         List<Fact> facts = admitted(all);
         facts.sort(BY_TIME);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.gateway.payment.PaymentStore.Booked;
+import tallygate.gateway.payment.BookingStore.Booked;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -31,6 +31,11 @@ public final class Booker {
     private static final Duration BUSY_PAUSE = Duration.ofMillis(15);
 
     private static final int BUSY_FROM = 4;
+    /** A busy node waits a moment until its worker can take this many, because a hand-over costs less than a claim. */
+    private static final int HAND_OVER_MIN = 64;
+
+    private static final Duration CAPACITY_PAUSE = Duration.ofMillis(4);
+    private static final int CAPACITY_PAUSES_MAX = 8;
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration SHORT_LOOK_BACK = Duration.ofSeconds(2);
@@ -40,15 +45,16 @@ public final class Booker {
     /** This node's worker, and the lease under which it gets tasks. */
     public record Delivery(HandOver worker, long owner, Duration lease) {}
 
-    private final PaymentStore dedicated;
-    private final PaymentStore shared;
+    private final BookingStore dedicated;
+    private final BookingStore shared;
     private final Delivery delivery;
     private final RuntimeContext runtime;
     private final BookingQueue queue;
     private long fullScanDueNanos;
+    private int capacityPauses;
 
     /** @param dedicated has a connection of its own, for {@link #bookNew} */
-    public Booker(PaymentStore dedicated, PaymentStore shared, Delivery delivery, RuntimeContext runtime) {
+    public Booker(BookingStore dedicated, BookingStore shared, Delivery delivery, RuntimeContext runtime) {
         this.dedicated = dedicated;
         this.shared = shared;
         this.delivery = delivery;
@@ -68,11 +74,20 @@ public final class Booker {
 
     /** Books one batch of the added tasks. */
     public NextRun bookNew() {
-        List<NewTask> batch = queue.take(BATCH_SIZE, false);
+        int capacity =
+                queue.nextRoute(HAND_OVER_MIN).map(delivery.worker()::capacity).orElse(BATCH_SIZE);
+        if (capacity < HAND_OVER_MIN && capacityPauses < CAPACITY_PAUSES_MAX) {
+            capacityPauses++;
+            return NextRun.notBefore(CAPACITY_PAUSE);
+        }
+        // A route that stays full, as during its receiver's outage, is not waited for again.
+        capacityPauses = capacity < HAND_OVER_MIN ? capacityPauses : 0;
+        int limit = capacity < HAND_OVER_MIN ? BATCH_SIZE : Math.min(capacity, BATCH_SIZE);
+        List<NewTask> batch = queue.take(limit, false);
         if (!batch.isEmpty()) {
             book(batch);
         }
-        if (batch.size() == BATCH_SIZE) {
+        if (batch.size() == limit) {
             return NextRun.NOW;
         }
         if (batch.size() >= BUSY_FROM) {

@@ -48,7 +48,7 @@ public final class BookingPlanner {
      */
     public BookingPlanner(Payment before, List<PaymentTask> tasks, BookingContext context, Supplier<TaskId> newIds) {
         this.before = before;
-        this.balanceBefore = Balance.of(before.facts());
+        this.balanceBefore = before.facts().isEmpty() ? Balance.EMPTY : Balance.of(before.facts());
         this.tasks = new ArrayList<>(tasks);
         this.tasks.sort(Comparator.comparingLong(task -> task.id().value()));
         this.context = context;
@@ -110,6 +110,7 @@ public final class BookingPlanner {
             new RoutePlanner(this, route, settings, drafts, carriersOf(route.scope())).plan();
             for (TaskDraft draft : drafts) {
                 reportIfUnbooked(draft, settings);
+                reportWithdrawnSiblings(draft);
                 draft.change().ifPresent(changes::add);
             }
         }
@@ -155,6 +156,28 @@ public final class BookingPlanner {
                     lacksAmount
                             ? "they name no readable amount"
                             : "the provider's definition has no rule to book them"));
+        }
+    }
+
+    /** A voided event takes its suppressed siblings with it, although one of them may be genuine. */
+    private void reportWithdrawnSiblings(TaskDraft draft) {
+        String event = draft.fact.eventId();
+        if (!draft.isVoided()
+                || draft.fact
+                        .report()
+                        .filter(report -> report.effect().sign() != 0 && !standing.containsKey(report.effect()))
+                        .isEmpty()
+                || before.facts().stream()
+                        .anyMatch(old -> old.eventId().equals(event)
+                                && old.admission().state() == Fact.Admission.State.VOIDED)) {
+            return;
+        }
+        List<String> siblings = facts.all().stream()
+                .filter(fact -> fact.admission().equals(new Fact.Admission(Fact.Admission.State.ADMITTED, event)))
+                .map(Fact::eventId)
+                .toList();
+        if (!siblings.isEmpty()) {
+            findings.add(LedgerFindings.withdrawn(draft.task, draft.order, siblings));
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import tallygate.gateway.task.EffectKeys;
@@ -19,7 +20,10 @@ import tallygate.gateway.task.NewTask;
  */
 final class BookingQueue {
     static final Duration GATHER_TIME = Duration.ofMillis(100);
-    private static final long BYTES_MAX = 16L << 20;
+    /** From here on intake is slowed, so that events are booked before other nodes take them for abandoned. */
+    private static final long BYTES_BUSY = 4L << 20;
+
+    private static final long BYTES_MAX = 32L << 20;
     private static final int OVERHEAD_BYTES = 2048;
 
     /** A full queue slows intake by this much per batch, as long as booking makes progress. */
@@ -44,10 +48,10 @@ final class BookingQueue {
     }
 
     synchronized void add(List<NewTask> tasks) throws InterruptedException {
-        if (bytes >= BYTES_MAX && nanos.getAsLong() - takenNanos < STALLED_AFTER.toNanos()) {
+        if (bytes >= BYTES_BUSY && nanos.getAsLong() - takenNanos < STALLED_AFTER.toNanos()) {
             TimeUnit.NANOSECONDS.timedWait(this, BACKPRESSURE.toNanos());
         }
-        if (bytes < 2 * BYTES_MAX) {
+        if (bytes < BYTES_MAX) {
             tasks.forEach(this::add);
         }
     }
@@ -96,6 +100,13 @@ final class BookingQueue {
         }
         notifyAll();
         return taken;
+    }
+
+    /** The route of the next task, if at least so many are ready. */
+    synchronized Optional<String> nextRoute(int readyMin) {
+        return ready.size() < readyMin
+                ? Optional.empty()
+                : Optional.of(ready.getFirst().route());
     }
 
     synchronized boolean isEmpty() {

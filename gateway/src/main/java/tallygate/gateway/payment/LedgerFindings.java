@@ -1,5 +1,6 @@
 package tallygate.gateway.payment;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -15,6 +16,7 @@ public final class LedgerFindings {
 
     public static final String BOOKING_FAILED = "booking-failed";
     private static final String FOUND_BY = "ledger";
+    private static final int NAMED_MAX = 3;
 
     private LedgerFindings() {}
 
@@ -66,6 +68,18 @@ public final class LedgerFindings {
                                 cause,
                                 event.id(),
                                 order.isEmpty() ? "" : ", for order " + order));
+    }
+
+    static DiscrepancyFinding withdrawn(PaymentTask voided, String order, List<String> siblings) {
+        return about(
+                voided,
+                UNBOOKED,
+                "voided " + voided.event().id(),
+                order,
+                "Event %s was voided, and with it %s, which reported the same movement. Ask the provider whether the money moved. If it did, reconcile that day or book it by hand."
+                        .formatted(
+                                voided.event().id(),
+                                String.join(", ", siblings.subList(0, Math.min(siblings.size(), NAMED_MAX)))));
     }
 
     /** The finding as the given group of its kind, for use after the earlier groups were resolved. */

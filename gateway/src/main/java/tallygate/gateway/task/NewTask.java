@@ -74,6 +74,15 @@ public record NewTask(
                 && (!effectKey.isEmpty() || !payment.ids().isEmpty() || payment.has(PaymentInfo.Flag.UNBOOKED));
     }
 
+    /** Whether the event is no test and reports a movement of money, or might have. */
+    public boolean mayMoveMoney() {
+        return !payment.has(PaymentInfo.Flag.TEST)
+                && (payment.has(PaymentInfo.Flag.UNBOOKED)
+                        || EffectKeys.kind(effectKey)
+                                .filter(kind -> kind.sign() != 0)
+                                .isPresent());
+    }
+
     /** The task as it is stored until it is booked: it reports its effect but does not carry it yet. */
     public NewTask awaitingBooking() {
         PaymentInfo waiting = payment.enteredAs(payment.ids(), EffectKeys.effect(effectKey), payment.reverses())

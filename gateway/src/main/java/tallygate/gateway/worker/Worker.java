@@ -169,6 +169,15 @@ public final class Worker {
         }
 
         @Override
+        public int capacity(String route) {
+            return engine.inFlightTasks()
+                    .inspect(
+                            route,
+                            queue -> queue.acceptsHandOvers() ? queue.capacityForHandOver() : Integer.MAX_VALUE,
+                            Integer.MAX_VALUE);
+        }
+
+        @Override
         public void release(String route) {
             engine.inFlightTasks().release(route);
         }

@@ -25,7 +25,9 @@ final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore {
     @Override
     public List<Insertion> insert(List<NewTask> batch, long owner, Duration lease) {
         return batch.stream()
-                .<Insertion>map(task -> new Insertion.Fresh(task.id()))
+                .<Insertion>map(task -> task.needsBooking()
+                        ? new Insertion.Unbooked(task.awaitingBooking())
+                        : new Insertion.Fresh(task.id()))
                 .toList();
     }
 

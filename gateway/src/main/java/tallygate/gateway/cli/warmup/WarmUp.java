@@ -36,7 +36,7 @@ import tallygate.gateway.worker.Worker;
 import tallygate.gateway.worker.policy.WorkConfig;
 
 /**
- * Runs generated webhooks through a private listener, intake and worker, so that the JVM loads and compiles that code
+ * Runs generated webhooks through a private listener, intake, ledger and worker, so that the JVM loads and compiles that code
  * before the providers' retries arrive. It has its own secret, metrics and loopback receiver, and is given neither the
  * database nor the operator's configuration, so it cannot store or deliver anything.
  */
@@ -44,7 +44,7 @@ public final class WarmUp {
     private static final Logger log = LoggerFactory.getLogger(WarmUp.class);
 
     /** Several times the calls after which the JIT compiler optimises a method. */
-    private static final int DELIVERIES_MAX = 100_000;
+    private static final int DELIVERIES_MAX = 50_000;
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
@@ -126,7 +126,7 @@ public final class WarmUp {
                 () -> store,
                 store,
                 DuplicateStore.NONE,
-                worker.handOver(),
+                new DiscardingLedger(worker.handOver(), config.work().lease(), runtime),
                 () -> identity,
                 CertificateRequests.NONE,
                 runtime,

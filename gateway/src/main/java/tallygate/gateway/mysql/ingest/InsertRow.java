@@ -48,11 +48,17 @@ record InsertRow(
     /** The node that stores an event books it at once. Any node does after this time. */
     private static final Duration BOOKING_GRACE = Duration.ofSeconds(3);
 
+    /** Bytes reserved for an order that a sibling brings; a UUID fits. */
+    private static final int ORDER_PADDING = 40;
+
+    private static final int KEY_PADDING_MAX = 256;
+
     static InsertRow of(NewTask given, int lane, long owner, Duration lease) {
         boolean isIgnored = given.payment().has(Flag.IGNORED);
         if (given.start() instanceof NewTask.Start.Held held) {
             NewTask task = given.needsBooking() ? given.awaitingBooking() : given;
-            return isIgnored
+            // The ledger counts ignored events too, so an operator must decide about their money.
+            return isIgnored && !given.mayMoveMoney()
                     ? ended(task, lane, TaskStatus.COMPENSATED, "")
                     : new InsertRow(
                             task,
@@ -178,7 +184,14 @@ record InsertRow(
         to.add(payment.flags())
                 .addBlob(PaymentColumns.facts(payment))
                 .addBlob(otherIds.isEmpty() ? null : IdColumns.column(otherIds.getFirst()))
-                .add(needsRecheck ? OptionalLong.of(0) : OptionalLong.empty());
+                .add(needsRecheck ? OptionalLong.of(0) : OptionalLong.empty())
+                .add(lane == LaneIds.BOOKING ? padding() : 0);
+    }
+
+    /** At least the bytes that booking usually adds: the effect key or the carrier's id, and the order. */
+    private int padding() {
+        int key = task.source().length() + task.payment().ledger().effect().length() + Long.BYTES;
+        return Math.min(key, KEY_PADDING_MAX) + (task.event().bizId().isEmpty() ? ORDER_PADDING : 0);
     }
 
     private void bindEffect(Params to, LongIds overlong) throws SQLException {

@@ -11,13 +11,14 @@ public final class IntakeSql {
                amount_minor, currency, occurred_at, content_digest, effect_key, status, attempts,
                next_retry_time, lease_owner, lease_epoch, wait_reason, last_error, created_at, updated_at,
                request_method, request_scheme, request_authority, request_target, request_headers, remote_address,
-               payload, content, overlong, payload_key, payment_flags, payment_facts, payment_ref, link_due)
+               payload, content, overlong, payload_key, payment_flags, payment_facts, payment_ref, link_due,
+               padding)
         VALUES (…)
             ON DUPLICATE KEY UPDATE id = id
         """, """
         (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, \
         ?, ?, ?, ?, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, \
-        UTC_TIMESTAMP(3) + INTERVAL ? SECOND)\
+        UTC_TIMESTAMP(3) + INTERVAL ? SECOND, SPACE(?))\
         """);
 
     public static final MultiRowSql BY_ID = MultiRowSql.of("""

@@ -42,6 +42,11 @@ final class BookingTransaction {
     /** From a refund to its payment, and from there to the payment's other refunds. History brings anything further. */
     private static final int RELATED_ROUNDS = 2;
 
+    /** Starts the last error of a task whose booking has failed. */
+    static final String DEFERRED = "not booked: ";
+
+    private static final String CLEAR_ERROR = "UPDATE async_task SET last_error = NULL WHERE id = ?";
+
     private static final String DEFER = """
         UPDATE async_task
            SET last_error = ?, link_due = IF(lane = %1$d AND status = 0, NULL, UTC_TIMESTAMP(3) + INTERVAL 60 SECOND),
@@ -265,6 +270,7 @@ final class BookingTransaction {
             }
         }
         report();
+        resolveEarlierFailures();
         for (Map.Entry<TaskId, Damage> task : damaged.entrySet()) {
             defer(session, tools, task.getKey(), task.getValue());
         }
@@ -291,6 +297,22 @@ final class BookingTransaction {
         }
     }
 
+    private void resolveEarlierFailures() throws SQLException {
+        for (PaymentTask task : tasks.values()) {
+            if (taskRows.wasDeferred(task.id()) && !damaged.containsKey(task.id())) {
+                session.prepare(CLEAR_ERROR).add(task.id().value()).update();
+                tools.discrepancies()
+                        .resolver()
+                        .resolve(
+                                session,
+                                task.event().account(),
+                                Long.toString(task.id().value()),
+                                LedgerFindings.BOOKING_FAILED,
+                                "The event is booked now.");
+            }
+        }
+    }
+
     /** Events that arrive after an operator has resolved their group start a new one. */
     private void open(DiscrepancyFinding finding) throws SQLException {
         DiscrepancyFinding numbered = finding;
@@ -305,7 +327,7 @@ final class BookingTransaction {
     static void defer(JdbcSession session, Tools tools, TaskId task, Damage damage) throws SQLException {
         log.error("task={} could not be booked; trying again in 60 s: {}", task, damage.cause());
         session.prepare(DEFER)
-                .add(TextColumns.truncate("not booked: " + damage.cause(), TextColumns.ERROR_MAX))
+                .add(TextColumns.truncate(DEFERRED + damage.cause(), TextColumns.ERROR_MAX))
                 .add(task.value())
                 .update();
         tools.discrepancies()

@@ -91,28 +91,39 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public Booked book(List<TaskId> tasks) {
+        return book(tasks, false).booked();
+    }
+
+    /** @param isFinished false if some task must be tried again; a damaged one is reported and left to {@link #due} */
+    private record Result(Booked booked, boolean isFinished) {}
+
+    /** Halves a batch that keeps failing until the task at fault is alone. */
+    private Result book(List<TaskId> tasks, boolean isHistory) {
         try {
             return retried(attempt -> transaction(session -> {
                 LedgerState state = LedgerHistory.state(session);
                 if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
-                    return Booked.NOTHING;
+                    return new Result(Booked.NOTHING, false);
                 }
                 // A taken effect key may belong to a task of an earlier version that the ledger has not seen.
-                return book(session, tasks, state != LedgerState.COMPLETE || attempt > 1);
+                return new Result(
+                        book(session, tasks, isHistory || state != LedgerState.COMPLETE || attempt > 1), true);
             }));
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.TRANSIENT && e.kind() != StoreException.Kind.REFUSED) {
                 throw e;
             }
             if (tasks.size() > 1) {
-                int half = tasks.size() / 2;
-                return book(tasks.subList(0, half)).plus(book(tasks.subList(half, tasks.size())));
+                Result first = book(tasks.subList(0, tasks.size() / 2), isHistory);
+                Result second = book(tasks.subList(tasks.size() / 2, tasks.size()), isHistory);
+                return new Result(first.booked().plus(second.booked()), first.isFinished() && second.isFinished());
             }
             // After a deadlock or a lock wait the task is simply still due.
-            if (!(e.getCause() instanceof SQLException)) {
+            boolean isDamaged = !(e.getCause() instanceof SQLException);
+            if (isDamaged) {
                 defer(tasks.getFirst(), String.valueOf(e.getMessage()));
             }
-            return Booked.NOTHING;
+            return new Result(Booked.NOTHING, isDamaged);
         }
     }
 
@@ -184,36 +195,10 @@ public final class MySqlPaymentStore implements PaymentStore {
             return LedgerHistory.next(session, HISTORY_ROWS, BATCH_SIZE);
         });
         // Entering a task twice changes nothing, so the cursor may move in a transaction of its own.
-        if (window.tasks().isEmpty() || enter(window.tasks())) {
+        if (window.tasks().isEmpty() || book(window.tasks(), true).isFinished()) {
             transaction(session -> LedgerHistory.advance(session, window));
         }
         return state();
-    }
-
-    /** False if some task must be tried again. One that is damaged is reported and left to {@link #due}. */
-    private boolean enter(List<TaskId> tasks) {
-        try {
-            return retried(_ -> transaction(session -> {
-                boolean isAllowed = LedgerHistory.state(session) != LedgerState.WAITING_FOR_OLDER_NODES;
-                if (isAllowed) {
-                    book(session, tasks, true);
-                }
-                return isAllowed;
-            }));
-        } catch (StoreException e) {
-            if (e.kind() != StoreException.Kind.TRANSIENT && e.kind() != StoreException.Kind.REFUSED) {
-                throw e;
-            }
-            if (tasks.size() > 1) {
-                int half = tasks.size() / 2;
-                return enter(tasks.subList(0, half)) && enter(tasks.subList(half, tasks.size()));
-            }
-            if (e.getCause() instanceof SQLException) {
-                return false;
-            }
-            defer(tasks.getFirst(), String.valueOf(e.getMessage()));
-            return true;
-        }
     }
 
     @Override
@@ -221,7 +206,7 @@ public final class MySqlPaymentStore implements PaymentStore {
         List<TaskId> tasks = database.run(
                 "find earlier tasks", Transactor.Mode.READ, session -> LedgerHistory.ofOrder(session, order));
         if (!tasks.isEmpty()) {
-            enter(tasks);
+            book(tasks, true);
         }
     }
 

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
@@ -37,24 +39,25 @@ import tallygate.gateway.task.WaitReason;
 /** Locks tasks and reads them as the ledger sees them. */
 final class PaymentTaskRows {
     /** An attempt is certainly not applied only if it is recorded as refused or as too early. */
-    private static final MultiRowSql LOCK =
-            MultiRowSql.of("""
-                SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
-                       t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
-                       t.effect_key, t.effect_of, t.status, t.wait_reason, t.lease_epoch, t.attempts, t.overlong,
-                       t.payment_flags, t.payment_facts, t.link_due IS NOT NULL AS needs_recheck,
-                       TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
-                       (SELECT c.effect_key FROM async_task c WHERE c.id = t.effect_of) AS carrier_key,
-                       (SELECT c.overlong FROM async_task c WHERE c.id = t.effect_of) AS carrier_overlong,
-                       t.last_outcome = %d OR t.status_url IS NOT NULL OR t.attempts > (
-                           SELECT COUNT(*) FROM task_attempt a
-                            WHERE a.task_id = t.id
-                              AND (a.last_outcome = %d OR a.outcome = 'park' AND a.error LIKE 'too early%%')) AS is_uncertain
-                  FROM async_task t FORCE INDEX (PRIMARY)
-                 WHERE t.id IN ((…))
-                 ORDER BY t.id
-                   FOR UPDATE
-                """.formatted(LastOutcome.UNKNOWN.code(), LastOutcome.REFUSED.code()), "?");
+    private static final MultiRowSql LOCK = MultiRowSql.of(
+            """
+            SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
+                   t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
+                   t.effect_key, t.effect_of, t.status, t.wait_reason, t.lease_epoch, t.attempts, t.overlong,
+                   t.payment_flags, t.payment_facts, t.link_due IS NOT NULL AS needs_recheck,
+                   t.last_error LIKE '%s%%' AS was_deferred,
+                   TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
+                   (SELECT c.effect_key FROM async_task c WHERE c.id = t.effect_of) AS carrier_key,
+                   (SELECT c.overlong FROM async_task c WHERE c.id = t.effect_of) AS carrier_overlong,
+                   t.last_outcome = %d OR t.status_url IS NOT NULL OR t.attempts > (
+                       SELECT COUNT(*) FROM task_attempt a
+                        WHERE a.task_id = t.id
+                          AND (a.last_outcome = %d OR a.outcome = 'park' AND a.error LIKE 'too early%%')) AS is_uncertain
+              FROM async_task t FORCE INDEX (PRIMARY)
+             WHERE t.id IN ((…))
+             ORDER BY t.id
+               FOR UPDATE
+            """.formatted(BookingTransaction.DEFERRED, LastOutcome.UNKNOWN.code(), LastOutcome.REFUSED.code()), "?");
 
     /** A locked row, before its fact is read. */
     record Row(
@@ -72,6 +75,7 @@ final class PaymentTaskRows {
     private final PayloadCipher cipher;
     private final BookingContext context;
     private final Map<TaskId, Damage> damaged;
+    private final Set<TaskId> deferred = new HashSet<>();
 
     /** Why a task cannot be booked. */
     record Damage(String account, String cause) {}
@@ -100,6 +104,9 @@ final class PaymentTaskRows {
         Batches.query(session, LOCK, sorted, (to, id) -> to.add(id.value()), found -> {
             try {
                 rows.add(read(found));
+                if (found.getBoolean("was_deferred")) {
+                    deferred.add(rows.getLast().id());
+                }
             } catch (IllegalArgumentException e) {
                 damaged.put(
                         new TaskId(found.getLong("id")),
@@ -109,6 +116,11 @@ final class PaymentTaskRows {
             }
         });
         return rows;
+    }
+
+    /** Whether an earlier booking of a locked task has failed. */
+    boolean wasDeferred(TaskId task) {
+        return deferred.contains(task);
     }
 
     /** Version 0.1.0 stored no payment ids and misread some amounts, so its webhooks are read again. */

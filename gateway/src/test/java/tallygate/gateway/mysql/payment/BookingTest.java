@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static tallygate.gateway.payment.EventBuilder.event;
 
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -17,12 +20,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
 import tallygate.callback.PaymentFacts.Basis;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.RealRig;
@@ -41,6 +46,7 @@ import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.EventSelector;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LastOutcome;
@@ -48,6 +54,7 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WorkStore;
 import tallygate.signature.RawRequest;
@@ -59,6 +66,10 @@ import tallygate.signature.RawRequest;
 class BookingTest {
     private static final Actor OPERATOR = new Actor("operator", "test");
     private static final Duration LEASE = Duration.ofSeconds(30);
+    private static final String OLDER_NODE = """
+        INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
+        VALUES (7, 1, 'old', '0.2.0', '', 0, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE)
+        """;
 
     private final RealRig rig = new RealRig(TestDatabases.embedded());
     private final IntakeStore intake = rig.stores().webhookIntake("writer", rig.ids()::next);
@@ -147,6 +158,10 @@ class BookingTest {
     void aDamagedPaymentIsReportedAndDelaysNoOther() {
         book(event("paid", "paid:pay_1", 100).order("A"));
         deliverAll();
+        String intact = new String(
+                PaymentCodec.encode(
+                        rig.stores().ledger().payments("shop", List.of("pay_1")).get("pay_1")),
+                StandardCharsets.UTF_8);
         rig.execute("UPDATE payment SET state = '{\"facts\": 7}'");
         TaskId refund = store(event("refund", "refunded:1", 10)).id();
         TaskId other = store(event("other", "paid:q", 5).ids("q").order("B")).id();
@@ -156,6 +171,13 @@ class BookingTest {
         assertThat(deliverAll()).containsExactly("5 on B");
         assertThat(rig.row(refund).lastError()).contains("not booked", "facts");
         assertThat(discrepancies("booking-failed")).isOne();
+
+        rig.execute("UPDATE payment SET state = '" + intact + "' WHERE payment_key = 'shop:pay_1'");
+        rig.advance(Duration.ofMinutes(2));
+        bookDue();
+        assertThat(deliverAll()).containsExactly("-10 on A");
+        assertThat(discrepancies("booking-failed")).isZero();
+        assertThat(rig.row(refund).lastError()).isEmpty();
     }
 
     @Test
@@ -196,8 +218,71 @@ class BookingTest {
         rig.stores().approvals(false).requestVoid(paid, OPERATOR, "forged");
         bookDue();
         assertThat(deliverAll()).as("its undelivered sibling goes with it").containsExactly("-100 on B");
+        assertThat(discrepancies("unbooked-event"))
+                .as("the sibling may have been genuine")
+                .isOne();
         assertThatThrownBy(() -> rig.stores().approvals(false).requestVoid(paid, OPERATOR, "again"))
                 .hasMessageContaining("already voided");
+    }
+
+    @Test
+    void voidingAnEventWithoutSiblingsOpensNoDiscrepancy() {
+        TaskId paid = book(event("paid", "paid:pay_1", 100).order("A"));
+
+        rig.stores().approvals(false).requestVoid(paid, OPERATOR, "forged");
+        bookDue();
+
+        assertThat(deliverAll()).isEmpty();
+        assertThat(discrepancies("unbooked-event")).isZero();
+    }
+
+    @Test
+    void anIgnoredEventThatIsHeldWaitsForAnOperatorIfItMovesMoney() {
+        var routing = new EventRouting(
+                new EventRouting.Subscription("orders", new EventSelector(List.of("other")), false, false),
+                List.of(),
+                true,
+                List.of());
+        List<NewTask> held = Stream.of(
+                        event("1", "paid:pay_1", 100).order("A"),
+                        event("2", "authorised:q", 5).ids("q"),
+                        event("3", "paid:t", 7).ids("t").mode(PaymentFacts.Mode.TEST))
+                .map(event -> task(event, routing).held("too old"))
+                .toList();
+        intake.insert(held, 0, LEASE);
+        bookDue();
+        assertThat(held)
+                .extracting(task -> rig.row(task.id()).status())
+                .containsExactly(TaskStatus.PENDING, TaskStatus.COMPENSATED, TaskStatus.COMPENSATED);
+        assertThat(rig.stores().ledger().ofOrder("A")).isEmpty();
+
+        rig.stores()
+                .approvals(false)
+                .requestRelease(List.of(rig.row(held.getFirst().id())), OPERATOR, "confirmed");
+        bookDue();
+
+        assertThat(deliverAll()).isEmpty();
+        assertThat(rig.stores().ledger().ofOrder("A"))
+                .extracting(LedgerRow::delivery)
+                .containsExactly(LedgerRow.Delivery.IGNORED);
+    }
+
+    @Test
+    void bookingDoesNotMakeARowLonger() {
+        String lengths =
+                "SELECT SUM(LENGTH(padding) + LENGTH(biz_id) + COALESCE(LENGTH(effect_key), 0) + IF(effect_of IS NULL,"
+                        + " 0, 8)) FROM async_task WHERE id = ";
+        List<NewTask> tasks = checkout("6f1c2a9e-5b7d-4c38-9e21-0a4d8b3f7c55");
+        List<Long> before = tasks.stream()
+                .map(task -> rig.number(lengths + task.id().value()))
+                .toList();
+
+        payments.book(tasks.stream().map(NewTask::id).toList());
+
+        for (int i = 0; i < tasks.size(); i++) {
+            assertThat(rig.number(lengths + tasks.get(i).id().value())).isLessThanOrEqualTo(before.get(i));
+        }
+        assertThat(deliverAll()).hasSize(1);
     }
 
     @Test
@@ -227,10 +312,7 @@ class BookingTest {
     /** The rows are those of version 0.2.0: flags 9 are tracked and booked, 265 adds a running total. */
     @Test
     void bookingWaitsForOlderNodesAndThenContinuesFromTheirTasks() {
-        rig.execute("""
-            INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
-            VALUES (7, 1, 'old', '0.2.0', '', 0, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE)
-            """);
+        rig.execute(OLDER_NODE);
         rig.execute("""
             INSERT INTO async_task (id, source, endpoint, route, event_id, provider_txn_id, biz_id, amount_minor, currency, effect_key,
                                     status, lease_epoch, attempts, payment_flags, payment_facts)
@@ -251,6 +333,38 @@ class BookingTest {
         assertThat(payments.enterHistory()).isEqualTo(LedgerState.COMPLETE);
         assertThat(deliverAll()).isEmpty();
         assertThat(rig.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(75);
+    }
+
+    /** Earlier versions insert an event with its effect key, and take a collision to mean that it is booked already. */
+    @Test
+    void aRollbackByTheManualBooksNothingTwice() throws IOException {
+        String unbooked = Files.readString(Path.of("../docs/en/upgrade.md"))
+                .replaceFirst("(?s).*`SELECT id, wait_reason (FROM [^`]+)`.*", "SELECT COUNT(*) $1");
+        String earlierVersion = """
+            INSERT INTO async_task (id, source, endpoint, route, event_id, provider_txn_id, biz_id, amount_minor, currency, effect_key,
+                                    status, lease_epoch, attempts, payment_flags, payment_facts)
+            VALUES (%d, 'shop', 'e', 'orders', '%s', 'pay_1', 'A', %d, 'EUR', '%s', 2, 1, 1, 9, 'id: pay_1\\n')
+                ON DUPLICATE KEY UPDATE id = id
+            """;
+        store(event("intent", "paid:pay_1", 100).order("A"));
+        assertThat(rig.number(unbooked)).isOne();
+        rig.advance(Duration.ofSeconds(5));
+        bookDue();
+        assertThat(rig.number(unbooked)).isZero();
+        assertThat(deliverAll()).containsExactly("100 on A");
+        assertThat(payments.enterHistory()).isEqualTo(LedgerState.COMPLETE);
+
+        rig.execute(OLDER_NODE);
+        rig.execute(earlierVersion.formatted(rig.ids().next().value(), "charge", 100, "shop:paid:pay_1"));
+        rig.execute(earlierVersion.formatted(rig.ids().next().value(), "refund", 10, "shop:refunded:1"));
+        assertThat(rig.number("SELECT COUNT(*) FROM async_task WHERE event_id = 'charge'"))
+                .isZero();
+
+        rig.advance(Duration.ofMinutes(2));
+        assertThat(payments.enterHistory()).isEqualTo(LedgerState.COMPLETE);
+        assertThat(rig.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(90);
+        book(event("refund-again", "refunded:1", 10));
+        assertThat(deliverAll()).isEmpty();
     }
 
     @Test
@@ -277,12 +391,16 @@ class BookingTest {
     }
 
     private NewTask store(EventBuilder builder) {
+        NewTask task = task(builder, EventRouting.to("orders", false, false));
+        return ((Insertion.Unbooked) intake.insert(List.of(task), 0, LEASE).getFirst()).stored();
+    }
+
+    private NewTask task(EventBuilder builder, EventRouting routing) {
         PaymentEvent event = builder.build();
-        EventRouting.Routed routed = EventRouting.to("orders", false, false)
-                .route("shop", event, EventRouting.Origin.SINGLE)
-                .getFirst();
+        EventRouting.Routed routed =
+                routing.route("shop", event, EventRouting.Origin.SINGLE).getFirst();
         var request = new RawRequest("POST", "https", "", "/", List.of(), event.content(), "");
-        var task = new NewTask(
+        return new NewTask(
                 rig.ids().next(),
                 "shop",
                 "e",
@@ -293,7 +411,6 @@ class BookingTest {
                 request,
                 new NewTask.Start.Due(),
                 routed.payment());
-        return ((Insertion.Unbooked) intake.insert(List.of(task), 0, LEASE).getFirst()).stored();
     }
 
     private TaskId book(EventBuilder builder) {
