@@ -39,8 +39,11 @@ public final class ForwardingHandler implements Handler {
     /** A younger signature is forwarded as it is. */
     private static final Duration FRESH = Duration.ofMinutes(2);
 
-    /** Of a short window, half is left for the transfer and the receiver's clock. */
-    private static final int FRESH_PARTS_OF_WINDOW = 2;
+    /**
+     * The part of the provider's window that is left for the transfer and the receiver's clock. With a shorter window, such as the
+     * 5 s of Paddle's SDKs, every attempt is signed.
+     */
+    private static final Duration MARGIN = Duration.ofMinutes(3);
 
     /**
      * The endpoint that a task came from.
@@ -137,7 +140,7 @@ public final class ForwardingHandler implements Handler {
     /** A receiver that installed our public key may no longer have the provider's, so that key signs every attempt. */
     private static boolean needsSignature(Resigner.SignedTime time, Instant now) {
         Duration fresh = time.window()
-                .map(window -> window.dividedBy(FRESH_PARTS_OF_WINDOW))
+                .map(window -> window.minus(MARGIN))
                 .filter(part -> part.compareTo(FRESH) < 0)
                 .orElse(FRESH);
         return time.isPublicKey() || Duration.between(time.at(), now).compareTo(fresh) > 0;

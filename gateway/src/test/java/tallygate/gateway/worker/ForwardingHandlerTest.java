@@ -162,6 +162,19 @@ class ForwardingHandlerTest {
         assertThat(sent.getFirst().headers()).isEqualTo(received.headers());
     }
 
+    /** The windows are the defaults of stripe-node and of Paddle's Node SDK. */
+    @ParameterizedTest
+    @CsvSource({"stripe, 120, 180", "stripe, 121, 300", "paddle, 1, 5", "paddle, 2, 5"})
+    void theReceiverHasTimeLeftToVerify(String name, int ageSeconds, int secondsLeft) throws InterruptedException {
+        BoundProvider provider = bind(name, Map.of("secrets", new Credentials.Value.Text(OLD)));
+
+        deliver(provider, webhook(provider), Duration.ofSeconds(ageSeconds));
+
+        Duration deadline = Duration.ofSeconds(ageSeconds + secondsLeft);
+        assertThat(accepts(provider, sent.getFirst(), deadline)).isTrue();
+        assertThat(accepts(provider, sent.getFirst(), deadline.plusSeconds(1))).isFalse();
+    }
+
     @Test
     void duringARotationBothSecretsSignAndOtherVersionsAreDropped() throws InterruptedException {
         RawRequest received = webhook(stripe(OLD));
