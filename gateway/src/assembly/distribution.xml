@@ -25,7 +25,7 @@
     <fileSet>
       <directory>src/distribution</directory>
       <outputDirectory>.</outputDirectory>
-      <includes><include>Dockerfile</include><include>lib/**</include></includes>
+      <includes><include>lib/**</include></includes>
     </fileSet>
     <fileSet>
       <directory>${project.build.directory}/licences</directory>
@@ -53,13 +53,19 @@
         <include>*.yaml</include>
         <include>deploy/**</include>
       </includes>
-      <excludes><exclude>deploy/*.md</exclude></excludes>
+      <excludes>
+        <exclude>deploy/*.md</exclude>
+        <exclude>deploy/compose/secrets/**</exclude>
+        <exclude>deploy/compose/tls/**</exclude>
+      </excludes>
     </fileSet>
     <fileSet>
       <directory>..</directory>
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
+        <include>Dockerfile</include>
+        <include>.dockerignore</include>
       </includes>
     </fileSet>
   </fileSets>

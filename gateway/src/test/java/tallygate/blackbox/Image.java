@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.Map;
 import tallygate.deploy.Deployment;
 import tallygate.deploy.Dockerfile;
-import tallygate.house.Repository;
 
-/** The tree that the Dockerfile makes, by its own steps; the distribution that was packaged stands for its build with Maven. */
+/** The file tree that results from replaying the Dockerfile's steps on the packaged distribution. */
 final class Image {
     private static final Path SCRIPT =
             Path.of("src/test/resources/image-run.sh").toAbsolutePath();
@@ -28,7 +27,7 @@ final class Image {
     }
 
     static Image build(Path folder) throws IOException {
-        Dockerfile file = Dockerfile.read(Repository.text(Path.of("Dockerfile")));
+        Dockerfile file = Dockerfile.read(Files.readString(Path.of("target/tallygate/Dockerfile")));
         assertThat(file.stages()).hasSize(2);
         buildStage(folder, file.stages().getFirst().all("RUN"));
         Image image = new Image(folder, file.stages().getLast());
@@ -37,18 +36,11 @@ final class Image {
     }
 
     private static void buildStage(Path folder, List<String> steps) throws IOException {
-        assertThat(steps).hasSize(3);
-        assertThat(steps.get(0)).startsWith("apt-get update && apt-get install -y --no-install-recommends maven");
-        assertThat(steps.get(1)).isEqualTo("mvn -B -ntp -Prelease -DskipTests package");
-        Path made = Files.createDirectories(folder.resolve("src/gateway/target"));
-        // Linked, not copied: what the step removes here stays where it was made.
-        sh(folder, "cp -al '" + Path.of("target/tallygate").toAbsolutePath() + "' '" + made + "'");
-        assertThat(steps.get(2)).startsWith("jlink ");
-        sh(
-                folder.resolve("src"),
-                Path.of(System.getProperty("java.home"), "bin")
-                        + "/"
-                        + steps.get(2).replace("/jre", folder.resolve("jre") + ""));
+        sh(folder, "cp -r '" + Path.of("target/tallygate").toAbsolutePath() + "' src");
+        String path = "PATH=" + Path.of(System.getProperty("java.home"), "bin") + ":$PATH; ";
+        for (String step : steps) {
+            sh(folder.resolve("src"), path + step.replaceAll("/(jre|dist)\\b", folder + "$0"));
+        }
     }
 
     private void lastStage() throws IOException {

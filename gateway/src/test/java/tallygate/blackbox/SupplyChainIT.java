@@ -125,6 +125,18 @@ class SupplyChainIT {
     }
 
     @Test
+    void theBundledServerComesWithItsLicenceAndTheSourceOfferForItsVersion() throws IOException {
+        String jar = jars("lib/embedded").values().iterator().next();
+        String version = jar.replaceFirst(".*-([0-9.]+)\\.jar", "$1");
+        assertThat(DISTRIBUTION.resolve("lib/embedded/COPYING"))
+                .content()
+                .contains("GNU GENERAL PUBLIC LICENSE", "Version 2, June 1991", "END OF TERMS AND CONDITIONS");
+        assertThat(DISTRIBUTION.resolve("lib/embedded/README.txt"))
+                .content()
+                .contains("Written offer", "/source/mariadb-" + version + ".tar.gz");
+    }
+
+    @Test
     void theListsAreTheSameInEveryBuild() throws IOException {
         assertThat(bom("sbom").has("serialNumber")).isFalse();
         assertThat(bom("sbom").path("metadata").has("timestamp")).isFalse();
