@@ -134,6 +134,16 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The packaged tests start the program hundreds of times, and an AOT cache makes each start cheaper. They also pass without it. -->
+            <id>record-start</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <skip>${integration.skip}</skip>
+              <target><exec executable="${project.build.directory}/tallygate/bin/tallygate" failifexecutionfails="false" output="${project.build.directory}/record-start.log"><arg value="record-start"/></exec></target>
+            </configuration>
+          </execution>
+          <execution>
             <id>clear-skipped-tests</id>
             <phase>process-test-classes</phase>
             <goals><goal>run</goal></goals>

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import tallygate.gateway.embedded.TestServers;
 import tallygate.house.TestPorts;
 
 /**
@@ -64,6 +65,9 @@ public final class RunningGateway implements AutoCloseable {
         this.errors = errors;
         this.through = List.copyOf(through);
         write(rest);
+        if (!rest.contains("jdbc:")) {
+            TestServers.linkPrograms(folder.resolve("data"));
+        }
         process = start();
     }
 

@@ -6,7 +6,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Assumptions;
@@ -21,6 +23,7 @@ import tallygate.gateway.mysql.jdbc.DatabaseSettings;
  */
 public final class TestDatabases {
     private static final AtomicInteger made = new AtomicInteger();
+    private static final Map<String, SchemaTemplate> TEMPLATES = new HashMap<>();
     public static final String NO_MYSQL = "MySQL is not installed";
     private static final String PREFIX = "tallygate_t";
     /** It ended by itself after it was listed. */
@@ -134,7 +137,7 @@ public final class TestDatabases {
                 .map(server -> {
                     String user = System.getProperty("tallygate.test.user", "root");
                     String password = System.getProperty("tallygate.test.password", "");
-                    return fresh(server, user, password, user, password);
+                    return migrated(empty(server, user, password, user, password));
                 });
     }
 
@@ -152,10 +155,25 @@ public final class TestDatabases {
 
     private static TestDatabase fresh(ServerAddress address) {
         String server = "jdbc:mysql://127.0.0.1:" + address.port();
-        return fresh(server, address.user(), address.password(), "root", "root");
+        TestDatabase database = empty(server, address.user(), address.password(), "root", "root");
+        try {
+            template(server, address).copyTo(database);
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot copy the schema on " + server, e);
+        }
+        return database;
     }
 
-    private static TestDatabase fresh(String server, String user, String password, String root, String rootPassword) {
+    private static synchronized SchemaTemplate template(String server, ServerAddress address) throws SQLException {
+        SchemaTemplate template = TEMPLATES.get(server);
+        if (template == null) {
+            template = new SchemaTemplate(migrated(empty(server, address.user(), address.password(), "root", "root")));
+            TEMPLATES.put(server, template);
+        }
+        return template;
+    }
+
+    private static TestDatabase empty(String server, String user, String password, String root, String rootPassword) {
         String name = "%s_%d_%d".formatted(PREFIX, ProcessHandle.current().pid(), made.incrementAndGet());
         try (Connection connection = DriverManager.getConnection(server + "/", user, password);
                 Statement statement = connection.createStatement()) {
@@ -163,8 +181,10 @@ public final class TestDatabases {
         } catch (SQLException e) {
             throw new IllegalStateException("cannot make a test database on " + server, e);
         }
-        TestDatabase database =
-                new TestDatabase(settings(server, name, user, password), settings(server, name, root, rootPassword));
+        return new TestDatabase(settings(server, name, user, password), settings(server, name, root, rootPassword));
+    }
+
+    private static TestDatabase migrated(TestDatabase database) {
         try (MySqlStores stores = database.open()) {
             stores.migrate();
         }
