@@ -22,10 +22,11 @@ final class PayPalVocabulary {
         ID("Transaction ID|Transaktionscode|Numéro de transaction|Codice transazione|Transactiereferentie|Id. de"
                 + " transacción"),
         REFERENCE("Reference Txn ID|Zugehöriger Transaktionscode|Numéro de la transaction de référence|Codice"
-                + " transazione di riferimento|Id. de transacción de referencia|Id. de referencia de trans."),
-        CUSTOM("Custom Number|Zollnummer|Numéro de client|Numero personalizzato|Aangepast nummer|Número personalizado"),
+                + " transazione di riferimento|Id. de referencia de la transacción|Id. de referencia de trans."),
+        CUSTOM("Custom Number|Zollnummer|Numéro de client|Numero personalizzato|Número personalizado"),
         INVOICE("Invoice Number|Invoice ID|Rechnungsnummer|Numéro de facture|N° ordine"
-                + " commerciante|Factuurnummer|Factuurreferentie|Número de factura"),
+                + " commerciante|Factuurnummer|Factuurreferentie|N. fattura pro-forma|Id. de factura|N.° de"
+                + " formato de pago"),
         IMPACT("Balance Impact|Auswirkung auf Guthaben|Impact sur le solde|Impatto sul saldo|Effect op"
                 + " saldo|Repercusiones en el saldo"),
         CODE("Transaction Event Code|Transaktionsereigniscode");
@@ -53,7 +54,10 @@ final class PayPalVocabulary {
         }
     }
 
-    /** Normalised type names by event code. The first match wins. */
+    /**
+     * Normalised type names by event code. The first match wins. PayPal publishes only the English names; the others are those of
+     * real downloads. A missing name makes its row not understood, which keeps the day open.
+     */
     private static final List<Type> TYPES = List.of(
             new Type(
                     "T0002",
@@ -64,15 +68,16 @@ final class PayPalVocabulary {
                     "pagamento(abbonamento|preautorizzato.*)",
                     "abonnementsbetaling",
                     "voorafgoedgekeurdebetaling.*",
-                    "pago(desuscripción|preaprobado.*)"),
+                    "pago(desuscripción|.*billpay.*)"),
             new Type(
                     "T0000",
                     "(general|website|expresscheckout|mobile|donation|directcreditcard|virtualterminal|ebayauction|masspay)payment",
                     "(allgemeine|website-|(paypal)?express-|handy|spenden)zahlung",
-                    "paiement(expresscheckout|standard|général|dedon|mobile|sursitemarchand|dcc)",
-                    "pagamento(expresscheckout|generico|dacellulare|susitoweb)",
-                    "(expresscheckout-|algemene|website|mobiele)betaling",
-                    "pago(exprés|general|estándar|ensitioweb|móvil)"),
+                    "paiement(expresscheckout|standard|général|dedon|sursitemarchand|dcc)",
+                    "pagamento(expresscheckout|generico|dacellulare|sul?sitoweb)",
+                    "(expresscheckout-?|algemene|website)betaling",
+                    "betalingebay-veiling",
+                    "pago(conpagos?exprés|móvil|dedonación)"),
             new Type("T0100", ".*(fee|feereversal|feerefund|gebühr)"),
             new Type(
                     "T0200",
@@ -84,13 +89,15 @@ final class PayPalVocabulary {
                     "bankdeposittoppaccount",
                     "general(credit)?card(deposit|withdrawal)",
                     "bankgutschriftaufpaypal-konto",
-                    "überweisungalszahlungsquelle",
-                    "allgemeinegutschriftaufkreditkarte",
+                    "(ach-)?überweisungalszahlungsquelle.*",
+                    "allgemeine(gutschriftauf|abbuchungvon)kreditkarte",
                     "approvisionnement.*",
                     "virementbancairesurlecomptepaypal",
                     "bonificobancariosulcontopaypal",
+                    "(versamento|prelievo)genericoconcarta",
                     "bankstorting.*",
-                    "algemenekaartstorting",
+                    "algemene(kaartstorting|creditcard(storting|opname))",
+                    "creditcardstorting.*",
                     "depósitobancario.*"),
             new Type(
                     "T0400",
@@ -98,35 +105,34 @@ final class PayPalVocabulary {
                     "auto-sweep",
                     "allgemeineabbuchung.*",
                     "vonnutzereingeleiteteabbuchung",
-                    "retrait(initié|standard).*",
+                    "retraitinitié.*",
                     "virementstandard",
                     "trasferimentoavviatodall.utente",
-                    "prelievogenerico",
                     "algemeneopname",
-                    "retirada(general|iniciada).*"),
-            new Type("T1106", "paymentreversal"),
+                    "retiradainiciada.*",
+                    "retirogeneralacuentabancaria"),
+            new Type("T1106", "paymentreversal", "stornopagamento", "terugboekingbetaling"),
             new Type(
                     "T1107",
                     "(payment)?refund",
                     "rückzahlung",
-                    "remboursement(depaiement)?",
+                    "remboursementdepaiement",
                     "rimborso(dipagamento)?",
                     "terugbetaling",
-                    "reembolso(del?pago)?"),
-            new Type("T1201", "chargeback(reversal)?", "rückbuchung", "rétrofacturation", "contracargo"),
+                    "reembolso(depago)?"),
+            new Type("T1201", "chargeback(reversal)?"),
             new Type(
                     "T1300",
                     "(general|voidof)authori[sz]ation",
-                    "allgemeineautorisierung",
+                    "(allgemeine|stornierungder)autorisierung",
                     "order",
                     "shoppingcartitem",
-                    "warenkorbartikel",
                     "(invoice|request)(sent|received)",
                     "autorisationstandard",
                     "annulationd.autorisation",
                     "autorizzazionegenerica",
-                    "algemeneautorisatie",
-                    "autorizacióngeneral"),
+                    "autorizacióngeneral",
+                    "desprovistodeautorización"),
             new Type(
                     "T2100",
                     "(payment|paymentreview|reserve|general)(hold|release|holdrelease)",
@@ -140,8 +146,10 @@ final class PayPalVocabulary {
                     "annulationde(la)?suspension.*",
                     "déblocagedepaiement",
                     "soldesuspendu.*",
-                    "bloccosusaldo.*",
-                    "retención.*"));
+                    "(stornodi)?blocco(susaldo|conto|generico).*",
+                    "geblokkeerdsaldo.*",
+                    "annuleringvanblokkering.*",
+                    "(cancelaciónde)?retención.*"));
 
     private PayPalVocabulary() {}
 

@@ -1,9 +1,12 @@
 package tallygate.gateway.reconcile.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.config.text.Language;
 
 /** The exports of Square, Mollie and Razorpay, Stripe's payout export and PayPal's translated downloads. */
@@ -75,6 +78,30 @@ class SettlementExportsTest {
             Date;Heure;Fuseau horaire;Type;État;Devise;Avant commission;Commission;Net;Numéro de transaction
             02.05.2026;10:02:11;Europe/Paris;Paiement Express Checkout;Terminé;EUR;12,00;-0,77;11,23;T1
             """)).containsExactly("pay 12.00 EUR 11.23  [paid:T1]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Pago con Pago exprés                 |  12.00 | PAY
+        Express Checkout betaling            |  12.00 | PAY
+        Express Checkout-betaling            |  12.00 | PAY
+        Terugboeking betaling                | -12.00 | REVERSED
+        Reembolso de pago                    | -12.00 | REFUND
+        Retirada iniciada por el usuario     | -12.00 | PAYOUT
+        Allgemeine Abbuchung von Kreditkarte | -12.00 | OTHER
+        Prelievo generico con carta          | -12.00 | OTHER
+        Storno di blocco generico            |  12.00 | OTHER
+        Un tipo nuevo                        |  12.00 | UNKNOWN
+        """)
+    void classifiesPayPalsTranslatedTypes(String type, String gross, RowKind kind) {
+        String file = """
+            Fecha,Hora,Zona horaria,Descripción,Divisa,Bruto ,Id. de transacción,Id. de factura
+            2026-05-02,11:44:49,Europe/Berlin,%s,EUR,%s,T1,A-1
+            """.formatted(type, gross);
+
+        assertThat(Read.rows(new StatementFormat.PayPal(), file, Read.expected("2026-05-02")))
+                .extracting(StatementRow::kind, row -> row.ids().order())
+                .containsExactly(tuple(kind, "A-1"));
     }
 
     @Test
