@@ -4,7 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.admin.ApiTest.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,10 +23,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.reconcile.statement.StatementLimits;
+import tallygate.gateway.reconcile.statement.StatementReader;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.Header;
 
@@ -34,10 +47,6 @@ class ApiResponsesTest {
     private static final Set<String> OF_ANOTHER_KIND = Set.of("/api/v1/openapi.json", "/api/v1/reload");
 
     private static final Set<String> WITHOUT_OBJECT = new TreeSet<>(List.of(
-            "/api/v1/books/{account}",
-            "/api/v1/books/{account}/export",
-            "/api/v1/certificates",
-            "/api/v1/discrepancies/{id}",
             "/api/v1/endpoints/{endpoint}/keys/{key}/signed",
             "/api/v1/orders/totals",
             "/api/v1/rejected/{id}",
@@ -45,13 +54,21 @@ class ApiResponsesTest {
             "/api/v1/replay",
             "/api/v1/sagas/{sagaId}",
             "/api/v1/statement-jobs/{job}",
-            "/api/v1/statements",
             "/api/v1/tasks/{id}/probe"));
+
+    private static final String STATEMENT = """
+        balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,automatic_payout_id
+        txn_1,2026-05-02 09:00:12,eur,20.00,0.85,19.15,charge,ch_1,po_1
+        txn_2,2026-05-02 10:00:00,eur,-19.15,0.00,-19.15,payout,po_1,
+        """;
 
     private static final String NOBODY = "999999999";
     private static final String WHY = "{\"reason\":\"a test\"}";
 
-    private final AdminRig rig = new AdminRig();
+    @TempDir
+    private static Path folder;
+
+    private final AdminRig rig = new AdminRig("statements: { stripe-eu: { format: stripe } }\n");
     private final JsonNode document = json(rig.send("GET", "/api/v1/openapi.json", ""));
     private final SchemaCheck shapes = new SchemaCheck(document);
     private final List<String> ids = new ArrayList<>(List.of(NOBODY));
@@ -71,12 +88,39 @@ class ApiResponsesTest {
                 failed.value());
         rig.api("POST", "/api/v1/jobs", "{\"all\":true}");
         rig.api("POST", "/api/v1/tasks/" + done + "/force", WHY);
+        reconcileADay();
         rig.token("ci", Permission.READ, "30");
         rig.signIn("vera", Role.VIEWER);
         ids.addAll(List.of(failed.toString(), done.toString()));
-        for (String table : List.of("callback_conflict", "bulk_job", "approval", "api_token")) {
+        for (String table : List.of("callback_conflict", "bulk_job", "approval", "api_token", "discrepancy")) {
             ids.addAll(rig.column("SELECT MAX(id) FROM " + table));
         }
+    }
+
+    private void reconcileADay() {
+        Account account = new Account(
+                "stripe-eu",
+                new StatementFormat.Stripe(),
+                ZoneOffset.UTC,
+                Set.of(),
+                new Account.Rules("", 3, Account.RecoveryMode.NEVER, 0),
+                List.of(new Account.Target("shop-stripe", "stripe", "orders", false, false)));
+        try {
+            Path file = Files.writeString(folder.resolve("may.csv"), STATEMENT);
+            new StatementImport(
+                            rig.stores().statements(),
+                            new StatementReader(StatementLimits.standard()),
+                            Clock.systemUTC())
+                    .importFile(
+                            account,
+                            new StatementImport.Request(file, LocalDate.parse("2026-05-02"), "", "test"),
+                            false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        assertThat(rig.api("POST", "/api/v1/statements/stripe-eu/2026-05-02/run", "{}")
+                        .status())
+                .isEqualTo(200);
     }
 
     @AfterAll
@@ -87,9 +131,17 @@ class ApiResponsesTest {
     private static String filled(String pattern, String id) {
         return pattern.replace("{endpoint}", "shop-stripe")
                 .replace("{route}", "orders")
+                .replace("{account}", id.equals(NOBODY) ? "nobody" : "stripe-eu")
                 .replace("{key}", "secret-1")
                 .replace("{name}", id.equals(NOBODY) ? "nobody" : "vera")
                 .replaceAll("\\{[^}]*}", id);
+    }
+
+    private static String period(AdminRoute route) {
+        if (route.pattern().startsWith("/api/v1/books/")) {
+            return "?month=2026-05";
+        }
+        return Set.of("/api/v1/statements", "/api/v1/certificates").contains(route.pattern()) ? "?day=2026-05-02" : "";
     }
 
     /** @return the status */
@@ -146,8 +198,9 @@ class ApiResponsesTest {
         Set<String> unseen = new TreeSet<>();
         for (AdminRoute route : routes(false)) {
             Set<Integer> seen = new TreeSet<>();
-            for (String target : new TreeSet<>(
-                    ids.stream().map(id -> filled(route.pattern(), id)).toList())) {
+            for (String target : new TreeSet<>(ids.stream()
+                    .map(id -> filled(route.pattern(), id) + period(route))
+                    .toList())) {
                 rig.advanceClock(Duration.ofSeconds(1)); // refills the rate limit
                 seen.add(checked(route, target, rig.get(target), wrong));
             }

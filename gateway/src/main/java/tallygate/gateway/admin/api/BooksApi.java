@@ -141,7 +141,8 @@ public final class BooksApi {
                         .query("format", "xlsx, or csv for a zip of the sheets; default xlsx")
                         .query(
                                 "sheet",
-                                "only this one: summary, entries, statement, fees, payouts, discrepancies or days"),
+                                "only this one: summary, entries, statement, fees, payouts, discrepancies or days")
+                        .responseType(AdminRoute.Workbook.class),
                 AdminRoute.post(
                                 "/api/v1/books/{account}/payouts/{payout}",
                                 Permission.RECONCILE,

@@ -23,6 +23,9 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
     /** The response type of a route that streams {@code text/csv}. */
     public record Csv() {}
 
+    /** The response type of a route that streams a workbook, one of its sheets as CSV, or a zip of them. */
+    public record Workbook() {}
+
     /** Handles a request; may block. */
     @FunctionalInterface
     public interface Action {

@@ -160,19 +160,29 @@ public final class OpenApi {
         done.put("description", "done");
         route.doc()
                 .responseType()
-                .ifPresent(type -> done.put(
-                        "content",
-                        type == AdminRoute.Csv.class
-                                ? content("text/csv", Map.of("type", "string"))
-                                : content(
-                                        "application/json",
-                                        route.doc().isList() ? page(schemas.of(type)) : schemas.of(type))));
+                .ifPresent(type ->
+                        done.put("content", responseContent(type, route.doc().isList())));
         responses.put("2XX", done);
         Map<String, Object> problem = new LinkedHashMap<>();
         problem.put("description", "Error");
         problem.put("content", content("application/problem+json", schemas.of(Problem.class)));
         responses.put("default", problem);
         return responses;
+    }
+
+    private Map<String, Object> responseContent(Class<?> type, boolean isList) {
+        Map<String, Object> csv = content("text/csv", Map.of("type", "string"));
+        if (type == AdminRoute.Csv.class) {
+            return csv;
+        }
+        if (type == AdminRoute.Workbook.class) {
+            Map<String, Object> file = Map.of("type", "string", "format", "binary");
+            Map<String, Object> formats = new TreeMap<>(csv);
+            formats.putAll(content("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", file));
+            formats.putAll(content("application/zip", file));
+            return formats;
+        }
+        return content("application/json", isList ? page(schemas.of(type)) : schemas.of(type));
     }
 
     private static Map<String, Object> page(Map<String, Object> item) {

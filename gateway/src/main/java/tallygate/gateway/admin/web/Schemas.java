@@ -1,5 +1,6 @@
 package tallygate.gateway.admin.web;
 
+import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -104,8 +105,11 @@ final class Schemas {
             Map<String, Object> properties = new LinkedHashMap<>();
             List<String> required = new ArrayList<>();
             for (RecordComponent component : c.getRecordComponents()) {
+                // A raw value is text in Java, but any JSON in the response.
+                boolean isRaw = component.getAccessor().isAnnotationPresent(JsonRawValue.class);
                 properties.put(
-                        component.getName(), annotated(name, component.getName(), of(component.getGenericType())));
+                        component.getName(),
+                        annotated(name, component.getName(), isRaw ? Map.of() : of(component.getGenericType())));
                 if (!component.getType().getName().startsWith("java.util.Optional")) {
                     required.add(component.getName());
                 }
