@@ -7,7 +7,12 @@ ALTER TABLE statement_row
   ADD COLUMN movement       VARBINARY(255) NOT NULL DEFAULT '' COMMENT 'the id that all reports of the provider give this movement',
   ADD COLUMN disputed_minor BIGINT         NOT NULL DEFAULT 0 COMMENT 'the total charged back so far, if the row of a payment states it',
   ADD COLUMN is_recurring   TINYINT        NOT NULL DEFAULT 0,
-  ADD COLUMN balance_minor  BIGINT         NULL COMMENT 'the balance after the row';
+  ADD COLUMN balance_minor  BIGINT         NULL COMMENT 'the balance after the row',
+  ADD COLUMN booked_minor    BIGINT        NULL COMMENT 'what the last run found booked and delivered for the row',
+  ADD COLUMN booked_currency VARCHAR(16)   NULL COMMENT 'empty: nothing';
+
+ALTER TABLE statement_pool
+  ADD COLUMN effect BLOB NULL COMMENT 'the effect key without the account, which outlives the task';
 
 -- The rows of a file in groups, so that months and payouts are summed without reading them again.
 CREATE TABLE statement_total (

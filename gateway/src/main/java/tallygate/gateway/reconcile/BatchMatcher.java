@@ -57,6 +57,9 @@ final class BatchMatcher {
         Map<String, LocalPayment> byEffect = new HashMap<>(store.byEffects(account.source(), effects));
         List<String> formerNames = account.formerNames();
         formerNames.forEach(former -> store.byEffects(former, effects).forEach(byEffect::putIfAbsent));
+        Map<String, LocalPayment> voided = new HashMap<>(byEffect);
+        voided.values().removeIf(local -> !local.isVoided());
+        byEffect.values().removeIf(LocalPayment::isVoided);
         Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch, byEffect);
         Map<String, ShopOrder> reported = shop.find(orders);
         Map<String, OrderStore.Elsewhere> elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
@@ -67,7 +70,7 @@ final class BatchMatcher {
         for (int i = 0; i < batch.size(); i++) {
             StoredStatementRow stored = batch.get(i);
             RowMatcher.Context known = new RowMatcher.Context(
-                    byEffect, byOrder, related.get(i), reported, elsewhere, links.link(stored, related.get(i)));
+                    byEffect, voided, byOrder, related.get(i), reported, elsewhere, links.link(stored, related.get(i)));
             boolean isWaived = stored.row().kind().isNotUnderstood()
                     && account.options().isNonPayment(stored.row().status());
             // Batches always settle days later, so their rows are never late.

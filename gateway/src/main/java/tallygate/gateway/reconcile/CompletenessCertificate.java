@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -45,8 +46,9 @@ public record CompletenessCertificate(
      * What a run knows about a day besides its totals.
      *
      * @param unlisted booked movements that no statement lists
+     * @param unlistedSums the delivered payments and refunds among them
      */
-    record Outstanding(boolean hasEnded, long unlisted, long openDiscrepancies) {}
+    record Outstanding(boolean hasEnded, long unlisted, List<DayTotals.Booked> unlistedSums, long openDiscrepancies) {}
 
     /** Why the day is not complete, from a certificate's JSON. Older certificates have only English text. */
     public static List<Sentence> reasons(JsonNode certificate) {
@@ -77,7 +79,7 @@ public record CompletenessCertificate(
                 .put("from", account.day(day).from().toString())
                 .put("to", account.day(day).to().toString());
         counts(root.putObject("events"), own);
-        sums(root.putArray("sums"), totals);
+        sums(root.putArray("sums"), totals, outstanding);
         statement(root.putObject("statement"), totals);
         List<Sentence> open = open(own, totals, outstanding);
         ArrayNode english = root.putArray("incompleteBecause");
@@ -109,20 +111,13 @@ public record CompletenessCertificate(
     }
 
     /** Sums cover the whole account, as its statement does. */
-    private static void sums(ArrayNode to, DayTotals totals) {
+    private static void sums(ArrayNode to, DayTotals totals, Outstanding outstanding) {
         Map<String, long[]> byKind = new TreeMap<>();
-        for (DayTotals.TaskTotal total : totals.tasks()) {
-            String kind = kind(total.kind());
-            boolean isCarriedOut = total.state().equals("done") || total.state().equals("compensated");
-            if (!kind.isEmpty() && !total.isLinked() && isCarriedOut) {
-                byKind.computeIfAbsent(kind + " " + total.currency(), _ -> new long[2])[0] += total.sumMinor();
-            }
-        }
-        // A task counts on the day whose statement lists it, which may differ from its callback's day.
-        for (DayTotals.Shifted shifted : totals.shifted()) {
-            byKind.computeIfAbsent(shifted.kind() + " " + shifted.currency(), _ -> new long[2])[0] +=
-                    shifted.sumMinor();
-        }
+        // A booking counts on the day whose statement lists it, and on its own day while none does.
+        Stream.concat(totals.listed().stream(), outstanding.unlistedSums().stream())
+                .forEach(booked ->
+                        byKind.computeIfAbsent(booked.kind().label() + " " + booked.currency(), _ -> new long[2])[0] +=
+                                booked.sumMinor());
         for (DayTotals.RowTotal total : totals.rows()) {
             if (total.kind() == RowKind.NOT_CAPTURED && !EXCLUDED_FROM_SUMS.contains(total.result())) {
                 byKind.computeIfAbsent("pay " + total.currency(), _ -> new long[2])[1] -= total.sumMinor();
@@ -138,15 +133,6 @@ public record CompletenessCertificate(
                 .put("oursMinor", sums[0])
                 .put("theirsMinor", sums[1])
                 .put("differenceMinor", sums[0] - sums[1]));
-    }
-
-    /** Maps an effect kind to a row kind. An authorisation moves no money. */
-    private static String kind(String effect) {
-        return switch (effect) {
-            case "paid", "captured" -> "pay";
-            case "refunded" -> "refund";
-            default -> "";
-        };
     }
 
     private static void statement(ObjectNode to, DayTotals totals) {
@@ -188,7 +174,7 @@ public record CompletenessCertificate(
             }
         }
         ArrayNode sums = MAPPER.createArrayNode();
-        sums(sums, totals);
+        sums(sums, totals, outstanding);
         for (JsonNode sum : sums) {
             String currency = sum.path("currency").asText();
             if (sum.path("differenceMinor").asLong() != 0) {

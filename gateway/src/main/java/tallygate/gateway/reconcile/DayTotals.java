@@ -9,42 +9,33 @@ import tallygate.gateway.reconcile.statement.RowKind;
 /**
  * The totals of one account and day.
  *
- * @param shifted corrections to the task sums, so that each task counts on the day whose statement lists it
+ * @param listed what is booked and delivered for the day's rows, on whichever day it was booked
  * @param unfinished names of files whose import has not ended
  * @param isCovered a statement shows the whole day
  */
 public record DayTotals(
         List<TaskTotal> tasks,
         List<RowTotal> rows,
-        List<Shifted> shifted,
+        List<Booked> listed,
         List<RowAccounting> files,
         List<String> unfinished,
         boolean isCovered) {
     public DayTotals {
         tasks = List.copyOf(tasks);
         rows = List.copyOf(rows);
-        shifted = List.copyOf(shifted);
+        listed = List.copyOf(listed);
     }
 
     /**
      * A group of tasks.
      *
-     * @param kind the effect kind; empty for events without an effect
      * @param state done, compensated, failed, parked or open
      * @param isLinked another task carries their effect
      */
-    public record TaskTotal(
-            String endpoint,
-            String kind,
-            String currency,
-            String state,
-            boolean isLinked,
-            boolean isRecovered,
-            long count,
-            long sumMinor) {}
+    public record TaskTotal(String endpoint, String state, boolean isLinked, boolean isRecovered, long count) {}
 
-    /** @param kind {@code pay} or {@code refund} */
-    public record Shifted(String kind, String currency, long sumMinor) {}
+    /** A sum of bookings, with the kind of row that lists them. */
+    public record Booked(RowKind kind, String currency, long sumMinor) {}
 
     /** A group of statement rows. */
     public record RowTotal(RowKind kind, String currency, String result, long count, long sumMinor) {

@@ -1,16 +1,21 @@
 package tallygate.gateway.reconcile;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.WaitReason;
 
 /**
- * The fields of a task that matching needs.
+ * What the gateway has booked for one effect, or a task without an effect.
  *
+ * @param id the task by which statement rows remember it; that task may have expired
+ * @param endpoint empty once the task has expired
  * @param effect the effect key without the account; may be empty
+ * @param status of its delivery
+ * @param isVoided the ledger has taken the effect back, or an operator has voided its event
  */
 public record LocalPayment(
         TaskId id,
@@ -21,14 +26,38 @@ public record LocalPayment(
         OptionalLong amountMinor,
         String currency,
         TaskStatus status,
-        WaitReason waitReason) {
+        boolean isVoided) {
+
+    /** @param id the newest task of its payment */
+    public static LocalPayment voided(TaskId id, String effect) {
+        return new LocalPayment(id, "", "", effect, "", OptionalLong.of(0), "", TaskStatus.COMPENSATED, true);
+    }
+
     /** Whether the effect is a payment or a capture. */
     public boolean collects() {
         return is(EffectKind.PAID) || is(EffectKind.CAPTURED);
     }
 
-    boolean is(EffectKind kind) {
+    public boolean is(EffectKind kind) {
         return effect.startsWith(kind.code() + ":");
+    }
+
+    /** Whether it is delivered, or an operator has booked it by hand. */
+    public boolean isFinished() {
+        return status == TaskStatus.SUCCESS || status == TaskStatus.COMPENSATED;
+    }
+
+    /** Whether it is a payment, refund or chargeback that moved money. */
+    public boolean mustBeListed() {
+        return (collects() || is(EffectKind.REFUNDED) || is(EffectKind.CHARGED_BACK))
+                && !amountMinor.equals(OptionalLong.of(0));
+    }
+
+    /** What it adds to a day's sums. */
+    Optional<Money> delivered() {
+        return isFinished() && !effect.isEmpty() && amountMinor.isPresent()
+                ? Optional.of(new Money(amountMinor.getAsLong(), currency))
+                : Optional.empty();
     }
 
     boolean hasAmountOf(StatementRow row) {

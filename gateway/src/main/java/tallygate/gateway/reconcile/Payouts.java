@@ -154,7 +154,7 @@ public final class Payouts {
             if (!statements.files(account.source(), day).isEmpty()) {
                 break;
             }
-            statements.unmatchedTasks(
+            statements.unlisted(
                     account.source(), account.day(day), tasks -> hasUnlisted.compareAndSet(false, !tasks.isEmpty()));
         }
         return hasUnlisted.get();

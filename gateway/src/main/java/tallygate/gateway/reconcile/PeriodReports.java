@@ -63,7 +63,7 @@ public final class PeriodReports {
         stores.reports().enterBankAmount(account.source(), payout.id(), payout.currency(), minor, actor);
     }
 
-    /** A certificate describes its last run, so later imports and discrepancies override it. */
+    /** A certificate describes its last run, so later imports, entries and discrepancies override it. */
     private List<PeriodReport.Day> days(Account account, Period period, Map<LocalDate, Long> open) {
         var files = stores.statements().files(account.source(), period).stream()
                 .collect(Collectors.groupingBy(StatementStore.StoredFile::day));
@@ -73,6 +73,7 @@ public final class PeriodReports {
                 .collect(Collectors.groupingBy(StoredCertificate::day));
         return period.days().stream()
                 .map(day -> day(
+                        account,
                         day,
                         files.getOrDefault(day, List.of()),
                         certificates.getOrDefault(day, List.of()),
@@ -80,8 +81,12 @@ public final class PeriodReports {
                 .toList();
     }
 
-    private static PeriodReport.Day day(
-            LocalDate day, List<StatementStore.StoredFile> files, List<StoredCertificate> certificates, long open) {
+    private PeriodReport.Day day(
+            Account account,
+            LocalDate day,
+            List<StatementStore.StoredFile> files,
+            List<StoredCertificate> certificates,
+            long open) {
         if (files.isEmpty()) {
             return new PeriodReport.Day(
                     day, PeriodReport.DayStatus.NO_STATEMENT, open, List.of(Sentence.of("day.no-statement")));
@@ -100,6 +105,8 @@ public final class PeriodReports {
                         .toList();
         if (reasons.isEmpty() && open > 0) {
             reasons = List.of(Sentence.of("day.discrepancies", open));
+        } else if (reasons.isEmpty() && stores.reports().isBookedSince(account.source(), account.day(day), run)) {
+            reasons = List.of(Sentence.of("day.booked-since"));
         }
         return new PeriodReport.Day(
                 day,

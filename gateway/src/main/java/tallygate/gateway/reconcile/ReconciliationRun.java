@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -20,10 +19,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.StatementStore.Pooled;
 import tallygate.gateway.reconcile.StatementStore.RowResult;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
@@ -58,6 +59,7 @@ final class ReconciliationRun {
     private final Set<Page> pagesWithMissing = new LinkedHashSet<>();
     private final Set<LocalDate> fullyRead = new HashSet<>();
     private final Map<LocalDate, Long> unlisted = new HashMap<>();
+    private final Map<LocalDate, List<DayTotals.Booked>> unlistedSums = new HashMap<>();
     private final Map<LocalDate, Long> pooled = new HashMap<>();
     private @Nullable UnlistedAmounts unlistedAmounts;
     private boolean idsAgree;
@@ -88,6 +90,7 @@ final class ReconciliationRun {
             progress.update(Progress.Phase.CERTIFYING, 0, 0);
             recoverMissing();
             fullyRead.forEach(tracker::settleVanished);
+            SortedSet<LocalDate> days = unpoolCorrected();
             for (LocalDate day : period.days()) {
                 checkInterrupt();
                 new FundCheck(
@@ -102,7 +105,7 @@ final class ReconciliationRun {
                 pool(day);
             }
             // Earlier days are certified again if this run has changed them.
-            SortedSet<LocalDate> days = new TreeSet<>(store.removeMatchedFromPool(account.source()));
+            days.addAll(store.removeMatchedFromPool(account.source()));
             reportMisses();
             new Payouts(store, stores.reports(), account).check(period, tracker);
             days.addAll(tracker.changedDays());
@@ -191,7 +194,8 @@ final class ReconciliationRun {
                         match.stored().file(),
                         match.row().line(),
                         UNDECIDED,
-                        match.listed().map(LocalPayment::id)));
+                        match.listed().map(LocalPayment::id),
+                        Optional.empty()));
             } else {
                 count(page.day(), match.result().code());
                 results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
@@ -237,7 +241,7 @@ final class ReconciliationRun {
             UnlistedAmounts amounts = new UnlistedAmounts(idsAgree);
             for (LocalDate day :
                     period.widened(account.format().daysLate() + 1, 1).days()) {
-                store.unmatchedTasks(account.source(), account.day(day), batch -> batch.forEach(amounts::add));
+                store.unlisted(account.source(), account.day(day), batch -> batch.forEach(amounts::add));
             }
             unlistedAmounts = amounts;
         }
@@ -267,28 +271,46 @@ final class ReconciliationRun {
                 match.stored().file(),
                 row.line(),
                 result.code(),
-                MatchResults.task(result).or(() -> listed.map(LocalPayment::id)));
+                MatchResults.task(result).or(() -> listed.map(LocalPayment::id)),
+                listed.flatMap(LocalPayment::delivered));
     }
 
-    /** Adds the day's tasks that no statement lists to the pool. */
+    /** Ends the wait for the pooled bookings that the ledger has corrected, and returns their days. */
+    private SortedSet<LocalDate> unpoolCorrected() {
+        Map<String, LocalDate> removed = store.removeCorrectedFromPool(account.source(), POOL_MAX);
+        removed.forEach((effect, day) ->
+                tracker.settle(effect, kind -> kind.endsWith("-miss"), "corrected in the ledger", day));
+        return new TreeSet<>(removed.values());
+    }
+
+    /** Sums the day's bookings that no statement lists, and adds them to the pool if the day has a statement. */
     private void pool(LocalDate day) {
-        if (store.files(account.source(), day).stream().noneMatch(StoredFile::isImportedTradeStatement)) {
-            return;
-        }
-        store.unmatchedTasks(account.source(), account.day(day), batch -> {
-            List<LocalPayment> tasks = batch.stream()
-                    .filter(task -> !task.amountMinor().equals(OptionalLong.of(0)))
-                    .toList();
-            for (int from = 0; from < tasks.size(); from += CHUNK) {
-                List<TaskId> rest = notListedElsewhere(tasks.subList(from, Math.min(tasks.size(), from + CHUNK)));
-                unlisted.merge(day, (long) rest.size(), Long::sum);
-                store.addToPool(account.source(), day, rest);
+        boolean hasStatement =
+                store.files(account.source(), day).stream().anyMatch(StoredFile::isImportedTradeStatement);
+        store.unlisted(account.source(), account.day(day), batch -> {
+            for (int from = 0; from < batch.size(); from += CHUNK) {
+                List<LocalPayment> rest = batch.subList(from, Math.min(batch.size(), from + CHUNK));
+                if (hasStatement) {
+                    rest = notListedElsewhere(rest);
+                    unlisted.merge(day, (long) rest.size(), Long::sum);
+                    store.addToPool(account.source(), day, rest);
+                }
+                sumUnlisted(day, rest.stream().filter(LocalPayment::collects), RowKind.PAY);
+                sumUnlisted(day, rest.stream().filter(local -> local.is(EffectKind.REFUNDED)), RowKind.REFUND);
             }
         });
     }
 
+    private void sumUnlisted(LocalDate day, Stream<LocalPayment> bookings, RowKind kind) {
+        bookings.flatMap(local -> local.delivered().stream())
+                .collect(Collectors.groupingBy(Money::currency, Collectors.summingLong(Money::minor)))
+                .forEach((currency, sum) -> unlistedSums
+                        .computeIfAbsent(day, _ -> new ArrayList<>())
+                        .add(new DayTotals.Booked(kind, currency, sum)));
+    }
+
     /** Matches the rows of other days that name these tasks and have not been run, and returns the tasks that are left. */
-    private List<TaskId> notListedElsewhere(List<LocalPayment> tasks) {
+    private List<LocalPayment> notListedElsewhere(List<LocalPayment> tasks) {
         List<StoredStatementRow> naming = store.rowsNaming(
                 account.source(),
                 tasks.stream()
@@ -318,7 +340,7 @@ final class ReconciliationRun {
             }
         }
         store.saveResults(results);
-        return List.copyOf(rest);
+        return tasks.stream().filter(task -> rest.contains(task.id())).toList();
     }
 
     private void reportMisses() {
@@ -334,7 +356,8 @@ final class ReconciliationRun {
                     : new MatchResult.RefundMiss(one.statementCount());
             count(reportDay, miss.code());
             tracker.open(new Findings(account.source(), one.day()).missed(one, miss));
-            if (one.local().collects() || one.local().is(EffectKind.REFUNDED)) {
+            boolean hasEndpoint = !one.local().endpoint().isEmpty();
+            if (hasEndpoint && (one.local().collects() || one.local().is(EffectKind.REFUNDED))) {
                 listener.scheduleInquiry(Inquiry.notBooked(account.source(), one.local()));
             }
         }
@@ -345,6 +368,7 @@ final class ReconciliationRun {
         var facts = new CompletenessCertificate.Outstanding(
                 !now.isBefore(account.day(day).to()),
                 unlisted.getOrDefault(day, 0L),
+                unlistedSums.getOrDefault(day, List.of()),
                 stores.reports()
                                 .openDiscrepancies(account.source(), Period.of(day))
                                 .getOrDefault(day, 0L)

@@ -31,6 +31,9 @@ final class RecoveryPolicy {
         if (unidentified.isPresent()) {
             return unidentified;
         }
+        if (known.voided(row).isPresent()) {
+            return because("voided");
+        }
         if (row.kind() == RowKind.PAY
                 && row.ids().order().isEmpty()
                 && !account.rules().orderPrefix().isEmpty()) {

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Queries an account's statements across days, for payouts and the reports of a period. */
 public interface ReportStore {
@@ -54,6 +55,9 @@ public interface ReportStore {
 
     /** The account's latest certificate of each endpoint and day. */
     List<StoredCertificate> certificates(String source, Period period);
+
+    /** Whether the ledger has booked or corrected a movement of the day since this time. */
+    boolean isBookedSince(String source, StatementFormat.Day day, Instant since);
 
     /** Gives the open discrepancies that other components found the statement day of their task, or else of their opening. */
     void dateDiscrepancies(String source, Function<Instant, LocalDate> dayOf);

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
@@ -22,12 +23,14 @@ final class RowMatcher {
     /**
      * The data needed to match one row.
      *
-     * @param byEffect tasks by effect key without the account
+     * @param byEffect bookings by effect key without the account
+     * @param voided the effects that the ledger has taken back, in the same way
      * @param orders the states reported by the shop
      * @param elsewhere payments through other accounts, by order number
      */
     record Context(
             Map<String, LocalPayment> byEffect,
+            Map<String, LocalPayment> voided,
             Map<String, List<LocalPayment>> byOrder,
             RelatedMovements related,
             Map<String, ShopOrder> orders,
@@ -35,7 +38,14 @@ final class RowMatcher {
             PaymentLinks.Link link) {
         /** Without order states, other accounts or payment links. */
         Context(Map<String, LocalPayment> byEffect, Map<String, List<LocalPayment>> byOrder, RelatedMovements related) {
-            this(byEffect, byOrder, related, Map.of(), Map.of(), PaymentLinks.Link.NONE);
+            this(byEffect, Map.of(), byOrder, related, Map.of(), Map.of(), PaymentLinks.Link.NONE);
+        }
+
+        Optional<LocalPayment> voided(StatementRow row) {
+            return row.ids().effects().stream()
+                    .map(voided::get)
+                    .filter(Objects::nonNull)
+                    .findFirst();
         }
     }
 

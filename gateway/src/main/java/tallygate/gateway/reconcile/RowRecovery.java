@@ -67,7 +67,10 @@ final class RowRecovery {
                 listed.settlement(),
                 listed.details());
         if (isApproved && isDeliverable(row, result, known)) {
-            return store(List.of(event(row)), Recovery.OPERATOR);
+            // The voided event may be an earlier recovery of this row, whose id is taken.
+            String idSuffix =
+                    known.voided(row).map(voided -> ":after-" + voided.id()).orElse("");
+            return store(List.of(event(row, idSuffix)), Recovery.OPERATOR);
         }
         if (result.action() != MatchResult.Action.ASK) {
             return new Outcome(result, Optional.empty());
@@ -205,6 +208,10 @@ final class RowRecovery {
 
     /** Reconstructs the callback's event from the row. */
     private PaymentEvent event(StatementRow row) {
+        return event(row, "");
+    }
+
+    private PaymentEvent event(StatementRow row, String idSuffix) {
         String effect = row.ids().effects().getFirst();
         int colon = effect.indexOf(':');
         ObjectNode content = JSON.createObjectNode()
@@ -220,7 +227,7 @@ final class RowRecovery {
                 .put("occurredAt", row.occurredAt().toString());
         byte[] bytes = Recovery.content(content.toString());
         return new PaymentEvent(
-                Recovery.MARK + effect,
+                Recovery.MARK + effect + idSuffix,
                 "recovered",
                 RowMatcher.bizType(row.kind()),
                 row.ids().order(),

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -16,7 +17,7 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
-/** Stores statements, match results and certificates. The pool holds the tasks that no statement lists yet. */
+/** Stores statements, match results and certificates. The pool holds the bookings that no statement lists yet. */
 public interface StatementStore {
     /** @param sha256 of the file as uploaded */
     record NewFile(String source, String format, LocalDate day, String name, byte[] sha256, String importedBy) {}
@@ -59,8 +60,12 @@ public interface StatementStore {
     /** @param statementCount how many statement days have been imported since its day */
     record Pooled(LocalPayment local, LocalDate day, int statementCount) {}
 
-    /** The stored result of one row. */
-    record RowResult(long file, long line, String result, Optional<TaskId> task) {}
+    /**
+     * The stored result of one row.
+     *
+     * @param booked what is booked and delivered for it
+     */
+    record RowResult(long file, long line, String result, Optional<TaskId> task, Optional<Money> booked) {}
 
     /** Finds the file by content and day, or creates it. */
     StoredFile beginImport(NewFile file);
@@ -79,7 +84,7 @@ public interface StatementStore {
     /** The file's stored rows by kind, currency and result. */
     List<DayTotals.RowTotal> rowTotals(long file);
 
-    /** For each id, the account's tasks with an effect on the payment that the id belongs to. */
+    /** For each id, the account's bookings on the payment that the id belongs to. */
     Map<String, List<LocalPayment>> byPayments(String source, Collection<String> ids);
 
     /** The rows of this kind that are matched with one of these tasks. */
@@ -105,10 +110,10 @@ public interface StatementStore {
     /** A page of the day's rows, ordered by file and line. */
     List<StoredStatementRow> rows(String source, LocalDate day, long afterFile, long afterLine, int limit);
 
-    /** The account's tasks by effect key without the account. */
+    /** The account's bookings by effect key without the account, including voided ones. */
     Map<String, LocalPayment> byEffects(String source, Collection<String> effects);
 
-    /** The account's tasks by order number. */
+    /** The account's bookings, and its tasks without an effect, by order number. */
     Map<String, List<LocalPayment>> byOrders(String source, Collection<String> orders);
 
     /** One result per row, in the same order. */
@@ -117,17 +122,20 @@ public interface StatementStore {
     /** Stores results, which must be ordered by line. */
     void saveResults(List<RowResult> saveResults);
 
-    /** Streams the day's payments and refunds that no statement row matches. */
-    void unmatchedTasks(String source, StatementFormat.Day day, Consumer<List<LocalPayment>> batches);
+    /** Streams the day's payments, refunds and chargebacks that no statement row lists. */
+    void unlisted(String source, StatementFormat.Day day, Consumer<List<LocalPayment>> batches);
 
-    /** Adds tasks to the pool. Those already there keep their day. */
-    void addToPool(String source, LocalDate day, List<TaskId> tasks);
+    /** Adds bookings to the pool. Those already there keep their day. */
+    void addToPool(String source, LocalDate day, List<LocalPayment> bookings);
 
     /** Removes matched tasks from the pool and returns their days. */
     Set<LocalDate> removeMatchedFromPool(String source);
 
     /** Whether a task that was stored in this time is still being booked or delivered. Held tasks do not count. */
     boolean hasUnfinishedTasks(String source, Instant storedFrom, Instant storedUntil);
+
+    /** Removes those of the oldest bookings that the ledger has since voided or given to another task; returns their days by effect. */
+    Map<String, LocalDate> removeCorrectedFromPool(String source, int limit);
 
     /** Oldest first. */
     List<Pooled> pooled(String source, int limit);

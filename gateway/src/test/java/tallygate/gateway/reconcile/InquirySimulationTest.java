@@ -143,7 +143,7 @@ class InquirySimulationTest {
                                                 row.amountMinor(),
                                                 row.currency(),
                                                 row.status(),
-                                                row.waitReason())));
+                                                false)));
                         return found;
                     });
         }

@@ -19,7 +19,6 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.WaitReason;
 
 class RowMatcherTest {
     private static final TaskId TASK = new TaskId(7);
@@ -38,8 +37,7 @@ class RowMatcherTest {
     }
 
     private static LocalPayment local(String effect, long minor, String currency, TaskStatus status) {
-        return new LocalPayment(
-                TASK, "shop", "PG-1", effect, "T1", OptionalLong.of(minor), currency, status, WaitReason.NONE);
+        return new LocalPayment(TASK, "shop", "PG-1", effect, "T1", OptionalLong.of(minor), currency, status, false);
     }
 
     private static RowMatcher.Context known(RelatedMovements related, LocalPayment... tasks) {

@@ -2,16 +2,12 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import tallygate.callback.EffectKind;
-import tallygate.gateway.ledger.EffectKey;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.reconcile.DayTotals;
 import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.StatementStore;
@@ -22,7 +18,7 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 final class DayCounts {
 
     private static final DayTasks.Query TASK_TOTALS = DayTasks.Query.of(CertificateSql.TASK_TOTALS);
-    private static final DayTasks.Query TO_OTHER_DAYS = DayTasks.Query.of(CertificateSql.TO_OTHER_DAYS);
+
     private static final int RANGE_ROWS = 5_000;
 
     record Range(long after, long last) {}
@@ -40,31 +36,14 @@ final class DayCounts {
     static DayTotals of(
             JdbcSession session,
             String source,
-            LocalDate date,
             StatementFormat.Day day,
             Map<StatementStore.StoredFile, List<DayTotals.RowTotal>> files)
             throws SQLException {
         List<DayTotals.TaskTotal> tasks = new ArrayList<>();
-        List<DayTotals.Shifted> shifted = new ArrayList<>();
-        DayTasks selected = DayTasks.of(
-                session,
-                source,
-                day,
-                files.keySet().stream().map(StatementStore.StoredFile::id).toList());
-        for (DayTasks.Slice slice : selected.slices()) {
-            tasks.addAll(list(bind(slice.prepare(session, TASK_TOTALS), source, day), DayCounts::taskTotal));
-            shifted.addAll(list(
-                    bind(slice.prepare(session, TO_OTHER_DAYS), source, day).add(date.toString()), DayCounts::shifted));
+        for (DayTasks.Slice slice : DayTasks.slices(session, source, day)) {
+            tasks.addAll(slice.prepare(session, TASK_TOTALS).list(DayCounts::taskTotal));
         }
-        selected.corrections().forEach((effect, correction) -> {
-            EffectKey key = EffectKey.parse(effect);
-            if (correction.deltaMinor() != 0 && (key.collects() || key.is(EffectKind.REFUNDED))) {
-                shifted.add(new DayTotals.Shifted(
-                        key.collects() ? "pay" : "refund",
-                        correction.currency(),
-                        key.sign() * correction.deltaMinor()));
-            }
-        });
+        List<DayTotals.Booked> listed = new ArrayList<>();
         List<DayTotals.RowTotal> rows = new ArrayList<>();
         List<RowAccounting> imported = new ArrayList<>();
         List<String> unfinished = new ArrayList<>();
@@ -74,15 +53,8 @@ final class DayCounts {
                 rows.addAll(ofFile);
                 imported.add(RowAccounting.of(file, ofFile));
                 for (Range range : rowRanges(session, file.id())) {
-                    shifted.addAll(list(
-                            bind(
-                                    session.prepare(CertificateSql.FROM_OTHER_DAYS)
-                                            .add(file.id())
-                                            .add(range.after())
-                                            .add(range.last()),
-                                    source,
-                                    day),
-                            DayCounts::shifted));
+                    listed.addAll(session.prepare(CertificateSql.LISTED_SUMS, file.id(), range.after(), range.last())
+                            .list(DayCounts::booked));
                 }
             } else if (!file.isFund()) {
                 unfinished.add(file.name());
@@ -91,7 +63,7 @@ final class DayCounts {
         return new DayTotals(
                 tasks,
                 DayTotals.RowTotal.merged(rows),
-                shifted,
+                listed,
                 imported,
                 unfinished,
                 files.keySet().stream().anyMatch(StatementStore.StoredFile::isStatementOfDay));
@@ -107,30 +79,27 @@ final class DayCounts {
     static List<Range> ranges(long start, long last, RangeQuery query) throws SQLException {
         List<Range> ranges = new ArrayList<>();
         for (long after = start; after < last; after = ranges.getLast().last()) {
-            List<Long> end = list(query.prepare().add(after).add(RANGE_ROWS), row -> row.getLong(1));
-            ranges.add(new Range(after, end.isEmpty() ? last : Math.min(last, end.getFirst())));
+            long end = query.prepare()
+                    .addAll(after, RANGE_ROWS)
+                    .first(row -> row.getLong("range_end"))
+                    .orElse(last);
+            ranges.add(new Range(after, Math.min(last, end)));
         }
         return ranges;
     }
 
-    static Params bind(Params params, String source, StatementFormat.Day day) throws SQLException {
-        return params.add(IdColumns.column(source)).add(day.from()).add(day.to());
-    }
-
-    private static DayTotals.TaskTotal taskTotal(ResultSet row) throws SQLException {
+    private static DayTotals.TaskTotal taskTotal(Row row) throws SQLException {
         return new DayTotals.TaskTotal(
-                row.getString(1),
-                Objects.requireNonNullElse(row.getString(2), ""),
-                row.getString(3),
-                row.getString(4),
-                row.getBoolean(5),
-                row.getBoolean(6),
-                row.getLong(7),
-                row.getLong(8));
+                row.getString("endpoint"),
+                row.getString("state"),
+                row.getBoolean("linked"),
+                row.getBoolean("recovered"),
+                row.getLong("tasks"));
     }
 
-    private static DayTotals.Shifted shifted(ResultSet row) throws SQLException {
-        return new DayTotals.Shifted(RowKind.of(row.getInt(1)).label(), row.getString(2), row.getLong(3));
+    private static DayTotals.Booked booked(Row row) throws SQLException {
+        return new DayTotals.Booked(
+                RowKind.of(row.getInt("kind")), row.getString("in_currency"), row.getLong("sum_minor"));
     }
 
     static <T> List<T> list(Params params, RowMapper<T> mapper) throws SQLException {

@@ -24,6 +24,7 @@ import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Queries statement totals, payouts and discrepancies by period. */
 public final class MySqlReportStore implements ReportStore {
@@ -63,6 +64,14 @@ public final class MySqlReportStore implements ReportStore {
 
     private static final String APPROVED = DiscrepancySql.COLUMNS + " d FORCE INDEX (k_delivery) WHERE d.delivery = "
             + DiscrepancyFinding.Delivery.APPROVED.ordinal() + " AND " + IS_OPEN + " LIMIT 1000";
+    /** Entering the history of an earlier version changes nothing that a run has seen, and its tasks are older than the run. */
+    private static final String BOOKED_SINCE = """
+        SELECT 1 FROM ledger_entry FORCE INDEX (PRIMARY)
+         WHERE occurred_at >= ? AND occurred_at < ? AND account = ? AND delta_minor <> 0 AND entered_at > ?
+           AND (corrects IS NOT NULL OR task_id >= ?)
+         LIMIT 1
+        """;
+
     private static final String WITHDRAW =
             "UPDATE discrepancy SET delivery = " + DiscrepancyFinding.Delivery.AVAILABLE.ordinal()
                     + " WHERE id = ? AND delivery = " + DiscrepancyFinding.Delivery.APPROVED.ordinal();
@@ -161,6 +170,20 @@ public final class MySqlReportStore implements ReportStore {
     @Override
     public List<StoredCertificate> certificates(String source, Period period) {
         return list("certificates", CERTIFICATES, source, period, MySqlStatementStore::certificate);
+    }
+
+    @Override
+    public boolean isBookedSince(String source, StatementFormat.Day day, Instant since) {
+        return transactor.read(
+                "entries since a run",
+                session -> session.prepare(
+                                BOOKED_SINCE,
+                                day.from(),
+                                day.to(),
+                                IdColumns.column(source),
+                                since,
+                                DayTasks.firstIdAt(since))
+                        .exists());
     }
 
     @Override

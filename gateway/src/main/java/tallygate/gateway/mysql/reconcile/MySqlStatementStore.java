@@ -19,15 +19,16 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.payment.LedgerStore;
-import tallygate.gateway.payment.Payment;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.DayTotals;
 import tallygate.gateway.reconcile.LocalPayment;
@@ -40,20 +41,15 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
-import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskStatus;
 
 /** Stores statements, the pool of unmatched tasks, and certificates. */
 public final class MySqlStatementStore implements StatementStore {
-    private static final DayTasks.Query UNMATCHED = DayTasks.Query.of(StatementSql.UNMATCHED_TASKS);
 
     private final Transactor transactor;
-    private final LedgerStore ledger;
 
     public MySqlStatementStore(Transactor transactor, LedgerStore ledger) {
         this.transactor = transactor;
-        this.ledger = ledger;
     }
 
     @Override
@@ -144,34 +140,20 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public Map<String, List<LocalPayment>> byPayments(String source, Collection<String> ids) {
-        Map<String, Payment> booked = ledger.payments(
-                source, ids.stream().filter(id -> !id.isEmpty()).distinct().toList());
-        return transactor.run(
-                "tasks by payment",
-                Transactor.Mode.READ,
-                session -> PaymentTaskQueries.find(session, source, ids, booked));
+        return transactor.read("bookings by payment", session -> new Bookings(session, source).byPayments(ids));
     }
 
     @Override
     public List<RowResult> matchesOf(RowKind kind, Collection<TaskId> tasks) {
-        return transactor.run("statement rows by task", Transactor.Mode.READ, session -> {
+        return transactor.read("statement rows by task", session -> {
             List<RowResult> found = new ArrayList<>();
-            for (List<TaskId> batch : RelatedMovementQueries.padded(List.copyOf(tasks))) {
-                Params params = session.prepare(StatementSql.MATCHES_OF.exactly(batch.size()))
-                        .add(kind.code());
-                for (TaskId task : batch) {
-                    params.add(task.value());
-                }
-                try (ResultSet rows = params.query()) {
-                    while (rows.next()) {
-                        found.add(new RowResult(
-                                rows.getLong(1),
-                                rows.getLong(2),
-                                rows.getString(3),
-                                Optional.of(new TaskId(rows.getLong(4)))));
-                    }
-                }
-            }
+            Row.Handler collect = row -> found.add(new RowResult(
+                    row.getLong("file_id"),
+                    row.getLong("line"),
+                    row.getString("verdict"),
+                    row.optionalTaskId("task_id"),
+                    Optional.empty()));
+            Batches.forEach(session, StatementSql.MATCHES_OF, tasks, collect, kind.code());
             return found;
         });
     }
@@ -217,8 +199,7 @@ public final class MySqlStatementStore implements StatementStore {
             Set<StoredStatementRow> found = new TreeSet<>(Comparator.comparingLong(StoredStatementRow::file)
                     .thenComparingLong(stored -> stored.row().line()));
             for (MultiRowSql query : StatementSql.ROWS_NAMING) {
-                RelatedMovementQueries.forEachRow(
-                        session, query, source, ids, row -> found.add(StatementRows.stored(row)));
+                AccountKeys.forEach(session, query, source, ids, row -> found.add(StatementRows.stored(row.results())));
             }
             return List.copyOf(found);
         });
@@ -251,50 +232,16 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public Map<String, LocalPayment> byEffects(String source, Collection<String> effects) {
-        List<String> keys = Stream.concat(
-                        // A refund or dispute that the route ignores is not missing. A payment counts only if the route
-                        // got it.
-                        effects.stream()
-                                .map(effect -> EffectKeys.ignoredScope(source) + ":" + effect)
-                                .filter(key -> !EffectKeys.collects(key)),
-                        effects.stream().map(effect -> source + ":" + effect))
-                .distinct()
-                .toList();
-        return transactor.run("tasks by effect", Transactor.Mode.READ, session -> {
-            Map<String, LocalPayment> found = new HashMap<>();
-            for (List<byte[]> part : RelatedMovementQueries.parts(keys)) {
-                Params params = session.prepare(StatementSql.BY_EFFECT.exactly(part.size()));
-                for (byte[] key : part) {
-                    params.add(key);
-                }
-                LocalPaymentRows.read(params, source)
-                        .forEach(local -> found.merge(
-                                local.effect(),
-                                local,
-                                (one, other) -> one.status() == TaskStatus.COMPENSATED ? other : one));
-            }
-            return found;
-        });
+        Map<String, LocalPayment> found = new HashMap<>();
+        transactor
+                .read("bookings by effect", session -> new Bookings(session, source).byEffects(effects))
+                .forEach((effect, booking) -> found.put(effect, booking.local()));
+        return found;
     }
 
     @Override
     public Map<String, List<LocalPayment>> byOrders(String source, Collection<String> orders) {
-        List<String> keys =
-                orders.stream().distinct().filter(order -> !order.isEmpty()).toList();
-        return transactor.run("tasks by order", Transactor.Mode.READ, session -> {
-            Map<String, List<LocalPayment>> found = new HashMap<>();
-            for (List<byte[]> part : RelatedMovementQueries.parts(keys)) {
-                Params params = session.prepare(StatementSql.BY_ORDER.exactly(part.size()))
-                        .add(IdColumns.column(source));
-                for (byte[] key : part) {
-                    params.add(key);
-                }
-                for (LocalPayment local : LocalPaymentRows.read(params, source)) {
-                    found.computeIfAbsent(local.bizId(), _ -> new ArrayList<>()).add(local);
-                }
-            }
-            return found;
-        });
+        return transactor.read("bookings by order", session -> new Bookings(session, source).byOrders(orders));
     }
 
     @Override
@@ -323,10 +270,14 @@ public final class MySqlStatementStore implements StatementStore {
                         params.add(row.line()).add(row.result());
                     }
                     for (RowResult row : batch) {
-                        params.add(row.line())
-                                .add(row.task().stream()
-                                        .mapToLong(TaskId::value)
-                                        .findAny());
+                        params.addAll(row.line(), row.task());
+                    }
+                    for (RowResult row : batch) {
+                        params.addAll(row.line(), row.booked().map(Money::minor).orElse(0L));
+                    }
+                    for (RowResult row : batch) {
+                        params.addAll(
+                                row.line(), row.booked().map(Money::currency).orElse(""));
                     }
                     params.add(batch.getFirst().file())
                             .add(batch.getFirst().line())
@@ -339,34 +290,20 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public void unmatchedTasks(String source, StatementFormat.Day day, Consumer<List<LocalPayment>> batches) {
-        DayTasks tasks = transactor.run(
-                "tasks of a day", Transactor.Mode.READ, session -> DayTasks.of(session, source, day, List.of()));
-        for (DayTasks.Slice slice : tasks.slices()) {
-            List<LocalPayment> unmatched = transactor.run(
-                    "unmatched tasks",
-                    Transactor.Mode.READ,
-                    session -> LocalPaymentRows.read(
-                            DayCounts.bind(slice.prepare(session, UNMATCHED), source, day), source));
-            batches.accept(
-                    unmatched.stream().filter(task -> !tasks.isVoided(task)).toList());
-        }
+    public void unlisted(String source, StatementFormat.Day day, Consumer<List<LocalPayment>> batches) {
+        new UnlistedBookings(transactor, source, day).forEach(batches);
     }
 
     @Override
-    public void addToPool(String source, LocalDate day, List<TaskId> tasks) {
-        transactor.run("pool tasks", Transactor.Mode.TRANSACTION, session -> {
-            for (int from = 0; from < tasks.size(); ) {
-                int size = MultiRowSql.roundDown(tasks.size() - from);
-                Params params = session.prepare(StatementSql.POOL.exactly(size));
-                for (TaskId task : tasks.subList(from, from + size)) {
-                    params.add(task.value()).add(IdColumns.column(source)).add(day.toString());
-                }
-                params.update();
-                from += size;
-            }
-            return tasks.size();
-        });
+    public void addToPool(String source, LocalDate day, List<LocalPayment> bookings) {
+        transactor.transaction(
+                "pool bookings",
+                session -> Batches.update(
+                        session,
+                        StatementSql.POOL,
+                        bookings,
+                        (to, local) -> to.addAll(local.id(), IdColumns.column(source), day)
+                                .addBytes(local.effect())));
     }
 
     @Override
@@ -387,33 +324,61 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public boolean hasUnfinishedTasks(String source, Instant storedFrom, Instant storedUntil) {
-        return transactor.run(
+        return transactor.read(
                 "unfinished tasks",
-                Transactor.Mode.READ,
-                session -> !DayCounts.list(
-                                session.prepare(StatementSql.ANY_UNFINISHED)
-                                        .add(DayTasks.firstIdAt(storedFrom))
-                                        .add(DayTasks.firstIdAt(storedUntil))
-                                        .add(IdColumns.column(source)),
-                                row -> row.getLong("id"))
-                        .isEmpty());
+                session -> session.prepare(
+                                StatementSql.ANY_UNFINISHED,
+                                DayTasks.firstIdAt(storedFrom),
+                                DayTasks.firstIdAt(storedUntil),
+                                IdColumns.column(source))
+                        .exists());
     }
 
     @Override
     public List<Pooled> pooled(String source, int limit) {
-        return transactor.run("pooled tasks", Transactor.Mode.READ, session -> {
-            List<Pooled> pooled = new ArrayList<>();
-            try (ResultSet rows = session.prepare(StatementSql.POOLED)
-                    .add(IdColumns.column(source))
-                    .add(limit)
-                    .query()) {
-                while (rows.next()) {
-                    pooled.add(new Pooled(
-                            LocalPaymentRows.row(rows, source), LocalDate.parse(rows.getString(11)), rows.getInt(12)));
-                }
+        List<PoolRow> rows = poolRows(source, limit);
+        Map<String, LocalPayment> booked =
+                byEffects(source, rows.stream().map(PoolRow::effect).toList());
+        return rows.stream()
+                .flatMap(row ->
+                        row.booking(booked).map(local -> new Pooled(local, row.day(), row.statements())).stream())
+                .toList();
+    }
+
+    @Override
+    public Map<String, LocalDate> removeCorrectedFromPool(String source, int limit) {
+        List<PoolRow> rows = poolRows(source, limit);
+        Map<String, LocalPayment> booked =
+                byEffects(source, rows.stream().map(PoolRow::effect).toList());
+        Map<String, LocalDate> removed = new HashMap<>();
+        for (PoolRow row : rows) {
+            if (row.booking(booked).isEmpty()
+                    && transactor.update("unpool booking", StatementSql.UNPOOL_TASK, row.task()) == 1) {
+                removed.put(row.effect(), row.day());
             }
-            return pooled;
-        });
+        }
+        return removed;
+    }
+
+    private record PoolRow(TaskId task, String effect, LocalDate day, int statements) {
+        /** Empty if the effect has been voided, or has got another task, since it was pooled. */
+        Optional<LocalPayment> booking(Map<String, LocalPayment> booked) {
+            return Optional.ofNullable(booked.get(effect))
+                    .filter(local -> local.mustBeListed() && local.id().equals(task));
+        }
+    }
+
+    private List<PoolRow> poolRows(String source, int limit) {
+        return transactor.list(
+                "pooled bookings",
+                row -> new PoolRow(
+                        row.taskId("task_id"),
+                        row.has("effect") ? row.text("effect") : Bookings.effectOf(row),
+                        row.date("bill_day"),
+                        row.getInt("statements")),
+                StatementSql.POOLED,
+                IdColumns.column(source),
+                limit);
     }
 
     @Override
@@ -423,7 +388,7 @@ public final class MySqlStatementStore implements StatementStore {
                 .filter(file -> !file.isFund())
                 .forEach(file -> files.put(file, file.isImported() ? rowTotals(file.id()) : List.of()));
         return transactor.run(
-                "count a day", Transactor.Mode.READ, session -> DayCounts.of(session, source, date, day, files));
+                "count a day", Transactor.Mode.READ, session -> DayCounts.of(session, source, day, files));
     }
 
     @Override

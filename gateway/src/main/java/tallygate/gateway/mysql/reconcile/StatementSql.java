@@ -72,30 +72,9 @@ public final class StatementSql {
             .map(condition -> MultiRowSql.of(ROW_COLUMNS + " FORCE INDEX " + condition + " IN ((…)) LIMIT 5000", "?"))
             .toList();
 
-    private static final String TASK_COLUMNS = """
-        SELECT t.id, t.endpoint, t.biz_id, t.effect_key, t.provider_txn_id, t.amount_minor, t.currency, t.status,
-               t.wait_reason, t.overlong
-          FROM async_task t
-        """;
-
-    static final MultiRowSql BY_EFFECT =
-            MultiRowSql.of(TASK_COLUMNS + " FORCE INDEX (uk_effect) WHERE t.effect_key IN ((…))", "?");
-
-    static final MultiRowSql BY_ORDER =
-            MultiRowSql.of(TASK_COLUMNS + " FORCE INDEX (k_biz) WHERE t.source = ? AND t.biz_id IN ((…))", "?");
-
     static final String ANY_UNFINISHED =
             "SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id >= ? AND id < ? AND source = ? AND status IN (%d, %d) AND wait_reason <> %d LIMIT 1"
                     .formatted(TaskStatus.PENDING.code(), TaskStatus.PROCESSING.code(), WaitReason.HELD.code());
-
-    static final MultiRowSql BY_ID = MultiRowSql.of(TASK_COLUMNS + " FORCE INDEX (PRIMARY) WHERE t.id IN ((…))", "?");
-
-    /** For a slice of {@link DayTasks}. */
-    static final String UNMATCHED_TASKS = TASK_COLUMNS + """
-         FORCE INDEX (PRIMARY)
-          LEFT JOIN statement_row r FORCE INDEX (k_task) ON r.task_id = t.id
-         WHERE (…) AND r.file_id IS NULL AND
-        """ + CertificateSql.IN_DAY_LISTED;
 
     public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of("""
         SELECT txn, kind, gross_minor, refund_no, file_id, line FROM statement_row FORCE INDEX (k_txn)
@@ -134,18 +113,19 @@ public final class StatementSql {
          WHERE kind = ? AND task_id IN ((…))
         """, "?");
 
-    /** Binds the lines and results, the lines and tasks, then the file and its range of lines. */
+    /** Binds a line and a value for each row in each of the four lists, then the file and its range of lines. */
     static final MultiRowSql SAVE_RESULTS = MultiRowSql.of("""
         UPDATE statement_row FORCE INDEX (PRIMARY)
-           SET verdict = CASE line (…) ELSE verdict END, task_id = CASE line (…) ELSE task_id END
+           SET verdict = CASE line (…) ELSE verdict END, task_id = CASE line (…) ELSE task_id END,
+               booked_minor = CASE line (…) ELSE booked_minor END, booked_currency = CASE line (…) ELSE booked_currency END
          WHERE file_id = ? AND line BETWEEN ? AND ?
         """, "WHEN ? THEN ?", " ");
 
     static final MultiRowSql POOL = MultiRowSql.of("""
-        INSERT INTO statement_pool (task_id, source, bill_day)
-        VALUES (…)
-        ON DUPLICATE KEY UPDATE task_id = task_id
-        """, "(?, ?, ?)");
+        INSERT INTO statement_pool (task_id, source, bill_day, effect) VALUES (…) ON DUPLICATE KEY UPDATE effect = VALUES(effect)
+        """, "(?, ?, ?, ?)");
+
+    static final String UNPOOL_TASK = "DELETE FROM statement_pool WHERE task_id = ?";
 
     static final String POOL_DAYS_MATCHED = """
         SELECT DISTINCT p.bill_day FROM statement_pool p STRAIGHT_JOIN statement_row r FORCE INDEX (k_task) ON r.task_id = p.task_id
@@ -158,14 +138,13 @@ public final class StatementSql {
          WHERE p.source = ?
         """;
 
+    /** Earlier versions stored no effect, so theirs comes from the task. */
     static final String POOLED = """
-        SELECT t.id, t.endpoint, t.biz_id, t.effect_key, t.provider_txn_id, t.amount_minor, t.currency, t.status,
-               t.wait_reason, t.overlong, p.bill_day,
+        SELECT p.task_id, p.effect, t.effect_key, t.overlong, p.bill_day,
                (SELECT COUNT(DISTINCT f.bill_day) FROM statement_file f
                  WHERE f.source = p.source AND f.status = 1 AND f.covers_day = 1 AND f.bill_day >= p.bill_day
-                   AND f.format NOT LIKE '%-fund')
-          FROM statement_pool p
-          JOIN async_task t ON t.id = p.task_id
+                   AND f.format NOT LIKE '%-fund') AS statements
+          FROM statement_pool p LEFT JOIN async_task t ON t.id = p.task_id
          WHERE p.source = ?
          ORDER BY p.bill_day, p.task_id
          LIMIT ?

@@ -1,11 +1,13 @@
 package tallygate.gateway.mysql.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -23,10 +25,14 @@ import org.junit.jupiter.api.Test;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.Payout;
 import tallygate.gateway.reconcile.PeriodReport;
 import tallygate.gateway.reconcile.PeriodReports;
@@ -36,6 +42,7 @@ import tallygate.gateway.reconcile.Recovery;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.task.TaskId;
 
 /** A month from its file to its certificates and payouts, with payments that are booked in the ledger. */
 @Tag("integration")
@@ -44,6 +51,7 @@ class MonthEndTest extends ReconcileRig {
     private static final Period MONTH = new Period(LocalDate.parse("2026-05-01"), LocalDate.parse("2026-05-08"));
     private static final String HEADER =
             "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id],automatic_payout_id\n";
+    private static final Actor OPERATOR = new Actor("ops", "test");
     private static final Account STRIPE = account(new StatementFormat.Stripe(), Account.RecoveryMode.STATEMENT);
 
     private static Account account(StatementFormat format, Account.RecoveryMode mode) {
@@ -77,12 +85,16 @@ class MonthEndTest extends ReconcileRig {
     }
 
     private void book(Recovery recovery, String kind, String id, int payment, long minor, String time) {
+        book(recovery, "evt_" + id, kind, id, payment, minor, time);
+    }
+
+    private void book(Recovery recovery, String event, String kind, String id, int payment, long minor, String time) {
         byte[] content = "{}".getBytes(StandardCharsets.UTF_8);
         recovery.recover(
                 "shop",
                 STRIPE.endpoints().getFirst(),
                 new PaymentEvent(
-                        "evt_" + id,
+                        event,
                         kind,
                         "payment",
                         "A-" + payment,
@@ -107,7 +119,7 @@ class MonthEndTest extends ReconcileRig {
                                 "",
                                 "")),
                 "test");
-        rig().execute("UPDATE async_task SET status = 2");
+        rig().execute("UPDATE async_task SET status = 2, attempts = 1, lease_epoch = 1 WHERE status = 0");
     }
 
     private void bookTheMonth() {
@@ -134,7 +146,7 @@ class MonthEndTest extends ReconcileRig {
                                 file, Optional.empty(), "", "test", "balance_2026-05-01_to_2026-05-08.csv", true),
                         false);
         reconciliation.run(account, MONTH, false, Progress.NONE);
-        return new PeriodReports(rig().stores().reconciliation(), rig().stores().ledger()).of(account, MONTH);
+        return report(account);
     }
 
     @Test
@@ -249,5 +261,152 @@ class MonthEndTest extends ReconcileRig {
 
         assertThat(discrepancies()).containsExactly("callback-missing paid:pi_1");
         assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(1200);
+    }
+
+    private PeriodReport closeMonth() throws Exception {
+        return close(reconciliation(), STRIPE, HEADER + String.join("", rows()));
+    }
+
+    private PeriodReport report(Account account) {
+        return new PeriodReports(rig().stores().reconciliation(), rig().stores().ledger()).of(account, MONTH);
+    }
+
+    private TaskId carrier(String effect) {
+        return new TaskId(rig().number("SELECT id FROM async_task WHERE effect_key = 'shop:" + effect + "'"));
+    }
+
+    /** Books an operator's corrections and delivers them. */
+    private void bookCorrections() {
+        PaymentStore payments = rig().stores().payments(BookingContext.NONE, ids::next);
+        payments.book(payments.due(Duration.ofDays(1)));
+        rig().execute("UPDATE async_task SET status = 2 WHERE status = 0");
+    }
+
+    private void voidEvent(TaskId task) {
+        rig().stores().approvals(false).requestVoid(task, OPERATOR, "forged");
+        bookCorrections();
+    }
+
+    private void deliverMissing() throws InterruptedException {
+        long id = rig().number("SELECT id FROM discrepancy WHERE kind = 'callback-missing'");
+        ApprovalStore approvals = rig().stores().approvals();
+        long request = approvals.requestDelivery(
+                id, 1300, LocalizedText.verbatim("deliver"), new Actor("fin", "test"), "paid");
+        approvals.decide(request, true, OPERATOR, "");
+        reconciliation().run(STRIPE, MONTH, false, Progress.NONE);
+        rig().execute("UPDATE async_task SET status = 2 WHERE status = 0");
+    }
+
+    @Test
+    void entriesMatchAfterTheirTasksHaveExpired() throws Exception {
+        bookTheMonth();
+        rig().execute("DELETE FROM async_task");
+
+        assertThat(closeMonth().isComplete()).isTrue();
+        assertThat(rig().number("SELECT COUNT(*) FROM async_task"))
+                .as("nothing is recovered")
+                .isZero();
+    }
+
+    @Test
+    void anUnlistedEntryIsMissedAfterItsTaskHasExpired() throws Exception {
+        bookTheMonth();
+        book(recovery("late"), "paid", "pi_9", 9, 900, "2026-05-02T12:00:00Z");
+        rig().execute("DELETE FROM async_task");
+
+        assertThat(closeMonth().days().get(1).reasons())
+                .map(Sentence::english)
+                .anyMatch(reason -> reason.contains("20.00 EUR"));
+        assertThat(discrepancies()).containsExactly("bank-miss paid:pi_9");
+    }
+
+    @Test
+    void voidingAnUnlistedEventResolvesItsDiscrepancy() throws Exception {
+        bookTheMonth();
+        book(recovery("forged"), "paid", "pi_9", 9, 900, "2026-05-02T12:00:00Z");
+        assertThat(closeMonth().isComplete()).isFalse();
+
+        voidEvent(carrier("paid:pi_9"));
+
+        assertThat(closeMonth().isComplete()).isTrue();
+        assertThat(discrepancies()).isEmpty();
+    }
+
+    @Test
+    void aVoidedPaymentThatTheStatementListsIsLeftToAnOperator() throws Exception {
+        bookTheMonth();
+        assertThat(closeMonth().isComplete()).isTrue();
+        TaskId event = carrier("paid:pi_3");
+
+        // The second time, the voided event is the operator's own delivery.
+        for (int round = 0; round < 2; round++) {
+            voidEvent(event);
+            assertThat(report(STRIPE).days().get(3).reasons())
+                    .map(Sentence::english)
+                    .containsExactly("The ledger has changed since the day was reconciled.");
+            assertThat(closeMonth().isComplete()).isFalse();
+            assertThat(discrepancies()).containsExactly("callback-missing paid:pi_3");
+            assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE order_id = 'A-3'"))
+                    .isZero();
+
+            deliverMissing();
+            assertThat(closeMonth().days())
+                    .flatMap(PeriodReport.Day::reasons)
+                    .map(Sentence::english)
+                    .as("round %d", round)
+                    .isEmpty();
+            assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE order_id = 'A-3'"))
+                    .isEqualTo(1300);
+            event = new TaskId(
+                    rig().number("SELECT MAX(id) FROM async_task WHERE remote_address = 'recovered:operator'"));
+        }
+    }
+
+    @Test
+    void aPaymentThatWasMovedToAnotherOrderStillMatches() throws Exception {
+        bookTheMonth();
+        rig().stores().approvals(false).requestAssignment(carrier("paid:pi_1"), "B-1", OPERATOR, "wrong order");
+        bookCorrections();
+
+        assertThat(closeMonth().isComplete()).isTrue();
+        assertThat(rig().stores().statements().byOrders("shop", List.of("A-1", "B-1")))
+                .containsOnlyKeys("B-1")
+                .extractingByKey("B-1", list(LocalPayment.class))
+                .map(LocalPayment::effect)
+                .containsExactly("paid:pi_1", "refunded:re_1");
+        assertThat(rig().stores().orders().elsewhere("other", List.of("A-1", "B-1")))
+                .containsOnlyKeys("B-1");
+    }
+
+    @Test
+    void aCorrectionWhoseDeliveryFailedKeepsItsDayOpen() throws Exception {
+        bookTheMonth();
+        rig().stores().approvals(false).requestAssignment(carrier("paid:pi_3"), "B-3", OPERATOR, "wrong order");
+        bookCorrections();
+        rig().execute("UPDATE async_task SET status = 3 WHERE biz_id = 'B-3' AND effect_key LIKE '%-correction-2'");
+
+        assertThat(closeMonth().isComplete()).isFalse();
+        assertThat(discrepancies()).containsExactly("task-failed paid:pi_3");
+    }
+
+    @Test
+    void aCorrectedAmountIsComparedAsItStands() throws Exception {
+        bookTheMonth();
+        voidEvent(carrier("paid:pi_3"));
+        book(recovery("genuine"), "evt_genuine", "paid", "pi_3", 3, 1350, "2026-05-04T09:00:00Z");
+
+        closeMonth();
+
+        assertThat(discrepancies()).containsExactly("amount-short paid:pi_3");
+        assertThat(rig().number("SELECT COUNT(*) FROM discrepancy WHERE detail LIKE '%13.00 EUR%13.50 EUR%'"))
+                .isOne();
+    }
+
+    @Test
+    void aDamagedPaymentDoesNotStopTheRun() throws Exception {
+        bookTheMonth();
+        rig().execute("UPDATE payment SET state = '{}' WHERE payment_key = 'shop:pi_3'");
+
+        assertThat(closeMonth().isComplete()).isTrue();
     }
 }

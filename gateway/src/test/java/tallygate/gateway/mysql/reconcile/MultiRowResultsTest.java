@@ -110,7 +110,9 @@ class MultiRowResultsTest extends ReconcileRig {
         importStatement(DAY.plusDays(1), List.of(), "0", "0.00", "0.00", "0.00", "0.00", "0.00", "0.00");
         RunReport next = run(DAY.plusDays(1), Account.RecoveryMode.ASK);
         assertThat(next.isComplete()).as(next.certificates().getFirst().json()).isTrue();
-        assertThat(next.certificates().getFirst().json()).contains("\"differenceMinor\" : 0");
+        assertThat(next.certificates().getFirst().json())
+                .as("the refund counts on the day that lists it")
+                .contains("\"sums\" : [ ]");
     }
 
     @Test

@@ -26,11 +26,24 @@ import tallygate.gateway.reconcile.RunReport;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
+import tallygate.gateway.task.PaymentInfo.Flag;
 
 /** The database's work grows linearly with the day, also with fresh statistics. */
 @Tag("integration")
 class ReconcileScaleTest extends ReconcileRig {
     private static final Logger log = LoggerFactory.getLogger(ReconcileScaleTest.class);
+    private static final int BOOKED = Flag.TRACKED.bit() | Flag.LEDGER.bit() | Flag.BOOKED.bit();
+
+    /** Writes what booking would, which is much quicker than booking a million events. */
+    private static final String PAYMENTS = """
+        INSERT INTO payment (payment_key, state)
+        SELECT CONCAT(source, ':', provider_txn_id), CONCAT(
+               '{"facts":[{"event":"', event_id, '","account":"wechat-shop","ids":["', provider_txn_id, '"],"effect":"paid:', provider_txn_id,
+               '","minor":8800,"currency":"CNY","order":"', biz_id, '"}],"entries":[{"account":"wechat-shop","key":"paid:', provider_txn_id,
+               '","minor":8800,"currency":"CNY","order":"', biz_id, '","payment":"', provider_txn_id, '"}],"tasks":[{"id":', id,
+               ',"route":"orders","event":"', event_id, '"}],"carriers":[{"key":"paid:', provider_txn_id, '","task":', id, '}]}')
+          FROM async_task WHERE id >=
+        """;
 
     @Test
     void readsAConstantNumberOfRowsPerPayment() throws Exception {
@@ -51,7 +64,7 @@ class ReconcileScaleTest extends ReconcileRig {
 
     private long rowsReadPerPayment(int payments, int days) throws Exception {
         rig().execute("DELETE FROM statement_file");
-        for (String table : List.of("async_task", "ledger_entry", "statement_row", "statement_total")) {
+        for (String table : List.of("async_task", "payment", "ledger_entry", "statement_row", "statement_total")) {
             while (rig().number("SELECT EXISTS (SELECT 1 FROM " + table + ")") > 0) {
                 rig().execute("DELETE FROM " + table + " LIMIT 10000");
             }
@@ -99,17 +112,22 @@ class ReconcileScaleTest extends ReconcileRig {
             long firstId = ids.next().value();
             rig().execute("INSERT INTO async_task (id, source, endpoint, provider, route, biz_type, biz_id,"
                     + " event_id, provider_txn_id, amount_minor, currency, occurred_at, effect_key,"
-                    + " status, payload) VALUES "
+                    + " status, payload, payment_flags) VALUES "
                     + IntStream.range(from, from + 1000)
                             .mapToObj(i ->
-                                    "(%3$d, 'wechat-shop', 'shop-wechat', 'wechatpay-v3', 'orders', 'payment', 'PG-%1$08d', 'e%1$08d', '42%1$026d', 8800, 'CNY', '%2$s 01:12:44' + INTERVAL %4$d SECOND, 'wechat-shop:paid:42%1$026d', 2, '{}')"
-                                            .formatted(i, dayOf(i, payments, days), firstId + i % 1000, i % 30_000))
+                                    "(%3$d, 'wechat-shop', 'shop-wechat', 'wechatpay-v3', 'orders', 'payment', 'PG-%1$08d', 'e%1$08d', '42%1$026d', 8800, 'CNY', '%2$s 01:12:44' + INTERVAL %4$d SECOND, 'wechat-shop:paid:42%1$026d', 2, '{}', %5$d)"
+                                            .formatted(
+                                                    i,
+                                                    dayOf(i, payments, days),
+                                                    firstId + i % 1000,
+                                                    i % 30_000,
+                                                    BOOKED))
                             .collect(Collectors.joining(",")));
             rig().execute("INSERT INTO ledger_entry (occurred_at, effect_key, account, provider, kind, delta_minor,"
                     + " currency, order_id, payment_id, task_id, is_test, is_unverified, entered_at)"
                     + " SELECT occurred_at, effect_key, source, provider, 'paid', amount_minor, currency,"
-                    + " biz_id, provider_txn_id, id, 0, 0, created_at FROM async_task WHERE id >= "
-                    + firstId);
+                    + " biz_id, provider_txn_id, id, 0, 0, created_at FROM async_task WHERE id >= " + firstId);
+            rig().execute(PAYMENTS + firstId);
         }
     }
 

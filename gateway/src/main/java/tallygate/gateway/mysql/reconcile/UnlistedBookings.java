@@ -1,0 +1,129 @@
+package tallygate.gateway.mysql.reconcile;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.TaskId;
+
+/** Finds a day's payments, refunds and chargebacks that no statement row lists. Each step is a query of bounded size. */
+final class UnlistedBookings {
+    private static final int PAGE = 5_000;
+    private static final String KINDS = "('paid', 'captured', 'refunded', 'charged-back')";
+
+    /** A reversal's row names the task of its payment without listing that payment. */
+    private static final String LISTS =
+            "(r.kind IN (%d, %d) OR %%s = 'charged-back')".formatted(RowKind.PAY.code(), RowKind.REFUND.code());
+
+    /** Covers all accounts, so that a page is bounded. */
+    private static final String ENTRIES = """
+        SELECT e.occurred_at, e.effect_key, e.overlong,
+               e.account = ? AND e.kind IN %s AND e.delta_minor <> 0
+               AND (SELECT 1 FROM statement_row r FORCE INDEX (k_task) WHERE r.task_id = e.task_id AND %s LIMIT 1) IS NULL AS is_candidate
+          FROM ledger_entry e FORCE INDEX (PRIMARY)
+         WHERE e.occurred_at >= ? AND e.occurred_at < ? AND (e.occurred_at > ? OR e.effect_key > ?)
+         ORDER BY e.occurred_at, e.effect_key
+         LIMIT %d
+        """.formatted(KINDS, LISTS.formatted("e.kind"), PAGE);
+
+    private static final DayTasks.Query TASKS_WITHOUT_ENTRY =
+            DayTasks.Query.of("""
+                SELECT t.effect_key, t.overlong FROM async_task t FORCE INDEX (PRIMARY)
+                 WHERE (…) AND t.payment_flags & %1$d <> %1$d AND %2$s
+                   AND SUBSTRING_INDEX(SUBSTRING(t.effect_key, LENGTH(t.source) + 2), ':', 1) IN %3$s
+                   AND NOT EXISTS (SELECT 1 FROM statement_row r FORCE INDEX (k_task) WHERE r.task_id = t.id)
+                """.formatted(Flag.LEDGER.bit() | Flag.BOOKED.bit(), CertificateSql.IN_DAY, KINDS));
+
+    private static final MultiRowSql LISTINGS =
+            MultiRowSql.of("SELECT task_id, kind FROM statement_row FORCE INDEX (k_task) WHERE task_id IN ((…))", "?");
+
+    private record Scanned(Instant time, byte[] column, String key, boolean isCandidate) {}
+
+    private final Transactor transactor;
+    private final String source;
+    private final StatementFormat.Day day;
+
+    UnlistedBookings(Transactor transactor, String source, StatementFormat.Day day) {
+        this.transactor = transactor;
+        this.source = source;
+        this.day = day;
+    }
+
+    void forEach(Consumer<List<LocalPayment>> batches) {
+        var last = new Scanned(day.from(), new byte[0], "", false);
+        for (int read = PAGE; read == PAGE; ) {
+            List<Scanned> page = transactor.list(
+                    "entries of a day",
+                    UnlistedBookings::scanned,
+                    ENTRIES,
+                    IdColumns.column(source),
+                    last.time(),
+                    day.to(),
+                    last.time(),
+                    last.column());
+            Set<String> keys =
+                    page.stream().filter(Scanned::isCandidate).map(Scanned::key).collect(Collectors.toSet());
+            // Of an effect's entries only the standing one counts.
+            batches.accept(unlisted(
+                    keys,
+                    booking -> booking.entry()
+                            .filter(entry -> keys.contains(entry.key().toString()))
+                            .isPresent()));
+            read = page.size();
+            last = page.isEmpty() ? last : page.getLast();
+        }
+        for (DayTasks.Slice slice :
+                transactor.read("tasks of a day", session -> DayTasks.slices(session, source, day))) {
+            List<String> keys = transactor.read(
+                    "tasks without an entry",
+                    session -> slice.prepare(session, TASKS_WITHOUT_ENTRY).list(Bookings::effectOf));
+            batches.accept(unlisted(keys, booking -> booking.entry().isEmpty()));
+        }
+    }
+
+    private static Scanned scanned(Row row) throws SQLException {
+        return new Scanned(
+                row.instant("occurred_at"),
+                row.getBytes("effect_key"),
+                Bookings.effectOf(row),
+                row.getBoolean("is_candidate"));
+    }
+
+    private List<LocalPayment> unlisted(Collection<String> keys, Predicate<Bookings.Booking> wanted) {
+        return transactor.read("unlisted bookings", session -> {
+            Map<TaskId, LocalPayment> found = new HashMap<>();
+            for (Bookings.Booking booking : new Bookings(session, source)
+                    .byEffects(keys.stream().map(Bookings::corrected).toList())
+                    .values()) {
+                if (wanted.test(booking)
+                        && !booking.isIgnored()
+                        && booking.local().mustBeListed()) {
+                    found.put(booking.local().id(), booking.local());
+                }
+            }
+            Batches.forEach(session, LISTINGS, found.keySet(), row -> {
+                boolean isPaymentOrRefund = RowKind.of(row.getInt("kind")).isPaymentOrRefund();
+                found.computeIfPresent(
+                        row.taskId("task_id"),
+                        (_, local) -> isPaymentOrRefund || local.is(EffectKind.CHARGED_BACK) ? null : local);
+            });
+            return found.values().stream().sorted(BookedTasks.OLDEST_FIRST).toList();
+        });
+    }
+}
