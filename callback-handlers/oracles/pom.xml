@@ -23,6 +23,8 @@
     <gocardless.version>9.20.1</gocardless.version>
     <square.version>47.1.0.20260819</square.version>
     <mercadopago.version>3.2.1</mercadopago.version>
+    <app-store.version>5.2.0</app-store.version>
+    <java-jwt.version>4.5.1</java-jwt.version>
     <svix.version>1.99.1</svix.version>
   </properties>
 
@@ -44,6 +46,9 @@
     <dependency><groupId>com.squareup</groupId><artifactId>square</artifactId><version>${square.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.mercadopago</groupId><artifactId>sdk-java</artifactId><version>${mercadopago.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.svix</groupId><artifactId>svix</artifactId><version>${svix.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.apple.itunes.storekit</groupId><artifactId>app-store-server-library</artifactId><version>${app-store.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.auth0</groupId><artifactId>java-jwt</artifactId><version>${java-jwt.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
