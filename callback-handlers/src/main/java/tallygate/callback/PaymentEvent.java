@@ -147,4 +147,24 @@ public record PaymentEvent(
                 hold,
                 facts);
     }
+
+    /** Replaces the payment facts and keeps the original digest. */
+    public PaymentEvent withFacts(PaymentFacts other) {
+        return new PaymentEvent(
+                eventId,
+                eventType,
+                bizType,
+                bizId,
+                providerTxnId,
+                amount,
+                amountMinor,
+                currency,
+                status,
+                occurredAt,
+                effect,
+                digest,
+                content,
+                hold,
+                other);
+    }
 }

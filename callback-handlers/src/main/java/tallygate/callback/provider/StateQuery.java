@@ -47,6 +47,14 @@ public interface StateQuery {
         return ask(subject, tools);
     }
 
+    /**
+     * Looks up the objects that may name a payment's order, for a refund or dispute of a payment that was never stored. By
+     * default this queries the payment.
+     */
+    default Found queryOrderReferences(String paymentId, QueryTools tools) throws InterruptedException {
+        return ask(Subject.of(paymentId, ""), tools);
+    }
+
     /** The status of a payment. */
     enum Standing {
         /** Paid and not refunded. */

@@ -4,6 +4,7 @@
 # ${id}        digits derived from the order, so that steps can be played in separate runs and a repeated step books nothing more
 # ${event}     digits that differ for each webhook
 # ${amount}, ${refund}, ${rest}   in the provider's unit; the dispute covers the rest. ${refund-minor} is for ids
+# ${refund-share}   the refund in thousandths of a percent of the amount
 # ${currency}, ${currency-lower}, ${time}, ${epoch}, ${merchant-id}, ${app-id}
 #
 # A step is a list of webhooks. `type` is for providers that send the event type outside the signed or encrypted content.
@@ -242,3 +243,25 @@ worldpay-access:
     - body: '{"eventId":"r${refund-minor}${id}","eventDetails":{"classification":"payment","downstreamReference":"${id}","transactionReference":"${order}","type":"sentForRefund","amount":{"value":${refund},"currencyCode":"${currency}"}}}'
   dispute:
     - body: '{"eventId":"d${id}","eventDetails":{"classification":"payment","transactionReference":"${order}","type":"chargedBack","amount":{"value":${rest},"currencyCode":"${currency}"}}}'
+
+# The body is the transaction; the signer adds the app and the price.
+app-store:
+  currency: USD
+  checkout:
+    - { type: ONE_TIME_CHARGE, body: '{"transactionId":"${id}","originalTransactionId":"${id}","appAccountToken":"${order}","purchaseDate":${epoch}000}' }
+  refund:
+    - { type: REFUND, body: '{"transactionId":"${id}","originalTransactionId":"${id}","appAccountToken":"${order}","revocationPercentage":${refund-share}}' }
+
+douyin-trade:
+  currency: CNY
+  checkout:
+    - body: '{"version":"3.0","type":"payment","msg":"{\"app_id\":\"${app-id}\",\"out_order_no\":\"${order-in-json}\",\"order_id\":\"motb${id}\",\"status\":\"SUCCESS\",\"total_amount\":${amount},\"event_time\":${epoch}000}"}'
+  refund:
+    - body: '{"version":"3.0","type":"refund","msg":"{\"app_id\":\"${app-id}\",\"order_id\":\"motb${id}\",\"refund_id\":\"motr${refund-minor}${id}\",\"status\":\"SUCCESS\",\"refund_total_amount\":${refund},\"event_time\":${epoch}000}"}'
+
+wechat-virtual:
+  currency: CNY
+  checkout:
+    - body: '{"Event":"xpay_goods_deliver_notify","OutTradeNo":"${order}","Env":0,"WeChatPayInfo":{"TransactionId":"42${id}","PaidTime":${epoch}},"GoodsInfo":{"Quantity":1,"ActualPrice":${amount}}}'
+  refund:
+    - body: '{"Event":"xpay_refund_notify","MchOrderId":"${order}","WxRefundId":"${refund-minor}${id}","RefundFee":${refund},"RetCode":0,"RefundSuccTimestamp":${epoch}}'

@@ -1,5 +1,6 @@
 package tallygate.gateway.ledger;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +33,9 @@ final class AmountRules {
             .thenComparing(Item::time)
             .thenComparing(item -> item.has(Basis.RUNNING_TOTAL))
             .thenComparingLong(item -> item.report().minor());
+
+    /** A release is made by the request that captures, so a refund that comes later is a real one. */
+    private static final Duration RELEASE_WINDOW = Duration.ofMinutes(1);
 
     private final List<Item> items = new ArrayList<>();
     /** Without sign. */
@@ -67,7 +71,12 @@ final class AmountRules {
         byPayment.forEach((payment, own) -> {
             long uncaptured = uncaptured(facts, fact -> payments.of(fact).equals(payment));
             runningTotals(own, uncaptured);
-            release(own, uncaptured);
+            if (uncaptured != 0) {
+                release(
+                        own,
+                        uncaptured,
+                        capturedAt(facts, fact -> payments.of(fact).equals(payment)));
+            }
             wholePayment(own);
             correctedPayment(own);
             latestState(own);
@@ -97,6 +106,15 @@ final class AmountRules {
         return highest;
     }
 
+    /** The time of the latest event that names an uncaptured amount. */
+    private static Instant capturedAt(List<Fact> facts, Predicate<Fact> isOwn) {
+        return facts.stream()
+                .filter(fact -> fact.report().map(Report::uncapturedMinor).orElse(0L) > 0 && isOwn.test(fact))
+                .map(Fact::time)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.EPOCH);
+    }
+
     /** A running total covers the increments up to its time. Each effect moves what it adds to the highest total. */
     private void runningTotals(List<Item> own, long uncaptured) {
         Map<String, Long> reached = new HashMap<>();
@@ -124,15 +142,16 @@ final class AmountRules {
     }
 
     /** Where the provider reports the released rest of an authorisation as a refund, one refund of that amount moves nothing. */
-    private void release(List<Item> own, long uncaptured) {
+    private void release(List<Item> own, long uncaptured, Instant capturedAt) {
         List<Item> refunds = matching(own, item -> item.effect().is(EffectKind.REFUNDED));
-        if (uncaptured == 0 || refunds.stream().anyMatch(item -> item.has(Basis.RUNNING_TOTAL))) {
+        if (refunds.stream().anyMatch(item -> item.has(Basis.RUNNING_TOTAL))) {
             return;
         }
         long moved = 0;
         for (Item item : refunds) {
             if (!item.report().isFinal()
                     && !item.has(Basis.CAPTURED_FUNDS)
+                    && !item.time().isAfter(capturedAt.plus(RELEASE_WINDOW))
                     && item.report().minor() == uncaptured) {
                 set(item, moved, item.report().currency(), item.payment() + " release");
                 moved = uncaptured;

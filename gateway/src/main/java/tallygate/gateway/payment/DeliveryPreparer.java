@@ -20,12 +20,14 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 
-/** Completes a task just before it is delivered: an amount that only the provider knows, and a payload that is stored elsewhere. */
+/** Completes a task just before it is delivered: an amount or order that only the provider knows, and a payload that is stored elsewhere. */
 public final class DeliveryPreparer {
     private static final Logger log = LoggerFactory.getLogger(DeliveryPreparer.class);
     private static final String AMOUNT_UNKNOWN = "amount-unknown";
     /** How long an event waits for a provider's API before it is delivered without its effect. */
     private static final Duration QUERY_DEADLINE = Duration.ofHours(6);
+    /** How long a refund or dispute waits for a provider's API before it is delivered without its order. */
+    private static final Duration ORDER_DEADLINE = Duration.ofMinutes(10);
 
     /** Whether the route's handler is called. */
     public sealed interface Prepared {
@@ -59,7 +61,7 @@ public final class DeliveryPreparer {
     public static boolean isComplete(LeasedTask task, boolean originalFormat) {
         return !lacksRequest(task)
                 && task.payment().ledger().sourceTask().isEmpty()
-                && (originalFormat ? task.payment().batchId().isEmpty() : !needsAmount(task));
+                && (originalFormat ? task.payment().batchId().isEmpty() : !needsAmount(task) && !needsOrder(task));
     }
 
     /** A reversal takes its amount from its target, so there is nothing to ask. */
@@ -70,9 +72,23 @@ public final class DeliveryPreparer {
                 && EffectKeys.kind(task.effectKey()).isPresent();
     }
 
+    /** A refund or dispute of a payment that is older than the gateway has no stored event to take the order from. */
+    private static boolean needsOrder(LeasedTask task) {
+        return task.bizId().isEmpty()
+                && !task.payment().paymentId().isEmpty()
+                && !task.payment().has(Flag.SIBLING)
+                && !task.payment().has(Flag.FOLLOW_UP)
+                && EffectKeys.kind(task.effectKey())
+                        .filter(kind -> kind.sign() < 0 || kind.isReversal())
+                        .isPresent();
+    }
+
     public Prepared prepare(LeasedTask task, boolean originalFormat) throws InterruptedException {
         try {
             Prepared prepared = originalFormat ? oncePerRequest(task) : withAmount(task);
+            if (!originalFormat && prepared instanceof Prepared.Ready(LeasedTask priced) && needsOrder(priced)) {
+                prepared = withOrder(priced);
+            }
             return prepared instanceof Prepared.Ready(LeasedTask ready)
                     ? withSharedRequest(withSourcePayload(ready), originalFormat)
                     : prepared;
@@ -104,6 +120,25 @@ public final class DeliveryPreparer {
             reportUnknownAmount(ready);
         }
         return new Prepared.Ready(ready);
+    }
+
+    private Prepared withOrder(LeasedTask task) throws InterruptedException {
+        ProviderAmounts.Lookup lookup = amounts.queryOrder(task);
+        if (lookup.failure().isPresent()) {
+            String reason = "the provider could not be asked for the order: "
+                    + lookup.failure().get();
+            if (task.age().compareTo(ORDER_DEADLINE) < 0) {
+                return park(reason, Duration.ZERO);
+            }
+            log.warn("task={} account={} {}", task.lease().id(), task.source(), reason);
+        }
+        if (lookup.event().isEmpty()) {
+            return new Prepared.Ready(task);
+        }
+        return store.bookAttempt(task.lease(), lookup.event())
+                .<Prepared>map(booking -> new Prepared.Ready(
+                        task.withBooking(booking.order(), booking.amountMinor(), booking.currency(), booking.info())))
+                .orElseGet(() -> park("its order could not be entered into the ledger", Duration.ZERO));
     }
 
     /** An entry that follows its event in a task of its own brings that event's payload, unless it was removed. */

@@ -96,21 +96,20 @@ final class FactSet {
                 .orElse(fact);
     }
 
-    /** Takes the amount, ids and order that the provider's API has supplied for an event without an amount. */
+    /** Takes what the provider's API has supplied: an order that the event lacked, and the amount and ids if it had no amount. */
     private static Fact completed(Fact known, PaymentTask task) {
         if (task.progress().trigger() != PaymentTask.Trigger.OWN_ATTEMPT
-                || known.report().isEmpty()
-                || known.report().get().amount().isPresent()) {
+                || known.report().isEmpty()) {
             return known;
         }
-        Fact queried = task.fact();
+        Report report = known.report().get();
+        Fact queried = report.amount().isPresent() ? known : task.fact();
         return new Fact(
                 known.eventId(),
                 known.account(),
                 queried.ids(),
-                queried.report()
-                        .map(report -> report.withEffect(known.report().get().effect())),
-                task.booking().order().isEmpty() ? queried.reference() : known.reference(),
+                queried.report().map(supplied -> supplied.withEffect(report.effect())),
+                task.booking().order().isEmpty() ? task.fact().reference() : known.reference(),
                 known.time(),
                 known.mode(),
                 known.source(),

@@ -1,5 +1,6 @@
 package tallygate.gateway.payment;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,16 +10,17 @@ import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.read.EventDraft;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
-/** Gets amounts that the stored events lack from an endpoint's provider. */
+/** Gets the amounts and orders that stored events lack from an endpoint's provider. */
 public final class ProviderAmounts {
     /**
      * The result of a query.
      *
-     * @param event the provider's version of the event, with an amount
+     * @param event what the provider has supplied
      * @param failure why there was no response, if asking again may help
      */
     record Lookup(Optional<PaymentEvent> event, Optional<String> failure) {
@@ -52,6 +54,30 @@ public final class ProviderAmounts {
             case StateQuery.Found.Failed failed -> new Lookup(Optional.empty(), Optional.of(failed.why()));
             case StateQuery.Found.NoSuch _, StateQuery.Found.NotAskable _ -> Lookup.NOTHING;
         };
+    }
+
+    /** Finds the order of the task's payment. The resulting event names nothing else. */
+    Lookup queryOrder(LeasedTask task) throws InterruptedException {
+        Optional<StateQuery> query = providers.apply(task.endpoint()).flatMap(BoundProvider::stateQuery);
+        if (query.isEmpty()) {
+            return Lookup.NOTHING;
+        }
+        return switch (query.get().queryOrderReferences(task.payment().paymentId(), tools)) {
+            case StateQuery.Found.Known known -> new Lookup(bestOrder(known.events()), Optional.empty());
+            case StateQuery.Found.Failed failed -> new Lookup(Optional.empty(), Optional.of(failed.why()));
+            case StateQuery.Found.NoSuch _, StateQuery.Found.NotAskable _ -> Lookup.NOTHING;
+        };
+    }
+
+    private static Optional<PaymentEvent> bestOrder(List<PaymentEvent> events) {
+        return events.stream()
+                .filter(event -> !event.bizId().isEmpty() && !event.facts().inheritsOrder())
+                .min(Comparator.comparing((PaymentEvent event) ->
+                                List.of("refund", "dispute").contains(event.bizType()))
+                        .thenComparingInt(event -> event.facts().orderRank()))
+                .map(event -> new EventDraft(event.eventId())
+                        .order(event.bizId(), event.facts().orderRank())
+                        .build(new byte[0]));
     }
 
     private static Optional<PaymentEvent> match(LeasedTask task, String transactionId, List<PaymentEvent> events) {

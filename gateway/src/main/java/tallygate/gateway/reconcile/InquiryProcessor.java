@@ -29,6 +29,9 @@ import tallygate.gateway.reconcile.InquiryStore.Outcome;
 public final class InquiryProcessor {
     private static final Logger log = LoggerFactory.getLogger(InquiryProcessor.class);
 
+    /** The type of Adyen's report notification. Its transaction id is the report's name. */
+    public static final String REPORT_TYPE = "REPORT_AVAILABLE";
+
     static final String UNKNOWN = "outcome-unknown";
     private static final String ALERT = "provider-not-asked";
     private static final int BATCH = 20;
@@ -65,20 +68,20 @@ public final class InquiryProcessor {
         }
     }
 
-    /** @param reports receives notifications that a report is available */
+    /** @param announcements receives the events that announce a report, a refund or a dispute */
     public InquiryProcessor(
             Stores stores,
             Recovery recovery,
             ProviderClients providerClients,
             Alerts alerts,
             Supplier<Schedule> schedule,
-            Consumer<InquiryStore.Candidate> reports) {
+            Consumer<InquiryStore.Candidate> announcements) {
         this.stores = stores;
         this.recovery = recovery;
         this.providerClients = providerClients;
         this.alerts = alerts;
         this.schedule = schedule;
-        this.scanner = new PendingPaymentScanner(stores, providerClients, schedule, reports);
+        this.scanner = new PendingPaymentScanner(stores, providerClients, schedule, announcements);
     }
 
     /** Opens new inquiries and runs those that are due. Returns whether more may be due now. */

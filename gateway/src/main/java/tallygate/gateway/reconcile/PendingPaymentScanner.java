@@ -17,21 +17,19 @@ import java.util.stream.Collectors;
 final class PendingPaymentScanner {
     private static final int WALK_ROWS = 2_000;
     private static final int STEPS_MAX = 50;
-    /** Adyen's report notification. Its transaction id is the report's name. */
-    private static final String REPORT = "REPORT_AVAILABLE";
 
     private final InquiryProcessor.Stores stores;
     private final ProviderClients providerClients;
     private final Supplier<InquiryProcessor.Schedule> schedule;
-    private final Consumer<InquiryStore.Candidate> reports;
+    private final Consumer<InquiryStore.Candidate> announcements;
 
-    /** @param reports receives notifications that a report is available */
+    /** @param announcements receives the events that announce a report, a refund or a dispute */
     PendingPaymentScanner(
             InquiryProcessor.Stores stores,
             ProviderClients providerClients,
             Supplier<InquiryProcessor.Schedule> schedule,
-            Consumer<InquiryStore.Candidate> reports) {
-        this.reports = reports;
+            Consumer<InquiryStore.Candidate> announcements) {
+        this.announcements = announcements;
         this.stores = stores;
         this.providerClients = providerClients;
         this.schedule = schedule;
@@ -40,7 +38,9 @@ final class PendingPaymentScanner {
     void find() {
         InquiryProcessor.Schedule now = schedule.get();
         Set<String> types = new HashSet<>(providerClients.openTypes());
-        types.add(REPORT);
+        Set<String> announcing = new HashSet<>(providerClients.announcingTypes());
+        announcing.add(InquiryProcessor.REPORT_TYPE);
+        types.addAll(announcing);
         for (int step = 0; step < STEPS_MAX; step++) {
             Optional<InquiryStore.Scan> walk = stores.inquiries().scan(types, now.after(0), now.until(), WALK_ROWS);
             if (walk.isEmpty() || walk.get().found().seen() == 0) {
@@ -49,12 +49,16 @@ final class PendingPaymentScanner {
             }
             walk.get().found().candidates().stream()
                     .collect(Collectors.groupingBy(InquiryStore.Candidate::source))
-                    .forEach((source, candidates) -> consider(source, candidates, now));
+                    .forEach((source, candidates) -> consider(source, candidates, announcing, now));
             stores.inquiries().advanceCursor(walk.get());
         }
     }
 
-    private void consider(String source, List<InquiryStore.Candidate> candidates, InquiryProcessor.Schedule now) {
+    private void consider(
+            String source,
+            List<InquiryStore.Candidate> candidates,
+            Set<String> announcing,
+            InquiryProcessor.Schedule now) {
         Map<String, LocalPayment> ended = stores.tasks()
                 .byEffects(
                         source,
@@ -62,8 +66,8 @@ final class PendingPaymentScanner {
                                 .flatMap(candidate -> FinalEffects.of(candidate).stream())
                                 .collect(Collectors.toSet()));
         for (InquiryStore.Candidate candidate : candidates) {
-            if (candidate.eventType().equals(REPORT)) {
-                reports.accept(candidate);
+            if (announcing.contains(candidate.eventType())) {
+                announcements.accept(candidate);
                 continue;
             }
             boolean isQueryable = providerClients

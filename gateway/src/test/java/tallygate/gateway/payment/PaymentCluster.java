@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
@@ -67,6 +68,7 @@ final class PaymentCluster {
           - { name: refusing, provider: stripe, route: refusing, secrets: [SECRET] }
           - { name: no-amounts, provider: revolut, route: once, secrets: [SECRET] }
           - { name: debits, provider: gocardless, route: once, access-token: madeup, api-url: "URL/api", secrets: [SECRET] }
+          - { name: older, provider: stripe, route: once, api-key: rk_madeup, api-url: "URL/api", secrets: [SECRET] }
         routes:
           once: { handler: { kind: http, url: "URL/once" } }
           every: { handler: { kind: http, url: "URL/every" }, effects: every-event }
@@ -144,7 +146,7 @@ final class PaymentCluster {
         }
     }
 
-    /** Serves a resource of the provider API that the endpoint {@code debits} uses. */
+    /** Serves a resource of the provider API that the endpoints {@code debits} and {@code older} use. */
     void serveApi(String path, String json) {
         receiver.createContext("/api" + path, exchange -> {
             try (exchange) {
@@ -226,6 +228,10 @@ final class PaymentCluster {
     void enterHistory() throws SQLException {
         execute("UPDATE ledger_history SET last_task_id = 0, is_complete = FALSE");
         await().atMost(Duration.ofSeconds(60)).until(() -> stores.ledger().state() == LedgerState.COMPLETE);
+    }
+
+    BoundProvider provider(String endpoint) {
+        return nodes.getFirst().intake().endpoint(endpoint).orElseThrow().bound();
     }
 
     MySqlStores stores() {

@@ -52,6 +52,14 @@ final class BookingSettings {
                     List.of("access-token"),
                     "; Mercado Pago events have no amount and cannot be booked without it"),
             new NeededKey(
+                    "google-play",
+                    List.of("service-account-key"),
+                    "; Google Play notifications have no amount and cannot be booked without it"),
+            new NeededKey(
+                    "google-play",
+                    List.of("certificate-download"),
+                    ", so notifications are rejected as soon as Google signs with a new key; set it to on"),
+            new NeededKey(
                     "authorizenet",
                     List.of("api-login-id"),
                     ", so a refund is not linked to its payment and a voided refund stays booked"),

@@ -14,6 +14,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CertificateSource;
+import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Finding;
@@ -198,6 +199,11 @@ final class EndpointProvider implements BoundProvider {
     @Override
     public Optional<StatementSource> statementSource() {
         return queries.statements();
+    }
+
+    @Override
+    public List<CompanionRule> companionRules() {
+        return provider.companionRules();
     }
 
     @Override

@@ -38,6 +38,11 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
                 return withSettings(query.queryRefund(subject, refundNumber, tools));
             }
 
+            @Override
+            public Found queryOrderReferences(String paymentId, QueryTools tools) throws InterruptedException {
+                return withSettings(query.queryOrderReferences(paymentId, tools));
+            }
+
             private Found withSettings(Found found) {
                 return found instanceof Found.Known known
                         ? new Found.Known(known.standing(), apply(known.events()))

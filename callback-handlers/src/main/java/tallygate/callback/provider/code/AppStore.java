@@ -13,6 +13,7 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
@@ -69,7 +70,8 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
                     CredentialKey.optional(
                             "test-certificate",
                             Kind.CERTIFICATE,
-                            "a chain of three certificates of your own, for test callbacks only"),
+                            "a chain of three certificates of your own, for test callbacks only; default: the first"
+                                    + " root-certificate"),
                     CredentialKey.optional(
                             KeyReader.TEST_PRIVATE_KEY,
                             Kind.TEST_PRIVATE_KEY,
@@ -78,12 +80,15 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         Map<String, X509Certificate> roots = new HashMap<>();
-        for (ProviderCertificate root : reader.certificates("root-certificate")) {
+        List<ProviderCertificate> trusted = reader.certificates("root-certificate");
+        for (ProviderCertificate root : trusted) {
             reader.hold("root-certificate", root);
             reader.read("root-certificate", () -> x509(root.der())).ifPresent(read -> roots.put(root.serial(), read));
         }
         List<String> bundleIds = reader.texts("bundle-id");
-        List<ProviderCertificate> chain = reader.certificates("test-certificate");
+        List<ProviderCertificate> configured = reader.certificates("test-certificate");
+        List<ProviderCertificate> chain =
+                configured.isEmpty() && !trusted.isEmpty() ? Collections.nCopies(3, trusted.getFirst()) : configured;
         String key = reader.text(KeyReader.TEST_PRIVATE_KEY);
         Optional<SigningKey> testKey =
                 key.isEmpty() ? Optional.empty() : reader.read(KeyReader.TEST_PRIVATE_KEY, () -> SigningKey.read(key));
@@ -125,6 +130,10 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
             verifySignature(signed, at);
             transaction = signed.payload();
             checkApp(transaction);
+            Require.identity(
+                    "the transaction's environment",
+                    Optional.of(subject.scalarAt("/environment")),
+                    transaction.scalarAt("/environment"));
         }
         PaymentEvent event = AppStoreEvents.read(notification.payload(), transaction);
         return new Judgement.Genuine(

@@ -95,17 +95,17 @@ final class AppStoreEvents {
         return amount.stripTrailingZeros().toPlainString();
     }
 
+    /** The sample's content, if it has any, holds the transaction's fields other than app and price. */
     static String sample(SampleEvent event, String bundleId, EndpointOptions options, UnaryOperator<String> sign) {
         String currency = event.currency().isEmpty() ? "USD" : event.currency();
         String app = "\"bundleId\":" + TestRequests.quoted(bundleId) + ",\"environment\":\"Production\"";
-        String transaction = "{" + app + ",\"transactionId\":" + TestRequests.quoted(event.transactionId())
-                + ",\"appAccountToken\":" + TestRequests.quoted(event.orderId()) + ",\"currency\":"
-                + TestRequests.quoted(currency)
-                + ",\"price\":"
-                + new BigDecimal(AMOUNTS.text(event.amountMinor().orElse(0), currency))
-                        .movePointRight(3)
-                        .toPlainString()
-                + "}";
+        String fields = event.contentOr("{\"transactionId\":" + TestRequests.quoted(event.transactionId())
+                + ",\"appAccountToken\":" + TestRequests.quoted(event.orderId()) + "}");
+        String price = new BigDecimal(AMOUNTS.text(event.amountMinor().orElse(0), currency))
+                .movePointRight(3)
+                .toPlainString();
+        String transaction = "{" + app + ",\"currency\":" + TestRequests.quoted(currency) + ",\"price\":" + price + ","
+                + fields.substring(1);
         return "{\"notificationType\":" + TestRequests.quoted(event.type().isEmpty() ? "ONE_TIME_CHARGE" : event.type())
                 + ",\"notificationUUID\":" + TestRequests.quoted(event.eventId()) + ",\"version\":\"2.0\",\"data\":{"
                 + app

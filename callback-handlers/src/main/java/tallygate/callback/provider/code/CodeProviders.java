@@ -36,6 +36,7 @@ public final class CodeProviders {
                 Paytm.DEFINITION,
                 UnionPay.DEFINITION,
                 WechatVirtual.DEFINITION,
-                AppStore.DEFINITION);
+                AppStore.DEFINITION,
+                GooglePlay.DEFINITION);
     }
 }

@@ -186,11 +186,12 @@ record WechatVirtual(List<String> tokens, BlockCipher cipher, EndpointOptions op
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, String token) {
-        byte[] message = ("{\"Event\":\"" + DELIVER + "\",\"OutTradeNo\":" + TestRequests.quoted(event.orderId())
-                        + ",\"Env\":0,\"WeChatPayInfo\":{\"TransactionId\":"
-                        + TestRequests.quoted(event.transactionId())
-                        + "},\"GoodsInfo\":{\"Quantity\":1,\"ActualPrice\":"
-                        + event.amountMinor().orElse(0) + "}}")
+        byte[] message = event.contentOr(
+                        "{\"Event\":\"" + DELIVER + "\",\"OutTradeNo\":" + TestRequests.quoted(event.orderId())
+                                + ",\"Env\":0,\"WeChatPayInfo\":{\"TransactionId\":"
+                                + TestRequests.quoted(event.transactionId())
+                                + "},\"GoodsInfo\":{\"Quantity\":1,\"ActualPrice\":"
+                                + event.amountMinor().orElse(0) + "}}")
                 .getBytes(StandardCharsets.UTF_8);
         byte[] app = options.appId().orElse("wx0000000000000001").getBytes(StandardCharsets.UTF_8);
         int length = RANDOM_BYTES + Integer.BYTES + message.length + app.length;

@@ -48,6 +48,9 @@ public final class SampleLifecycle {
     private static final String DEFAULT_IDENTITY = "1900000001";
     private static final long ID_MIN = 100_000_000_000_000L;
 
+    /** 100% in thousandths of a percent. */
+    private static final double WHOLE_SHARE = 100_000;
+
     private final Map<?, ?> definition;
 
     private SampleLifecycle(Map<?, ?> definition) {
@@ -112,6 +115,8 @@ public final class SampleLifecycle {
         values.put("refund", amounts.text(payment.refundMinor(), currency));
         values.put("rest", amounts.text(payment.amountMinor() - payment.refundMinor(), currency));
         values.put("refund-minor", Long.toString(payment.refundMinor()));
+        values.put(
+                "refund-share", Long.toString(Math.round(WHOLE_SHARE * payment.refundMinor() / payment.amountMinor())));
         values.put("currency", currency);
         values.put("currency-lower", currency.toLowerCase(Locale.ROOT));
         values.put("time", at.truncatedTo(ChronoUnit.SECONDS).toString());

@@ -4,23 +4,29 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** Caches OAuth 2 client-credentials tokens (RFC 6749, 4.4) and renews them before expiry. Never printed. */
+/** Caches OAuth 2 access tokens and renews them before expiry. Never printed. */
 final class AccessTokenCache {
     private static final Duration EARLY = Duration.ofMinutes(1);
     private static final long SECONDS_MAX = Duration.ofDays(1).toSeconds();
 
-    private final OutboundRequest request;
+    private final Function<Instant, OutboundRequest> request;
     private final ReentrantLock lock = new ReentrantLock();
     private String token = "";
     private Instant until = Instant.MIN;
 
-    /** @param request the client-credentials call */
+    /** @param request the client-credentials call (RFC 6749, 4.4) */
     AccessTokenCache(OutboundRequest request) {
+        this(_ -> request);
+    }
+
+    /** @param request builds the token request for the current time */
+    AccessTokenCache(Function<Instant, OutboundRequest> request) {
         this.request = request;
     }
 
@@ -41,7 +47,7 @@ final class AccessTokenCache {
             if (tools.clock().instant().isBefore(until)) {
                 return new Grant.Token(token);
             }
-            return switch (ApiResult.send(request, tools)) {
+            return switch (ApiResult.send(request.apply(tools.clock().instant()), tools)) {
                 case ApiResult.Failure nothing -> new Grant.None(nothing);
                 case ApiResult.Response response -> parseGrant(response, tools);
             };

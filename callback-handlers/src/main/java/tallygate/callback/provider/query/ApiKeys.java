@@ -60,6 +60,11 @@ final class ApiKeys {
         return missing.isEmpty();
     }
 
+    /** The address of an API that serves both environments, unless {@code api-url} overrides it. */
+    Api api(String url) {
+        return api(url, url);
+    }
+
     /** The API's address: the operator's, else that of the endpoint's environment. */
     Api api(String live, String test) {
         String own = text(API_URL);

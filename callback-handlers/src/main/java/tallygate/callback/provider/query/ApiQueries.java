@@ -29,6 +29,7 @@ public final class ApiQueries {
                     WechatQuery.DEFINITION_SM,
                     AlipayQuery.DEFINITION,
                     GoCardlessQuery.DEFINITION,
+                    GooglePlayQuery.DEFINITION,
                     AdyenReports.DEFINITION)
             .collect(Collectors.toUnmodifiableMap(QueryDefinition::provider, d -> d));
 

@@ -22,13 +22,13 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final String APPROVED = "approved";
     private static final Set<String> AFTER_APPROVAL = Set.of("refunded", "charged_back", "in_mediation");
-    private static final Set<String> ENDED = Set.of("rejected", "cancelled");
+    private static final Set<String> ENDED = Set.of("rejected", "cancelled", "canceled");
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "mercadopago",
             List.of(QueryDefinition.secret("access-token", "the application's access token, used to query payments")),
             keys -> {
-                Api api = keys.api("https://api.mercadopago.com", "https://api.mercadopago.com");
+                Api api = keys.api("https://api.mercadopago.com");
                 return keys.has("access-token")
                         ? Queries.of(new MercadoPagoQuery(
                                 api, keys.text("access-token"), keys.options().merchantId()))
@@ -170,7 +170,7 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
                 .bizType("refund")
                 .amount(refund.scalarAt("/amount"), AMOUNTS, currency(payment))
                 .effect(EffectKind.REFUNDED, isApproved(refund) ? id : "")
-                .movesNoMoneyIf(status.equals("in_process") || status.equals("cancelled"))
+                .movesNoMoneyIf(status.equals("in_process") || ENDED.contains(status))
                 .occurredAt(Moments.iso(refund.scalarAt("/date_created")));
     }
 

@@ -30,6 +30,16 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
     private static final int SMALL_PAGE = 5;
     private static final String EVENT_TYPES = "event-types";
 
+    /** In the order of the webhook definition, so that both rank a reference alike. */
+    private static final List<String> ORDER_FIELDS = List.of(
+            "/metadata/order_id",
+            "/invoice/parent/subscription_details/metadata/order_id",
+            "/invoice/subscription_details/metadata/order_id",
+            "/client_reference_id",
+            "/metadata/orderId",
+            "/invoice/parent/subscription_details/metadata/orderId",
+            "/invoice/subscription_details/metadata/orderId");
+
     /** Stripe filters by at most this many types, none of them a pattern. */
     private static final int TYPES_MAX = 20;
 
@@ -61,7 +71,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                             "the event types that gap checks recover; a trailing * matches any ending. Default: the"
                                     + " events to subscribe to")),
             keys -> {
-                Api api = keys.api("https://api.stripe.com", "https://api.stripe.com");
+                Api api = keys.api("https://api.stripe.com");
                 if (!keys.has("api-key")) {
                     return Queries.NONE;
                 }
@@ -95,6 +105,46 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                     StripeQuery::payment);
         }
         return new Found.NotAskable("Stripe is queried for PaymentIntents (pi_…) and refunds (re_…, pyr_…)");
+    }
+
+    /** The order may be on the payment, on its subscription's invoice or on its Checkout Session. */
+    @Override
+    public Found queryOrderReferences(String paymentId, QueryTools tools) throws InterruptedException {
+        String id = Api.encoded(paymentId);
+        List<String> resources = paymentId.startsWith("pi_")
+                ? List.of(
+                        "/v1/payment_intents/" + id,
+                        "/v1/checkout/sessions?payment_intent=" + id,
+                        "/v1/invoice_payments?payment%5Btype%5D=payment_intent&payment%5Bpayment_intent%5D=" + id
+                                + "&expand%5B%5D=data.invoice")
+                : List.of("/v1/charges/" + id);
+        List<PaymentEvent> events = new ArrayList<>();
+        for (String resource : resources) {
+            Found found = ApiResult.state(get(resource), tools, StripeQuery::orderReferences);
+            if (found instanceof Found.Known known) {
+                events.addAll(known.events());
+            } else if (events.isEmpty() || (found instanceof Found.Failed failed && !failed.isOurs())) {
+                // A restricted key may lack access to sessions and invoices, which is no reason to drop the rest.
+                return found;
+            }
+        }
+        return new Found.Known(Standing.PAID, events);
+    }
+
+    private static Found orderReferences(ApiResult.Response response) throws UnreadableException {
+        JsonValue json = response.json();
+        if (!response.isFound()) {
+            return json.scalarAt("/error/code").equals("resource_missing")
+                    ? missing(json, "payment")
+                    : Found.Failed.misconfigured("Stripe returned HTTP " + response.status());
+        }
+        List<JsonValue> objects = json.members().containsKey("data") ? JsonFields.list(json, "data") : List.of(json);
+        return new Found.Known(
+                Standing.PAID,
+                objects.stream()
+                        .map(object -> draft(object, "order-reference")
+                                .build(JsonWriter.write(object).getBytes(StandardCharsets.UTF_8)))
+                        .toList());
     }
 
     private OutboundRequest get(String resource) {
@@ -167,8 +217,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
             draft.test(object.scalarAt("/livemode").equals("false"));
         }
         return draft.payment(JsonFields.first(object, "/payment_intent", "/charge", "/id"))
-                // The references in between exist only on invoices and Checkout sessions.
-                .firstOrder(object.scalarAt("/metadata/order_id"), "", "", "", object.scalarAt("/metadata/orderId"))
+                .firstOrder(ORDER_FIELDS.stream().map(object::scalarAt).toArray(String[]::new))
                 .transaction(object.scalarAt("/id"))
                 .status(object.scalarAt("/status"))
                 .occurredAt(seconds(object.scalarAt("/created")));

@@ -194,7 +194,7 @@ final class EventReader {
     private void time(Scope scope, EventDraft draft) throws UnreadableException {
         for (EventRule.TimeChoice choice : rule.times()) {
             Optional<String> text = choice.value().renderIfComplete(scope);
-            if (text.isPresent()) {
+            if (text.isPresent() && choice.when().matches(scope)) {
                 draft.occurredAt(choice.unit().read(text.get()));
                 return;
             }

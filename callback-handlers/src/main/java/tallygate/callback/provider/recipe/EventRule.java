@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.read.Amounts;
 
 /**
@@ -32,7 +33,8 @@ record EventRule(
         Overrides overrides,
         List<Condition> ping,
         List<Condition> noMovement,
-        List<Condition> unbooked) {
+        List<Condition> unbooked,
+        List<CompanionRule> companions) {
     EventRule {
         amounts = List.copyOf(amounts);
         times = List.copyOf(times);
@@ -42,6 +44,7 @@ record EventRule(
         ping = List.copyOf(ping);
         noMovement = List.copyOf(noMovement);
         unbooked = List.copyOf(unbooked);
+        companions = List.copyOf(companions);
     }
 
     /** What the body is expected to be. */
@@ -59,7 +62,7 @@ record EventRule(
     /** @param rule unit and decimals */
     record AmountChoice(Condition when, Choice value, Choice currency, Amounts rule) {}
 
-    record TimeChoice(Template value, TimeUnit unit) {}
+    record TimeChoice(Condition when, Template value, TimeUnit unit) {}
 
     /**
      * @param authorised the authorised amount, where the uncaptured rest is reported as a refund

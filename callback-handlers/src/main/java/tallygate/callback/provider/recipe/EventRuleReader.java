@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.callback.PaymentFacts;
+import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 
@@ -44,7 +46,8 @@ final class EventRuleReader {
                 section.section("overrides").map(EventRuleReader::overrides).orElse(EventRule.Overrides.NONE),
                 Expressions.conditions(section, "ping"),
                 Expressions.conditions(section, "no-movement"),
-                Expressions.conditions(section, "unbooked"));
+                Expressions.conditions(section, "unbooked"),
+                companions());
         section.rejectUnknownKeys();
         return rule;
     }
@@ -103,7 +106,8 @@ final class EventRuleReader {
         for (Section time : section.sections("time")) {
             Optional<Template> value = Expressions.template(time, "value");
             TimeUnit unit = ModeReader.unit(time);
-            value.ifPresent(template -> times.add(new EventRule.TimeChoice(template, unit)));
+            Condition when = Expressions.condition(time, "when");
+            value.ifPresent(template -> times.add(new EventRule.TimeChoice(when, template, unit)));
             time.rejectUnknownKeys();
         }
         return times;
@@ -124,5 +128,18 @@ final class EventRuleReader {
             effect.rejectUnknownKeys();
         }
         return effects;
+    }
+
+    private List<CompanionRule> companions() {
+        List<CompanionRule> rules = new ArrayList<>();
+        for (Section rule : section.sections("companions")) {
+            List<String> bookedBy = rule.texts("booked-by");
+            if (bookedBy.isEmpty()) {
+                rule.addError("booked-by", "must list the event types that book the movement");
+            }
+            rules.add(new CompanionRule(rule.required("type"), Set.copyOf(rule.texts("status")), Set.copyOf(bookedBy)));
+            rule.rejectUnknownKeys();
+        }
+        return rules;
     }
 }

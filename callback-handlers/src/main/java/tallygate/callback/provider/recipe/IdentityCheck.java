@@ -14,6 +14,7 @@ record IdentityCheck(EventRule rule) {
         if (options.merchantId().isEmpty() && options.appId().isEmpty()) {
             return Optional.empty();
         }
+        scope.innerFrom(rule.inner());
         if (rule.each().isEmpty()) {
             return mismatch(scope, options);
         }

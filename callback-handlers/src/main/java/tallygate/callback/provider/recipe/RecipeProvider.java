@@ -11,6 +11,7 @@ import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
+import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Judgement;
@@ -153,6 +154,11 @@ final class RecipeProvider implements BoundProvider {
     @Override
     public String asWritten(String currency) {
         return recipe.currencySpelling() == Recipe.Spelling.LOWER ? currency.toLowerCase(Locale.ROOT) : currency;
+    }
+
+    @Override
+    public List<CompanionRule> companionRules() {
+        return recipe.events().companions();
     }
 
     @Override

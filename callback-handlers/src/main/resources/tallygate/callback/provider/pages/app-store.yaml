@@ -15,12 +15,12 @@ page:
   answered-zh: "已存储：200；拒绝：401；暂未存储：503"
   retries-en: "five times over about a week; never in the sandbox"
   retries-zh: "约一周内重试五次；沙盒不重试"
-  proven-en: "tested with generated certificate chains, by the rules of Apple's app-store-server-library for Java"
-  proven-zh: "按 Apple 的 Java 版 app-store-server-library 的规则，以生成的证书链测试"
+  proven-en: "tested against Apple's app-store-server-library for Java, with generated certificate chains"
+  proven-zh: "以生成的证书链与 Apple 的 Java 版 app-store-server-library 对照"
   retries-for: 7d
   key-root-certificate-zh: "apple.com/certificateauthority 上的 Apple Root CA - G3，PEM 格式"
   key-bundle-id-zh: "应用的 bundle id，或其列表"
-  key-test-certificate-zh: "自备的三级证书链，仅用于生成测试回调"
+  key-test-certificate-zh: "自备的三级证书链，仅用于生成测试回调；默认为第一张 root-certificate"
   key-test-private-key-zh: "该证书链首张证书的 P-256 私钥"
 sources:
   - "verification, fields: apple/app-store-server-library-java"

@@ -75,3 +75,4 @@ page:
 sources:
   - "signature: stymiee/authnetjson src/Authnetjson/AuthnetWebhook.php and tests"
   - "fraud review: recorded fraud.held webhooks and public integrations"
+  - "transaction details: AuthorizeNet/sdk-java"

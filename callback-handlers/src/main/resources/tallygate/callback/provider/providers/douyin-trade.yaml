@@ -22,21 +22,24 @@ events:
   inner: json:/msg
   id: ["{event:type}:{event:transaction}:{event:status}", "{event:type}:{digest:/msg}"]
   type: json:/type
-  order: inner:/out_order_no
-  transaction: ["inner:/refund_id", "inner:/settle_id", "inner:/order_id"]
+  order: ["inner:/out_order_no", "inner:/out_pay_order_no"]
+  transaction: ["inner:/refund_id", "inner:/pay_refund_id", "inner:/settle_id", "inner:/order_id", "inner:/pay_order_id"]
   status: inner:/status
   biz-type:
-    - { when: { "event:type": refund }, value: text:refund }
-    - { when: { "event:type": "!payment" }, value: text:notice }
-  amount: { value: ["inner:/refund_total_amount", "inner:/total_amount"], currency: "text:CNY", unit: minor }
+    - { when: { "event:type": [refund, sign_refund_callback] }, value: text:refund }
+    - { when: { "event:type": [payment, sign_pay_callback] }, value: text:payment }
+    - text:notice
+  # An order paid in diamonds, Douyin's virtual currency, counts those instead of fen.
+  amount: { when: { "inner:/currency": ["", CNY] }, value: ["inner:/refund_total_amount", "inner:/total_amount"], currency: "text:CNY", unit: minor }
   time: { value: "inner:/event_time", unit: ms }
   effects:
-    - { when: { "event:type": payment, "event:status": SUCCESS }, kind: paid, reference: "inner:/order_id" }
-    - { when: { "event:type": refund, "event:status": SUCCESS }, kind: refunded, reference: "inner:/refund_id" }
-  payment: inner:/order_id
+    - { when: { "event:type": [payment, sign_pay_callback], "event:status": SUCCESS, "inner:/currency": ["", CNY] }, kind: paid, reference: "event:transaction" }
+    - { when: { "event:type": [refund, sign_refund_callback], "event:status": SUCCESS, "inner:/currency": ["", CNY] }, kind: refunded, reference: ["inner:/refund_id", "inner:/pay_refund_id"] }
+  payment: ["inner:/order_id", "inner:/pay_order_id"]
   merchant: inner:/merchant_uid
   app: inner:/app_id
   no-movement: [{ "event:type": pre_create_refund }]
+  unbooked: [{ "event:type": payment, "event:status": SUCCESS }]
 
 answers:
   success: { status: 200, content-type: application/json, body: '{{"err_no":0,"err_tips":"success"}' }
@@ -50,8 +53,8 @@ page:
   support: lifecycle
   refunds: booked
   chargebacks: not-sent
-  booking-en: "A payment books `total_amount`, before any `discount_amount`. A refund takes the order of its payment. Do not point extension points such as `pre_create_refund` here: they expect a decision from your own service."
-  booking-zh: "支付按 `total_amount` 入账，不扣除 `discount_amount`。退款沿用原支付的订单号。`pre_create_refund` 等扩展点需要你的服务作出决定，请勿指向这里。"
+  booking-en: "A payment books `total_amount`, before any `discount_amount`. A refund takes the order of its payment. Periodic deductions and their refunds are booked too. Orders paid in diamonds name no amount of money and are reported. Do not point extension points such as `pre_create_refund` here: they expect a decision from your own service."
+  booking-zh: "支付按 `total_amount` 入账，不扣除 `discount_amount`。退款沿用原支付的订单号。周期代扣及其退款同样入账。钻石支付的订单不含货币金额，只报告。`pre_create_refund` 等扩展点需要你的服务作出决定，请勿指向这里。"
   key-public-key-zh: "该小程序的平台公钥；可同时填写多把"
   key-test-private-key-zh: "自备的 RSA 密钥，仅用于生成测试回调"
   retries-for: 0h
@@ -62,4 +65,4 @@ page:
   proven-en: not tested against an SDK; implemented as public integrations use it
   proven-zh: 未与 SDK 对照；按公开集成的做法实现
 sources:
-  - "fields: likuisuper/pay-gateway common/client/douyinGeneralTrade"
+  - "signature, fields: likuisuper/pay-gateway common/client/douyinGeneralTrade"

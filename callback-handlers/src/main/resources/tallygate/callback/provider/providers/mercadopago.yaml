@@ -62,3 +62,4 @@ page:
 sources:
   - "signature: mercadopago/sdk-java WebhookSignatureValidator.java; mercadopago/sdk-nodejs src/utils/webhook; sdk-java issue 420"
   - "payments, refunds, chargebacks: mercadopago/sdk-nodejs src/clients"
+  - "statuses: mercadopago.com/developers, Get payment status"

@@ -75,3 +75,4 @@ page:
 sources:
   - "hash: docs.payu.in/docs/transaction-callback-1; fields: docs.payu.in/reference/partner-payment-webhooks"
   - "statuses: docs.payu.in, payment state explanations"
+  - "refund query: docs.payu.in/reference/check_action_status_api_with_request_id"

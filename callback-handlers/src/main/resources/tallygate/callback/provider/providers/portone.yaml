@@ -46,7 +46,7 @@ samples:
 page:
   support: signature-only
   refunds: key-only
-  chargebacks: not-sent
+  chargebacks: reported
   booking-en: "Events have no amount, so they are delivered with `effectKey` but without `effect`. Fetch the amount from the provider's API in your receiver and book it once per `effectKey`."
   booking-zh: "事件不含金额，因此投递时带 `effectKey` 而不带 `effect`。请在接收方通过渠道 API 查询金额，每个 `effectKey` 只入账一次。"
   key-secrets-zh: "webhook 密钥（whsec_ 加 Base64）"

@@ -35,7 +35,7 @@ samples:
 page:
   support: signature-only
   refunds: reported
-  chargebacks: not-sent
+  chargebacks: reported
   key-secrets-zh: "webhook 密钥"
   dashboard-en: the webhook URL of the payment charge or of the account.
   dashboard-zh: 在付款请求或账户设置中填写 webhook URL。

@@ -56,7 +56,10 @@ events:
       currency: json:/data/object/currency
       unit: minor
       decimals: { ISK: 2, UGX: 2, MGA: 0 }
-  time: { value: json:/created, unit: s }
+  time:
+    # Only its time tells a real card reversal from the release of an authorisation, so a late update must not change it.
+    - { when: { "json:/data/object/object": refund, "event:status": succeeded, "json:/data/object/destination_details/card/type": reversal }, value: json:/data/object/created, unit: s }
+    - { value: json:/created, unit: s }
   # pending_webhooks counts down between deliveries and is excluded from the digest.
   digest: ["json:/account", "json:/created", "json:/data"]
   effects:
@@ -129,6 +132,12 @@ events:
     - { "event:type": ["refund.*", "charge.refund.*"], "event:status": [requires_action, canceled] }
     # These change no order's balance.
     - { "event:type": ["application_fee.*", "invoiceitem.*", "invoice.*", "credit_note.*", "issuing_*", "topup.*", "treasury.*", "source.*", "customer_cash_balance_transaction.*"] }
+  companions:
+    - { type: charge.refunded, booked-by: [refund.created, refund.updated, refund.failed, charge.refund.updated] }
+    # An inquiry (warning_*) withdraws nothing.
+    - { type: charge.dispute.created, status: [needs_response, under_review, lost], booked-by: charge.dispute.funds_withdrawn }
+    - { type: charge.dispute.closed, status: lost, booked-by: charge.dispute.funds_withdrawn }
+    - { type: charge.dispute.closed, status: won, booked-by: charge.dispute.funds_reinstated }
 
 currency-spelling: lower
 
@@ -170,8 +179,8 @@ page:
   refunds: booked
   chargebacks: booked
   subscribe: "payment_intent.succeeded, charge.succeeded, charge.captured, checkout.session.completed, checkout.session.async_payment_succeeded, refund.created, refund.updated, refund.failed, charge.refund.updated, charge.dispute.funds_withdrawn, charge.dispute.funds_reinstated, invoice.paid, invoice_payment.paid"
-  booking-en: "Refunds are booked from refund events; `charge.refunded` alone books nothing. Multiple captures are booked together when the PaymentIntent succeeds. For subscriptions, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount."
-  booking-zh: "退款按 refund 事件入账，仅有 `charge.refunded` 不会入账。多次请款在 PaymentIntent 成功时一并入账。订阅请把 `order_id` 写入订阅的 metadata。请使用快照事件，精简事件不含金额。"
+  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported after five minutes. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. For subscriptions, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount."
+  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，五分钟后会报告。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。订阅请把 `order_id` 写入订阅的 metadata。请使用快照事件，精简事件不含金额。"
   key-secrets-zh: "端点的签名密钥（whsec_…，整段文本），见 Developers › Webhooks › 该端点"
   retries-for: 3d
   dashboard-en: Developers › Webhooks › Add endpoint; choose the events, then reveal the signing secret of that endpoint.

@@ -34,13 +34,12 @@ events:
     - { when: { "event:type": "sentForRefund", "json:/eventDetails/classification": ["payment", ""] }, kind: refunded, reference: "json:/eventId" }
     - { when: { "event:type": "refundFailed", "json:/eventDetails/classification": ["payment", ""] }, kind: refund-reversed, reference: "json:/eventId", reverses: "text:refunded:*" }
     - { when: { "event:type": chargedBack }, kind: charged-back, reference: "json:/eventId" }
-    - { when: { "event:type": chargebackReversed }, kind: chargeback-reversed, reference: "json:/eventId", reverses: "text:charged-back:*" }
   payment: ["event:transaction", "event:order"]
   # Some events of a payment have no downstreamReference.
   references: event:order
   no-movement:
     # "refunded" confirms an earlier sentForRefund.
-    - { "event:type": ["refunded", "informationRequested", "disputeExpired"] }
+    - { "event:type": refunded }
 
 answers:
   # Not acknowledging delays or loses later events (developer.worldpay.com/products/events).
@@ -55,7 +54,9 @@ page:
   support: lifecycle
   refunds: booked
   chargebacks: booked
-  subscribe: "sentForSettlement, settlementFailed, sentForRefund, refundFailed, chargedBack"
+  subscribe: "sentForSettlement, settlementFailed, sentForRefund, refundFailed, chargedBack, informationRequested"
+  booking-en: "`chargedBack` is booked. Every other dispute event is reported, including `informationRequested`, at which Worldpay holds the disputed funds. No event for a won dispute is documented."
+  booking-zh: "`chargedBack` 会入账。其他争议事件只报告，包括 Worldpay 暂扣争议款项时发出的 `informationRequested`。文档中没有争议胜诉的事件。"
   key-secrets-zh: "事件签名密钥，通常为十六进制"
   dashboard-en: Worldpay sets the events URL up; ask for event signing and the secret.
   dashboard-zh: 由 Worldpay 配置事件 URL；请申请事件签名与密钥。
@@ -64,4 +65,4 @@ page:
   proven-en: not tested against an SDK; implemented as public integrations use it
   proven-zh: 仅按公开集成使用的公式
 sources:
-  - "signature: juspay/hyperswitch worldpay.rs, worldpaymodular.rs; answer: developer.worldpay.com/products/events"
+  - "signature: juspay/hyperswitch worldpay.rs, worldpaymodular.rs; answer, events: developer.worldpay.com/products/events"

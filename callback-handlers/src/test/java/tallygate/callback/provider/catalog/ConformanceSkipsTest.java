@@ -41,7 +41,7 @@ class ConformanceSkipsTest {
         assertThat(those(fixture -> fixture.maker()
                         .spoiled(ProviderFixture.EVENT, ProviderFixture.URL, ProviderFixture.NOW, Spoil.BODY)
                         .isEmpty()))
-                .isEqualTo(names("chargebee", "payjp", "phonepe", "xendit"));
+                .isEqualTo(names("chargebee", "google-play", "payjp", "phonepe", "xendit"));
     }
 
     /** For all others, only deduplication stops replays. */
@@ -52,6 +52,7 @@ class ConformanceSkipsTest {
                         "airwallex",
                         "bluesnap",
                         "finix",
+                        "google-play",
                         "omise",
                         "paddle",
                         "paymongo",
@@ -75,6 +76,7 @@ class ConformanceSkipsTest {
                         "dwolla",
                         "github",
                         "gocardless",
+                        "google-play",
                         "iyzico",
                         "mercadopago",
                         "noon",

@@ -1,6 +1,7 @@
 package tallygate.callback.provider.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +26,7 @@ import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEndpoint;
+import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.code.CodeEndpoints;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -292,5 +295,26 @@ class ConformanceTest {
         return secret.substring(0, from)
                 + new StringBuilder(secret.substring(from, padding)).reverse()
                 + secret.substring(padding);
+    }
+
+    /** A provider may add a dispute event at any time. */
+    @ParameterizedTest
+    @MethodSource("signed")
+    void unknownDisputeEventIsReported(SampleEndpoint endpoint) {
+        ProviderFixture fixture = ProviderFixture.of(endpoint);
+        assumeFalse(Set.of("momo", "zalopay").contains(endpoint.provider()), "its types are numbers");
+        assumeFalse(Set.of("wise", "riskified").contains(endpoint.provider()), "it reports no customer payments");
+        String type = "chargeback_posted";
+        var sample = new SampleEvent(type, "EV-1", 1, "A-7", "7001", OptionalLong.of(100), "");
+        Judgement result = fixture.provider()
+                .judge(fixture.maker().genuine(sample, ProviderFixture.URL, ProviderFixture.NOW), Optional.empty());
+        List<PaymentEvent> events = result instanceof Judgement.Genuine genuine
+                ? genuine.events().stream()
+                        .filter(event -> (event.eventType() + event.status()).contains(type))
+                        .filter(event -> event.effect().isEmpty())
+                        .toList()
+                : List.of();
+        assumeTrue(!events.isEmpty(), "no such event can be generated");
+        assertThat(events).allMatch(event -> event.facts().unbooked());
     }
 }

@@ -61,6 +61,11 @@ public final class CodeEndpoints {
             .withAll("secrets", "pamtest")
             .with("aes-key", "abcdefghijklmnopqrstuvwxyz0123456789ABCDEFG");
 
+    static final TestEndpoint GOOGLE_PLAY = withTestKey("google-play")
+            .with("public-key", TestKeys.line(RSA.getPublic()))
+            .with("package-name", "com.example.app")
+            .with("push-account", "push@example.iam.gserviceaccount.com");
+
     private CodeEndpoints() {}
 
     private static TestEndpoint withTestKey(String provider) {
@@ -105,7 +110,8 @@ public final class CodeEndpoints {
                 TOSS,
                 PAYTM,
                 WECHAT_VIRTUAL,
-                AppStoreTest.ENDPOINT);
+                AppStoreTest.ENDPOINT,
+                GOOGLE_PLAY);
     }
 
     public static List<SampleEndpoint> all() {

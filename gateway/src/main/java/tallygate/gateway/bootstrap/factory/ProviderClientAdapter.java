@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -60,6 +61,14 @@ record ProviderClientAdapter(
         return bindings.get().bound().values().stream()
                 .flatMap(provider -> provider.stateQuery().stream())
                 .flatMap(query -> query.openTypes().stream())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Set<String> announcingTypes() {
+        return bindings.get().bound().values().stream()
+                .flatMap(provider -> provider.companionRules().stream())
+                .map(CompanionRule::type)
                 .collect(Collectors.toSet());
     }
 }

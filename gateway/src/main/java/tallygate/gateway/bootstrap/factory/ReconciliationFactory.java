@@ -25,6 +25,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Mode;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.payment.CompanionEventCheck;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.GapCheck;
@@ -111,7 +112,17 @@ public final class ReconciliationFactory {
                 providerClients(runtime),
                 runtime.alerts(),
                 this::schedule,
-                report -> new StatementFeedFactory(this).enqueue(stores, report));
+                event -> {
+                    if (event.eventType().equals(InquiryProcessor.REPORT_TYPE)) {
+                        new StatementFeedFactory(this).enqueue(stores, event);
+                    } else if (!event.isHeld()) {
+                        companionCheck(stores).check(event.id());
+                    }
+                });
+    }
+
+    public CompanionEventCheck companionCheck(MySqlStores stores) {
+        return new CompanionEventCheck(this::bound, stores.admin(), stores.ledger(), stores.discrepancies());
     }
 
     private Recovery recovery(String writer, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {

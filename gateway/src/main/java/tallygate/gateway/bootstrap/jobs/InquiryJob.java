@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.payment.CompanionEventCheck;
 import tallygate.gateway.reconcile.InquiryProcessor;
 import tallygate.gateway.reconcile.InquiryStore;
 import tallygate.gateway.runtime.NextRun;
@@ -17,11 +18,13 @@ final class InquiryJob {
     static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final InquiryProcessor processor;
+    private final CompanionEventCheck companions;
     private final InquiryStore inquiries;
     private final AtomicLong open = new AtomicLong();
 
     InquiryJob(MySqlStores stores, ReconciliationFactory accounts, Supplier<TaskId> newIds, RuntimeContext runtime) {
         this.processor = accounts.inquiryProcessor(stores, newIds, runtime);
+        this.companions = accounts.companionCheck(stores);
         this.inquiries = stores.inquiries();
         Gauge.builder("tallygate.questions.open", open, AtomicLong::get)
                 .description("Payments with an open status inquiry.")
@@ -30,6 +33,7 @@ final class InquiryJob {
 
     NextRun run() throws InterruptedException {
         boolean hasMore = processor.round();
+        companions.resolveLateArrivals();
         open.set(inquiries.countOpen());
         return hasMore ? NextRun.NOW : NextRun.after(INTERVAL);
     }

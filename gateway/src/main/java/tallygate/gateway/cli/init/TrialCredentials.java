@@ -38,7 +38,9 @@ record TrialCredentials(Map<CredentialKey, String> values, Optional<BoundProvide
                 Secrets.hex(random, 16),
                 Secrets.hex(random, 32),
                 Secrets.hex(random, 8),
-                Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Secrets.hex(random, 32))));
+                Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Secrets.hex(random, 32))),
+                // WeChat's EncodingAESKey.
+                Secrets.hex(random, 22).substring(1));
         List<Secrets.PemPair> pairs = keyPairs(definition, random);
         for (List<CredentialKey> keys : keySets) {
             for (Secrets.PemPair pair : pairs) {
@@ -64,6 +66,14 @@ record TrialCredentials(Map<CredentialKey, String> values, Optional<BoundProvide
         if (definition.name().equals("paypal")) {
             // The endpoint accepts only certificates with the name of PayPal's signer.
             return List.of(Secrets.selfSigned(random, "messageverificationcerts.sandbox.paypal.com", Instant.now()));
+        }
+        if (definition.name().equals("app-store")) {
+            // One certificate serves as root, intermediate and signer, so it has the extensions of both of Apple's.
+            return List.of(Secrets.selfSignedAuthority(
+                    random,
+                    "App Store trial",
+                    List.of("1.2.840.113635.100.6.11.1", "1.2.840.113635.100.6.2.1"),
+                    Instant.now()));
         }
         return List.of(
                 Secrets.keyPair(random, "RSA", 2048),

@@ -15,7 +15,12 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
 import java.util.HexFormat;
+import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -60,19 +65,36 @@ public final class Secrets {
 
     /** An RSA key whose public half is a self-signed certificate, valid for a year. */
     public static PemPair selfSigned(SecureRandom random, String commonName, Instant now) {
+        return selfSigned(random, true, commonName, List.of(), now);
+    }
+
+    /** A P-256 key whose public half is a self-signed CA certificate with these marker extensions, valid for a year. */
+    public static PemPair selfSignedAuthority(SecureRandom random, String commonName, List<String> oids, Instant now) {
+        return selfSigned(random, false, commonName, oids, now);
+    }
+
+    private static PemPair selfSigned(
+            SecureRandom random, boolean isRsa, String commonName, List<String> oids, Instant now) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-            generator.initialize(2048, random);
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(isRsa ? "RSA" : "EC");
+            generator.initialize(isRsa ? 2048 : 256, random);
             KeyPair pair = generator.generateKeyPair();
             var name = new X500Principal("CN=" + commonName + ", O=Tallygate trial");
-            byte[] certificate = new JcaX509v3CertificateBuilder(
-                            name,
-                            new BigInteger(127, random),
-                            Date.from(now.minus(Duration.ofDays(1))),
-                            Date.from(now.plus(Duration.ofDays(365))),
-                            name,
-                            pair.getPublic())
-                    .build(new JcaContentSignerBuilder("SHA256withRSA").build(pair.getPrivate()))
+            var builder = new JcaX509v3CertificateBuilder(
+                    name,
+                    new BigInteger(127, random),
+                    Date.from(now.minus(Duration.ofDays(1))),
+                    Date.from(now.plus(Duration.ofDays(365))),
+                    name,
+                    pair.getPublic());
+            if (!oids.isEmpty()) {
+                builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+            }
+            for (String oid : oids) {
+                builder.addExtension(new ASN1ObjectIdentifier(oid), false, DERNull.INSTANCE);
+            }
+            byte[] certificate = builder.build(new JcaContentSignerBuilder(isRsa ? "SHA256withRSA" : "SHA256withECDSA")
+                            .build(pair.getPrivate()))
                     .getEncoded();
             return new PemPair(pem(pair).privateKey(), pem("CERTIFICATE", certificate));
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {

@@ -55,6 +55,7 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
             "disputes",
             "unbooked");
     private static final Providers PROVIDERS = Providers.builtIn();
+    private static final String PUBLIC_KEY = publicKey();
 
     /**
      * One request.
@@ -117,7 +118,7 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
         String secret = "00".repeat(32);
         for (CredentialKey key : PROVIDERS.named(provider).orElseThrow().keys()) {
             if (key.kind() == CredentialKey.Kind.PUBLIC_KEY && key.isRequired()) {
-                keys.put(key.name(), new Credentials.Value.Text(publicKey()));
+                keys.put(key.name(), new Credentials.Value.Text(PUBLIC_KEY));
             } else if (key.isRequired() || key.name().startsWith("secrets")) {
                 keys.put(
                         key.name(),
@@ -141,11 +142,10 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
 
     private static String publicKey() {
         try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+            generator.initialize(2048);
             return Base64.getEncoder()
-                    .encodeToString(KeyPairGenerator.getInstance("RSA")
-                            .generateKeyPair()
-                            .getPublic()
-                            .getEncoded());
+                    .encodeToString(generator.generateKeyPair().getPublic().getEncoded());
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError(e);
         }

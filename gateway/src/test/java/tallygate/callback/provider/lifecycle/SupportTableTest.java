@@ -43,8 +43,8 @@ class SupportTableTest {
             "报告",
             "rejected",
             "拒绝",
-            "not sent",
-            "无通知",
+            "none known",
+            "未发现通知",
             "delivered",
             "仅投递",
             "payments",
@@ -136,8 +136,7 @@ class SupportTableTest {
                 sampled.add(translate(movement, language));
             }
             if (!movement.equals("payments")) {
-                cells.add(translate(
-                        notes.handling(movement).name().toLowerCase(Locale.ROOT).replace('_', ' '), language));
+                cells.add(translate(label(notes.handling(movement)), language));
             }
         }
         boolean needsTrust = PROVIDERS.named(provider).orElseThrow().keys().stream()
@@ -153,6 +152,12 @@ class SupportTableTest {
                                 : " ³"));
         cells.add(sampled.isEmpty() ? "–" : String.join(language.equals("en") ? ", " : "、", sampled));
         return "| " + String.join(" | ", cells) + " |\n";
+    }
+
+    private static String label(Handling handling) {
+        return handling == Handling.NOT_SENT
+                ? "none known"
+                : handling.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     private static String translate(String word, String language) {

@@ -46,9 +46,8 @@ class SampleLifecycleTest {
             "shopify",
             "worldpay-access");
 
-    /** Mercado Pago's webhooks carry only an id. The others have no samples yet. */
-    private static final Set<String> WITHOUT_SAMPLES =
-            Set.of("mercadopago", "app-store", "douyin-trade", "wechat-virtual");
+    /** These webhooks carry only an id, so nothing is booked without the provider's API. */
+    private static final Set<String> WITHOUT_SAMPLES = Set.of("mercadopago", "google-play");
 
     static Set<String> providers() {
         return SampleLifecycle.all().keySet();
@@ -110,7 +109,7 @@ class SampleLifecycleTest {
     }
 
     @Test
-    void coversTheSigningLifecycleProvidersExceptTheKnownGaps() {
+    void coversTheSigningLifecycleProviders() {
         assertThat(PROVIDERS.names().stream()
                         .filter(name ->
                                 !PROVIDERS.named(name).orElseThrow().isUnsigned() && !WITHOUT_SAMPLES.contains(name))

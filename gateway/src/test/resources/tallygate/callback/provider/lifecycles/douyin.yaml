@@ -35,3 +35,22 @@
       expect: "refunded:R2 2000"
       type: "refund"
       stored: "36f6839a R2"
+- name: periodic deduction and its refund
+  provider: douyin-trade
+  endpoint: { app-id: tt1 }
+  net: { "A-7": 8000 }
+  steps:
+    - body: '{"type":"sign_callback","msg":"{\"auth_order_id\":\"a1\",\"status\":\"SUCCESS\"}"}'
+      expect: "none"
+    - body: '{"type":"sign_pay_callback","msg":"{\"app_id\":\"tt1\",\"out_pay_order_no\":\"A-7\",\"pay_order_id\":\"p1\",\"status\":\"SUCCESS\",\"total_amount\":9000}"}'
+      expect: "paid:p1 9000"
+    - body: '{"type":"sign_refund_callback","msg":"{\"pay_order_id\":\"p1\",\"pay_refund_id\":\"r1\",\"status\":\"SUCCESS\",\"refund_total_amount\":1000}"}'
+      expect: "refunded:r1 1000"
+- name: diamonds are not fen
+  provider: douyin-trade
+  net: {}
+  steps:
+    - body: '{"type":"payment","msg":"{\"out_order_no\":\"A-7\",\"order_id\":\"m1\",\"status\":\"SUCCESS\",\"total_amount\":60,\"currency\":\"DIAMOND\"}"}'
+      expect: "reported"
+    - body: '{"type":"refund","msg":"{\"order_id\":\"m1\",\"refund_id\":\"r1\",\"status\":\"SUCCESS\",\"refund_total_amount\":60,\"currency\":\"DIAMOND\"}"}'
+      expect: "reported"

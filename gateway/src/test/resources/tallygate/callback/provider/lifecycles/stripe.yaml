@@ -94,3 +94,19 @@
     - body: '{"id":"evt_25","api_version":"2025-09-30.clover","livemode":true,"type":"invoice_payment.paid","data":{"object":{"id":"inpay_1","amount_paid":9000,"invoice":"in_1","payment":{"payment_intent":"pi_1"},"currency":"eur"}}}'
       expect: "none 9000"
       stored: "9c2e4a06 evt_25"
+- name: a later reversal of exactly the uncaptured amount is a refund
+  provider: stripe
+  net: { "A-7": 0 }
+  steps:
+    - body: '{"id":"e1","type":"payment_intent.succeeded","created":1790000000,"data":{"object":{"id":"pi_1","amount":9000,"amount_received":4500,"currency":"eur","metadata":{"order_id":"A-7"}}}}'
+      expect: "paid:pi_1 4500"
+    - body: '{"id":"e2","type":"refund.created","created":1790000300,"data":{"object":{"id":"re_1","object":"refund","created":1790000300,"amount":4500,"currency":"eur","status":"succeeded","payment_intent":"pi_1","balance_transaction":"txn_1","destination_details":{"card":{"type":"reversal"}}}}}'
+      expect: "refunded:re_1 4500"
+- name: a release that is reported only by a late update moves nothing
+  provider: stripe
+  net: { "A-7": 4500 }
+  steps:
+    - body: '{"id":"e1","type":"payment_intent.succeeded","created":1790000000,"data":{"object":{"id":"pi_1","amount":9000,"amount_received":4500,"currency":"eur","metadata":{"order_id":"A-7"}}}}'
+      expect: "paid:pi_1 4500"
+    - body: '{"id":"e2","type":"charge.refund.updated","created":1790090000,"data":{"object":{"id":"re_1","object":"refund","created":1790000001,"amount":4500,"currency":"eur","status":"succeeded","payment_intent":"pi_1","balance_transaction":"txn_1","destination_details":{"card":{"type":"reversal"}}}}}'
+      expect: "refunded:re_1 4500"

@@ -200,3 +200,16 @@
   steps:
     - body: '{"transactionId":"t1","type":"TRT_REFUND","status":"ACCEPTED"}'
       expect: "reported"
+- name: dispute
+  provider: portone
+  net: {}
+  steps:
+    - body: '{"type":"Transaction.DisputeCreated","data":{"paymentId":"A-7","transactionId":"t1"}}'
+      headers: { webhook-id: w1 }
+      expect: "reported"
+- name: dispute
+  provider: ppro
+  net: {}
+  steps:
+    - body: '{"id":"1","type":"DISPUTE_LOST","data":{"disputeId":"d1","paymentChargeId":"c1","merchantPaymentReference":"A-7"}}'
+      expect: "reported"

@@ -1,0 +1,75 @@
+package tallygate.callback.provider.code;
+
+import java.util.Map;
+import java.util.Set;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.SampleEvent;
+import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Moments;
+
+/** Reads Google Play's notifications. They name no amount, so those that move money are marked as unbooked. */
+final class GooglePlayEvents {
+    private static final Map<String, String> ONE_TIME_TYPES = Map.of("1", "purchased", "2", "canceled");
+    private static final Map<String, String> SUBSCRIPTION_TYPES = Map.ofEntries(
+            Map.entry("1", "recovered"),
+            Map.entry("2", "renewed"),
+            Map.entry("3", "canceled"),
+            Map.entry("4", "purchased"),
+            Map.entry("5", "on_hold"),
+            Map.entry("6", "in_grace_period"),
+            Map.entry("7", "restarted"),
+            Map.entry("8", "price_change_confirmed"),
+            Map.entry("9", "deferred"),
+            Map.entry("10", "paused"),
+            Map.entry("11", "pause_schedule_changed"),
+            Map.entry("12", "revoked"),
+            Map.entry("13", "expired"),
+            Map.entry("20", "pending_purchase_canceled"));
+    private static final Set<String> CHARGES = Set.of(
+            "one_time_product.purchased", "subscription.purchased", "subscription.renewed", "subscription.recovered");
+
+    private GooglePlayEvents() {}
+
+    static PaymentEvent read(String messageId, JsonValue notification, byte[] content) {
+        String type = type(notification);
+        boolean isVoided = type.equals("voided_purchase");
+        String orderId = notification.scalarAt("/voidedPurchaseNotification/orderId");
+        return new EventDraft(messageId)
+                .type(type)
+                .bizType(isVoided ? "refund" : type.startsWith("subscription.") ? "subscription" : "notice")
+                .transaction(orderId)
+                .payment(orderId)
+                .occurredAt(Moments.epochMillis(notification.scalarAt("/eventTimeMillis")))
+                .counting("notification", notification)
+                .mayMoveMoneyIf(isVoided || CHARGES.contains(type))
+                .hold(type.equals("test") ? Judgement.Genuine.PROBE : "")
+                .build(content);
+    }
+
+    /** A type that Google adds later keeps its number. */
+    private static String type(JsonValue notification) {
+        String oneTime = notification.scalarAt("/oneTimeProductNotification/notificationType");
+        String subscription = notification.scalarAt("/subscriptionNotification/notificationType");
+        if (!oneTime.isEmpty()) {
+            return "one_time_product." + ONE_TIME_TYPES.getOrDefault(oneTime, oneTime);
+        }
+        if (!subscription.isEmpty()) {
+            return "subscription." + SUBSCRIPTION_TYPES.getOrDefault(subscription, subscription);
+        }
+        if (notification.members().containsKey("voidedPurchaseNotification")) {
+            return "voided_purchase";
+        }
+        return notification.members().containsKey("testNotification") ? "test" : "other";
+    }
+
+    /** The notification has no place for order and amount, so they go into the product id. */
+    static String sample(SampleEvent event, String packageName) {
+        return "{\"version\":\"1.0\",\"packageName\":" + TestRequests.quoted(packageName)
+                + ",\"oneTimeProductNotification\":{\"version\":\"1.0\",\"notificationType\":1,\"purchaseToken\":"
+                + TestRequests.quoted(event.transactionId()) + ",\"sku\":"
+                + TestRequests.quoted(
+                        event.orderId() + "." + event.amountMinor().orElse(0)) + "}}";
+    }
+}
