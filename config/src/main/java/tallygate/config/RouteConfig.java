@@ -23,6 +23,8 @@ import tallygate.config.value.DurationText;
  * @param waiting leased tasks that may wait for a slot, so that claims can be batched
  * @param runMax interrupts a call if the handler's own timeouts fail
  * @param events event type patterns and {@code effect:KIND} entries; empty selects every event
+ * @param select a JMESPath condition on a payment's events; empty selects every payment
+ * @param selectWait how long a payment waits for an event with the fields that {@code select} reads
  * @param orderWait how long a money effect without an order waits for another event to name one
  * @param siblingWait the same where another event usually does name it
  * @param care priority, circuit breaker, ordering and probes
@@ -36,6 +38,8 @@ public record RouteConfig(
         Duration runMax,
         Effects effects,
         List<String> events,
+        Optional<String> select,
+        Duration selectWait,
         Duration orderWait,
         Duration siblingWait,
         CareConfig care,
@@ -64,6 +68,13 @@ public record RouteConfig(
                     "events", Kinds.list(Kinds.line(255), 1, 200), Words.of("route.events"))
             .orAbsent(Words.of("route.events.default"))
             .since("0.2.0");
+    private static final Key<String> SELECT = Key.of("select", Kinds.line(4_000), Words.of("route.select"))
+            .orAbsent(Words.of("route.select.default"))
+            .since("0.3.0");
+    private static final Key<Duration> SELECT_WAIT = Key.of(
+                    "select-wait", Kinds.duration("0s", "12h"), Words.of("route.select-wait"))
+            .or("5m")
+            .since("0.3.0");
     private static final Key<Duration> ORDER_WAIT = Key.of(
                     "order-wait", Kinds.duration("0s", "1h"), Words.of("route.order-wait"))
             .orAbsent(Words.of("route.order-wait.default"))
@@ -83,7 +94,8 @@ public record RouteConfig(
 
     private static Key<?>[] keys() {
         return Stream.concat(
-                        Stream.of(CONCURRENCY, WAITING, RUN_MAX, EFFECTS, EVENTS, ORDER_WAIT), CareConfig.KEYS.stream())
+                        Stream.of(CONCURRENCY, WAITING, RUN_MAX, EFFECTS, EVENTS, SELECT, SELECT_WAIT, ORDER_WAIT),
+                        CareConfig.KEYS.stream())
                 .toArray(Key<?>[]::new);
     }
 
@@ -136,6 +148,8 @@ public record RouteConfig(
         Duration runMax = section.optional(RUN_MAX, () -> runMax(handler));
         Effects effects = section.value(EFFECTS);
         List<String> events = section.optional(EVENTS).orElse(List.of());
+        Optional<String> select = section.optional(SELECT);
+        Duration selectWait = section.value(SELECT_WAIT);
         boolean isSaga = handler.filter(SagaHandlerConfig.class::isInstance).isPresent();
         Duration orderWait = section.optional(ORDER_WAIT, () -> isSaga ? SAGA_ORDER_WAIT : Duration.ZERO);
         Duration siblingWait = isSaga ? orderWait : section.optional(ORDER_WAIT).orElse(SIBLING_WAIT);
@@ -153,6 +167,8 @@ public record RouteConfig(
                         runMax,
                         effects,
                         events,
+                        select,
+                        selectWait,
                         orderWait,
                         siblingWait,
                         care,

@@ -43,6 +43,7 @@ class ArchitectureTest {
                             "reconcile",
                             "runtime",
                             "saga",
+                            "selection",
                             "task")),
             Map.entry("alert", Set.of()),
             Map.entry("audit", Set.of("alert")),
@@ -66,6 +67,7 @@ class ArchitectureTest {
                             "reconcile",
                             "runtime",
                             "saga",
+                            "selection",
                             "task",
                             "worker")),
             Map.entry("confirm", Set.of("alert", "ingest", "runtime")),
@@ -88,6 +90,7 @@ class ArchitectureTest {
                             "privacy",
                             "reconcile",
                             "saga",
+                            "selection",
                             "task")),
             Map.entry("node", Set.of("alert", "ingest", "runtime", "task")),
             Map.entry("operations", Set.of("audit", "identity", "task")),
@@ -97,9 +100,12 @@ class ArchitectureTest {
             Map.entry("reconcile", Set.of("alert", "audit", "discrepancy", "ledger", "payment", "task")),
             Map.entry("runtime", Set.of("alert", "task", "trace")),
             Map.entry("saga", Set.of("alert", "audit", "runtime", "task", "trace")),
+            Map.entry("selection", Set.of("discrepancy", "ledger", "payment", "task")),
             Map.entry("task", Set.of("audit", "privacy")),
             Map.entry("trace", Set.of()),
-            Map.entry("worker", Set.of("alert", "audit", "discrepancy", "payment", "runtime", "task", "trace")));
+            Map.entry(
+                    "worker",
+                    Set.of("alert", "audit", "discrepancy", "payment", "runtime", "selection", "task", "trace")));
 
     /** Which modules each module may know. */
     private static final Map<String, Set<String>> MODULES = Map.of(

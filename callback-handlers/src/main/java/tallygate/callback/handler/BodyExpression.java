@@ -1,24 +1,14 @@
 package tallygate.callback.handler;
 
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-import software.amazon.smithy.jmespath.ExpressionProblem;
-import software.amazon.smithy.jmespath.JmespathException;
 import software.amazon.smithy.jmespath.JmespathExpression;
 import tallygate.callback.Delivery;
-import tallygate.callback.provider.read.FormFields;
-import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
-import tallygate.callback.provider.read.XmlElement;
-import tallygate.callback.provider.read.XmlReader;
 
 /** A JMESPath expression that turns the envelope into the body that an existing endpoint expects. */
 public final class BodyExpression {
-    private static final JsonValueRuntime RUNTIME = new JsonValueRuntime();
-
     /** JMESPath has no loops, but each stage of a pipe can double the result. */
     private static final int VALUES_MAX = 1_000_000;
 
@@ -30,29 +20,14 @@ public final class BodyExpression {
 
     /** @throws IllegalArgumentException with the place of a syntax error or an unknown function */
     public static BodyExpression compile(String text) {
-        try {
-            JmespathExpression expression = JmespathExpression.parse(text);
-            for (ExpressionProblem problem : expression.lint().getProblems()) {
-                if (problem.severity == ExpressionProblem.Severity.ERROR) {
-                    throw new JmespathException(problem.message + " at column " + problem.column);
-                }
-            }
-            return new BodyExpression(expression);
-        } catch (JmespathException e) {
-            throw new IllegalArgumentException("body is not a valid JMESPath expression: " + e.getMessage(), e);
-        }
+        return new BodyExpression(EnvelopeQueries.compile("body", text));
     }
 
     /** @throws IllegalArgumentException if the expression fails or gives null */
     public byte[] apply(Delivery delivery) {
         JsonValue result;
         try {
-            SequencedMap<String, JsonValue> input =
-                    new LinkedHashMap<>(JsonReader.read(Envelope.of(delivery)).members());
-            if (input.get("payload") instanceof JsonValue.Text(String text)) {
-                input.put("payload", fields(text));
-            }
-            result = expression.evaluate(new JsonValue.Fields(input), RUNTIME);
+            result = expression.evaluate(EnvelopeQueries.input(delivery), EnvelopeQueries.RUNTIME);
         } catch (UnreadableException | RuntimeException e) {
             throw new IllegalArgumentException("the body expression failed: " + e.getMessage(), e);
         }
@@ -76,28 +51,5 @@ public final class BodyExpression {
             left = count(inner, left);
         }
         return left;
-    }
-
-    /** A form or XML payload as an object; anything else stays a string. */
-    private static JsonValue fields(String payload) {
-        byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-        try {
-            if (payload.stripLeading().startsWith("<")) {
-                return fields(XmlReader.read(bytes));
-            }
-            SequencedMap<String, JsonValue> form = new LinkedHashMap<>();
-            FormFields.decode(bytes, StandardCharsets.UTF_8)
-                    .fields()
-                    .forEach(field -> form.putIfAbsent(field.name(), new JsonValue.Text(field.value())));
-            return payload.contains("=") ? new JsonValue.Fields(form) : new JsonValue.Text(payload);
-        } catch (UnreadableException _) {
-            return new JsonValue.Text(payload);
-        }
-    }
-
-    private static JsonValue fields(XmlElement element) {
-        SequencedMap<String, JsonValue> children = new LinkedHashMap<>();
-        element.children().forEach(child -> children.putIfAbsent(child.name(), fields(child)));
-        return children.isEmpty() ? new JsonValue.Text(element.text()) : new JsonValue.Fields(children);
     }
 }

@@ -86,6 +86,7 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.LocalStatementService;
 import tallygate.gateway.bootstrap.factory.OidcFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
+import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.identity.Passwords;
 import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.identity.oidc.OidcSettings;
@@ -281,6 +282,7 @@ public final class AdminModule {
                         stores.admin(),
                         operations,
                         DeliveryFactory::of,
+                        SelectionFactory.payments(stores),
                         () -> configuration.get().config(),
                         this::facts)
                 .routes());

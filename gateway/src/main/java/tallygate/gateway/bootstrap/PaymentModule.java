@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import tallygate.callback.handler.Handler;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
+import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.DeliveryPreparer;
@@ -17,8 +19,10 @@ import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.payment.ProviderAmounts;
 import tallygate.gateway.reconcile.Backfill;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.selection.PaymentSelection;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.worker.PreparingHandler;
+import tallygate.gateway.worker.SelectingHandler;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Builds the parts of the payment model from the configuration. */
@@ -39,15 +43,27 @@ public final class PaymentModule {
                 new ProviderAmounts(accounts::bound, ReconciliationFactory.tools(runtime)),
                 stores.discrepancies(),
                 runtime.alerts());
+        PaymentSelection selection = SelectionFactory.selection(() -> config, stores);
         return routes.stream()
                 .map(route -> {
                     RouteConfig settings =
                             Objects.requireNonNull(config.routes().get(route.name()));
-                    var handler = new PreparingHandler(route.handler(), preparer, settings.sendsOriginal());
+                    Handler handler = wrap(route.handler(), settings, preparer, selection);
                     return new WorkRoute(
                             route.name(), route.version(), handler, route.policy(), route.limits(), route.rules());
                 })
                 .toList();
+    }
+
+    /** A missing amount is booked even if the route declines the payment, but a declined task must not forward its batch. */
+    private static Handler wrap(
+            Handler handler, RouteConfig route, DeliveryPreparer preparer, PaymentSelection selection) {
+        if (route.select().isEmpty()) {
+            return new PreparingHandler(handler, preparer, route.sendsOriginal());
+        }
+        return route.sendsOriginal()
+                ? new SelectingHandler(new PreparingHandler(handler, preparer, true), selection)
+                : new PreparingHandler(new SelectingHandler(handler, selection), preparer, false);
     }
 
     /** Each configured account with its current and earlier names. */

@@ -79,6 +79,7 @@ import tallygate.gateway.mysql.task.MySqlArrivalStore;
 import tallygate.gateway.mysql.task.MySqlBackoffStore;
 import tallygate.gateway.mysql.task.MySqlLaneStore;
 import tallygate.gateway.mysql.task.MySqlProbeStore;
+import tallygate.gateway.mysql.task.MySqlSelectionStore;
 import tallygate.gateway.mysql.task.MySqlTaskHealthStore;
 import tallygate.gateway.mysql.task.MySqlWorkStore;
 import tallygate.gateway.node.NodeStore;
@@ -103,6 +104,7 @@ import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.gateway.saga.SagaMonitorStore;
 import tallygate.gateway.saga.SagaStore;
+import tallygate.gateway.selection.SelectionStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ArrivalStore;
 import tallygate.gateway.task.BackoffStore;
@@ -221,6 +223,10 @@ public final class MySqlStores implements AutoCloseable {
     public PaymentStore booker(BookingContext context, Supplier<TaskId> newIds) {
         return new MySqlPaymentStore(
                 openDedicated("booker", WORK_TIMEOUT).inTransactions(), DISCREPANCIES, lanes, cipher, context, newIds);
+    }
+
+    public SelectionStore selections() {
+        return new MySqlSelectionStore(pool);
     }
 
     public LedgerStore ledger() {

@@ -124,7 +124,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
 
     /** See {@link Payment#MAIN}. */
     public String scope() {
-        if (info().has(Flag.IGNORED)) {
+        if (info().has(Flag.IGNORED) && !info().has(Flag.NOT_SELECTED)) {
             return Payment.IGNORED;
         }
         return info().has(Flag.ADDITIONAL_ROUTE) ? EffectKeys.routeScope("", event.route()) : Payment.MAIN;

@@ -105,7 +105,9 @@ public record PaymentInfo(
         FOLLOW_UP(1 << 24),
         CAPTURED_FUNDS(1 << 25),
         CORRECTS_PAYMENT(1 << 26),
-        AFTER_TARGET(1 << 27);
+        AFTER_TARGET(1 << 27),
+        /** With {@link #IGNORED}: the route's {@code select} does not match the payment. The task keeps its route's scope. */
+        NOT_SELECTED(1 << 28);
 
         private final int bit;
 

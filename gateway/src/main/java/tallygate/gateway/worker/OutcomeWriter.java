@@ -145,7 +145,7 @@ final class OutcomeWriter {
         Completion completion = batch.getFirst();
         batch = List.of();
         reporter.reportUnwritable(completion, e);
-        release(completion);
+        release(completion.inFlight());
         return failureBackoff.failed();
     }
 
@@ -159,12 +159,13 @@ final class OutcomeWriter {
                 orderedWaker.onCommitted(
                         completion.inFlight().route(), completion.inFlight().task(), completion.transition());
             }
-            release(completion);
+            release(completion.inFlight());
         }
     }
 
-    private void release(Completion completion) {
-        if (inFlightTasks.remove(completion.inFlight())) {
+    /** Frees the slot of a task that has nothing left to write. */
+    void release(InFlightTask inFlight) {
+        if (inFlightTasks.remove(inFlight)) {
             wakeUps.duePoller().run();
         }
     }

@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.LeasedHandler;
 import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.worker.limit.ReceiverSignal;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -106,6 +107,13 @@ final class TaskDispatcher {
     }
 
     void afterCall(InFlightTask inFlight, Outcome outcome) {
+        if (LeasedHandler.ENDED_WITHOUT_CALL.equals(outcome)) {
+            if (inFlightTasks.finishCall(inFlight, ReceiverSignal.NONE).disposition() == CallEnd.Disposition.WRITE) {
+                outcomeWriter.release(inFlight);
+            }
+            dispatch();
+            return;
+        }
         String route = inFlight.route().name();
         AttemptSpan.recordWithExemplar(
                 runtime,

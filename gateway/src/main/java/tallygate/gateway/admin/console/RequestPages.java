@@ -28,12 +28,14 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.privacy.Masking;
+import tallygate.gateway.selection.SelectionPreview;
+import tallygate.gateway.selection.StoredPayments;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
-/** Shows what a task sends, rebuilt from the stored event and the route's current settings. Each view is audited. */
+/** Shows whether and what a task sends, rebuilt from the stored event and the route's current settings. Each view is audited. */
 public final class RequestPages {
     private static final int EXPRESSION_MAX = 4_000;
 
@@ -44,6 +46,7 @@ public final class RequestPages {
     private final AdminStore tasks;
     private final OperationsStore operations;
     private final BiFunction<TaskRow, TaskContent, Delivery> deliveries;
+    private final StoredPayments payments;
     private final Supplier<GatewayConfig> config;
     private final Supplier<ConfigSummary> facts;
 
@@ -52,12 +55,14 @@ public final class RequestPages {
             AdminStore tasks,
             OperationsStore operations,
             BiFunction<TaskRow, TaskContent, Delivery> deliveries,
+            StoredPayments payments,
             Supplier<GatewayConfig> config,
             Supplier<ConfigSummary> facts) {
         this.views = views;
         this.tasks = tasks;
         this.operations = operations;
         this.deliveries = deliveries;
+        this.payments = payments;
         this.config = config;
         this.facts = facts;
     }
@@ -75,30 +80,67 @@ public final class RequestPages {
                                 "payloads.request",
                                 call -> AdminResponse.ok(read(call)))
                         .query("body", "a JMESPath expression to try instead of the route's")
-                        .responseType(SentRequest.class));
+                        .responseType(SentRequest.class),
+                AdminRoute.get(
+                                "/api/v1/tasks/{id}/selection",
+                                Permission.PAYLOAD,
+                                "payloads.selection",
+                                call -> AdminResponse.ok(selection(call)))
+                        .query("select", "a JMESPath expression to try instead of the route's")
+                        .responseType(SelectionPreview.class));
+    }
+
+    private SelectionPreview selection(AdminRequest call) {
+        TaskRow task = task(call);
+        String select = trial(call, "select")
+                .or(() -> Optional.ofNullable(config.get().routes().get(task.route()))
+                        .flatMap(RouteConfig::select))
+                .orElseThrow(
+                        () -> ProblemException.badRequest("select", LocalizedText.of("error.no-select", task.route())));
+        readAudited(call, task, "selection");
+        try {
+            return SelectionPreview.of(payments, task, select, RequestPages::masked);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(
+                    "select", LocalizedText.of("error.no-selection", String.valueOf(e.getMessage())));
+        }
+    }
+
+    private TaskRow task(AdminRequest call) {
+        return tasks.find(new TaskId(call.id("id")))
+                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-task", call.path("id"))));
+    }
+
+    private TaskContent readAudited(AdminRequest call, TaskRow task, String purpose) {
+        return operations
+                .readPayload(task.id(), call.actor(), purpose)
+                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-payload")));
+    }
+
+    private static Optional<String> trial(AdminRequest call, String parameter) {
+        Optional<String> trial = call.query(parameter).filter(text -> !text.isBlank());
+        if (trial.filter(text -> text.length() > EXPRESSION_MAX).isPresent()) {
+            throw ProblemException.badRequest(
+                    parameter,
+                    LocalizedText.of("error.length", EXPRESSION_MAX, trial.get().length()));
+        }
+        return trial;
+    }
+
+    /** Masked before an expression sees it, which could otherwise move a personal detail into a harmless field or test for it. */
+    private static TaskContent masked(TaskContent content) {
+        return new TaskContent(content.request(), masked(content.content()).getBytes(StandardCharsets.UTF_8));
     }
 
     private SentRequest read(AdminRequest call) {
-        TaskRow task = tasks.find(new TaskId(call.id("id")))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-task", call.path("id"))));
-        TaskContent content = operations
-                .readPayload(task.id(), call.actor(), "request")
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-payload")));
-        // Masked before an expression sees it, which could otherwise move a personal detail into a harmless field.
-        Delivery delivery = deliveries.apply(
-                task,
-                new TaskContent(content.request(), masked(content.content()).getBytes(StandardCharsets.UTF_8)));
+        TaskRow task = task(call);
+        Delivery delivery = deliveries.apply(task, masked(readAudited(call, task, "request")));
         Optional<HttpHandlerConfig> http = Optional.ofNullable(
                         config.get().routes().get(task.route()))
                 .map(RouteConfig::handler)
                 .filter(HttpHandlerConfig.class::isInstance)
                 .map(HttpHandlerConfig.class::cast);
-        Optional<String> trial = call.query("body").filter(text -> !text.isBlank());
-        if (trial.filter(text -> text.length() > EXPRESSION_MAX).isPresent()) {
-            throw ProblemException.badRequest(
-                    "body",
-                    LocalizedText.of("error.length", EXPRESSION_MAX, trial.get().length()));
-        }
+        Optional<String> trial = trial(call, "body");
         try {
             return trial.isEmpty()
                             && http.filter(handler -> handler.format() == HttpHandlerConfig.Format.ORIGINAL)

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import tallygate.callback.handler.SelectExpression;
 import tallygate.callback.outbound.ClientOptions;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpClientConfig;
@@ -44,6 +45,8 @@ public final class ClientOptionsLoader {
             if (route.handler() instanceof HttpHandlerConfig http) {
                 checks.put("routes." + name + ".handler.signing-key", () -> ForwardingFactory.signing(http.resign()));
             }
+            route.select()
+                    .ifPresent(text -> checks.put("routes." + name + ".select", () -> SelectExpression.compile(text)));
             route.care()
                     .probe()
                     .ifPresent(probe -> checks.put("routes." + name + ".probe", () -> load(probe.client())));

@@ -10,6 +10,7 @@ import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
+import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.operations.BulkRetryRunner;
 import tallygate.gateway.operations.RevocationStore;
@@ -18,6 +19,7 @@ import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.selection.UnselectedPaymentsJob;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.worker.OutageFollowUp;
 
@@ -69,6 +71,14 @@ public final class MaintenanceJobs implements AutoCloseable {
                 "outage-follow-up",
                 OutageFollowUp.INTERVAL,
                 new OutageFollowUp(stores.backoff(), this::httpRoutes)::run);
+        var unselected =
+                new UnselectedPaymentsJob(SelectionFactory.selection(accounts::config, stores), stores.discrepancies());
+        jobs.schedule("unselected-payments", UnselectedPaymentsJob.INTERVAL, () -> {
+            if (accounts.config().routes().values().stream()
+                    .anyMatch(route -> route.select().isPresent())) {
+                unselected.run();
+            }
+        });
         RevocationStore revocations = stores.revocations();
         jobs.definePaced(
                         "key-revocation",

@@ -154,4 +154,29 @@ public final class TasksCommand {
                 api -> api.get("/api/v1/tasks/" + task + "/request?body=" + AdminApiMixin.encoded(expression)),
                 request -> request.path(asCurl ? "curl" : "body").asText());
     }
+
+    @Command(mixinStandardHelpOptions = true)
+    int selection(
+            @Mixin AdminApiMixin gateway,
+            @Option(names = "--select", paramLabel = "EXPRESSION", defaultValue = "") String expression,
+            @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
+        return gateway.run(
+                api -> api.get("/api/v1/tasks/" + task + "/selection?select=" + AdminApiMixin.encoded(expression)),
+                TasksCommand::selectionText,
+                preview -> !preview.path("result").asText().equals("failed"));
+    }
+
+    private static String selectionText(JsonNode preview) {
+        var text = new StringBuilder();
+        for (JsonNode event : preview.path("events")) {
+            String line = "%-8s %s  %s  %s"
+                    .formatted(
+                            event.path("result").asText(),
+                            event.path("eventId").asText(),
+                            event.path("eventType").asText(),
+                            event.path("error").asText(""));
+            text.append(line.strip()).append('\n');
+        }
+        return text + message("tasks.selection." + preview.path("result").asText());
+    }
 }

@@ -7,7 +7,7 @@ public final class AdminSql {
                t.provider_txn_id, t.amount_minor, t.currency, t.effect_key, t.effect_of, t.status, t.retry_count,
                t.attempts, t.crashes, t.next_retry_time, t.lease_owner, t.lease_epoch, t.wait_reason, t.last_error,
                t.last_outcome, t.created_at, t.updated_at, t.overlong, f.effect_key, f.overlong,
-               t.payment_flags, t.payment_facts, f.status
+               t.payment_flags, t.payment_facts, f.status, f.payment_flags AS carrier_flags
           FROM async_task t
           LEFT JOIN async_task f ON f.id = t.effect_of
         """;

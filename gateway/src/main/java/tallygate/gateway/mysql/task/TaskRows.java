@@ -61,6 +61,10 @@ public final class TaskRows {
         PaymentInfo payment = PaymentColumns.read(row, 30);
         boolean suppressed =
                 row.getObject(32) != null && row.getInt(15) == TaskStatus.SUCCESS.code() && row.getInt(21) == 0;
+        if (suppressed && (row.getInt("carrier_flags") & Flag.NOT_SELECTED.bit()) != 0) {
+            payment = payment.with(Flag.IGNORED);
+            suppressed = false;
+        }
         String lastError = row.getString(23);
         return new TaskRow(
                 new TaskId(row.getLong(1)),

@@ -167,6 +167,13 @@ class EveryCommandIT {
                 .isEqualTo(1);
         assertThat(runForText("tasks", "timeline", task("evt_done"))).contains("received", "copy", "done");
         assertThat(runForText("tasks", "request", one, "--body", "bizId")).contains("order-evt_0");
+        assertThat(runForText("tasks", "selection", one, "--select", "starts_with(bizId, 'order-')"))
+                .contains("true", "evt_0", "is selected");
+        assertThat(json("tasks", "selection", one, "--select", "payload.site == 'a'")
+                        .at("/events/0/result")
+                        .asText())
+                .isEqualTo("unknown");
+        refused(Exit.DATA, "tasks", "selection", one, "--select", "bizId ==");
         assertThat(runForText("tasks", "attempts", one)).contains("http://127.0.0.1:1");
         assertThat(runForText("tasks", "list", "--order-prefix", "order-evt_d", "--event-type", "payment_intent.*"))
                 .contains("ORDER", "order-evt_done")

@@ -35,6 +35,8 @@ public final class DiscrepancyKinds {
             "order-late",
             "unbooked-event",
             "booking-failed",
+            "not-selected",
+            "selection-conflict",
             "signature-stale",
             "fund-missing",
             "fund-unknown",

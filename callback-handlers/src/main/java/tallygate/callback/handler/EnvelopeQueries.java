@@ -1,0 +1,72 @@
+package tallygate.callback.handler;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import software.amazon.smithy.jmespath.ExpressionProblem;
+import software.amazon.smithy.jmespath.JmespathException;
+import software.amazon.smithy.jmespath.JmespathExpression;
+import tallygate.callback.Delivery;
+import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.JsonReader;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.UnreadableException;
+import tallygate.callback.provider.read.XmlElement;
+import tallygate.callback.provider.read.XmlReader;
+
+/** Compiles JMESPath expressions and builds the envelope that they read. */
+final class EnvelopeQueries {
+    static final JsonValueRuntime RUNTIME = new JsonValueRuntime();
+
+    private EnvelopeQueries() {}
+
+    /**
+     * @param setting the expression's name in the error message
+     * @throws IllegalArgumentException with the place of a syntax error or an unknown function
+     */
+    static JmespathExpression compile(String setting, String text) {
+        try {
+            JmespathExpression expression = JmespathExpression.parse(text);
+            for (ExpressionProblem problem : expression.lint().getProblems()) {
+                if (problem.severity == ExpressionProblem.Severity.ERROR) {
+                    throw new JmespathException(problem.message + " at column " + problem.column);
+                }
+            }
+            return expression;
+        } catch (JmespathException e) {
+            throw new IllegalArgumentException(setting + " is not a valid JMESPath expression: " + e.getMessage(), e);
+        }
+    }
+
+    static JsonValue input(Delivery delivery) throws UnreadableException {
+        SequencedMap<String, JsonValue> input =
+                new LinkedHashMap<>(JsonReader.read(Envelope.of(delivery)).members());
+        if (input.get("payload") instanceof JsonValue.Text(String text)) {
+            input.put("payload", fields(text));
+        }
+        return new JsonValue.Fields(input);
+    }
+
+    /** A form or XML payload as an object; anything else stays a string. */
+    private static JsonValue fields(String payload) {
+        byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
+        try {
+            if (payload.stripLeading().startsWith("<")) {
+                return fields(XmlReader.read(bytes));
+            }
+            SequencedMap<String, JsonValue> form = new LinkedHashMap<>();
+            FormFields.decode(bytes, StandardCharsets.UTF_8)
+                    .fields()
+                    .forEach(field -> form.putIfAbsent(field.name(), new JsonValue.Text(field.value())));
+            return payload.contains("=") ? new JsonValue.Fields(form) : new JsonValue.Text(payload);
+        } catch (UnreadableException _) {
+            return new JsonValue.Text(payload);
+        }
+    }
+
+    private static JsonValue fields(XmlElement element) {
+        SequencedMap<String, JsonValue> children = new LinkedHashMap<>();
+        element.children().forEach(child -> children.putIfAbsent(child.name(), fields(child)));
+        return children.isEmpty() ? new JsonValue.Text(element.text()) : new JsonValue.Fields(children);
+    }
+}

@@ -1,0 +1,127 @@
+package tallygate.callback.handler;
+
+import java.util.List;
+import software.amazon.smithy.jmespath.JmespathException;
+import software.amazon.smithy.jmespath.JmespathExpression;
+import software.amazon.smithy.jmespath.ast.AndExpression;
+import software.amazon.smithy.jmespath.ast.ComparatorExpression;
+import software.amazon.smithy.jmespath.ast.ExpressionTypeExpression;
+import software.amazon.smithy.jmespath.ast.FunctionExpression;
+import software.amazon.smithy.jmespath.ast.LiteralExpression;
+import software.amazon.smithy.jmespath.ast.NotExpression;
+import software.amazon.smithy.jmespath.ast.OrExpression;
+import tallygate.callback.Delivery;
+import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.UnreadableException;
+
+/**
+ * A JMESPath condition on the envelope. As in SQL, a test of a missing field is unknown rather than true or false. Otherwise
+ * {@code site != 'b'} would select a payment of site b through any of its events that does not name the site.
+ */
+public final class SelectExpression {
+    /** What one event says. */
+    public enum Result {
+        TRUE,
+        FALSE,
+        /** A field is missing or empty, and plain JMESPath gives true. */
+        UNKNOWN_TRUE,
+        /** A field is missing or empty, and plain JMESPath gives false or rejects the null. */
+        UNKNOWN_FALSE
+    }
+
+    /** In this order, {@code &&} is the minimum and {@code ||} the maximum. */
+    private enum Truth {
+        FALSE,
+        UNKNOWN,
+        TRUE
+    }
+
+    private final JmespathExpression expression;
+
+    private SelectExpression(JmespathExpression expression) {
+        this.expression = expression;
+    }
+
+    /** @throws IllegalArgumentException with the place of a syntax error or an unknown function */
+    public static SelectExpression compile(String text) {
+        return new SelectExpression(EnvelopeQueries.compile("select", text));
+    }
+
+    /** @throws IllegalArgumentException if the expression fails */
+    public Result test(Delivery delivery) {
+        try {
+            JsonValue envelope = EnvelopeQueries.input(delivery);
+            return switch (truth(expression, envelope)) {
+                case TRUE -> Result.TRUE;
+                case FALSE -> Result.FALSE;
+                case UNKNOWN -> isPlainlyTrue(envelope) ? Result.UNKNOWN_TRUE : Result.UNKNOWN_FALSE;
+            };
+        } catch (UnreadableException | RuntimeException e) {
+            throw new IllegalArgumentException("the select expression failed: " + e.getMessage(), e);
+        }
+    }
+
+    private boolean isPlainlyTrue(JsonValue envelope) {
+        try {
+            return isTruthy(value(expression, envelope));
+        } catch (JmespathException _) {
+            return false;
+        }
+    }
+
+    private static Truth truth(JmespathExpression condition, JsonValue envelope) {
+        return switch (condition) {
+            case AndExpression and -> {
+                Truth left = truth(and.getLeft(), envelope);
+                yield left == Truth.FALSE ? left : min(left, truth(and.getRight(), envelope));
+            }
+            case OrExpression or -> {
+                Truth left = truth(or.getLeft(), envelope);
+                yield left == Truth.TRUE ? left : not(min(not(left), not(truth(or.getRight(), envelope))));
+            }
+            case NotExpression negation -> not(truth(negation.getExpression(), envelope));
+            default ->
+                isMissing(condition, envelope)
+                        ? Truth.UNKNOWN
+                        : isTruthy(value(condition, envelope)) ? Truth.TRUE : Truth.FALSE;
+        };
+    }
+
+    private static Truth min(Truth one, Truth other) {
+        return one.compareTo(other) <= 0 ? one : other;
+    }
+
+    private static Truth not(Truth truth) {
+        return switch (truth) {
+            case TRUE -> Truth.FALSE;
+            case FALSE -> Truth.TRUE;
+            case UNKNOWN -> Truth.UNKNOWN;
+        };
+    }
+
+    private static boolean isMissing(JmespathExpression operand, JsonValue envelope) {
+        return switch (operand) {
+            case LiteralExpression _, ExpressionTypeExpression _ -> false;
+            case ComparatorExpression comparison ->
+                anyMissing(List.of(comparison.getLeft(), comparison.getRight()), envelope);
+            case FunctionExpression function
+            when !function.getName().equals("not_null") -> anyMissing(function.getArguments(), envelope);
+            default -> {
+                JsonValue value = value(operand, envelope);
+                yield value instanceof JsonValue.Nothing || value.equals(new JsonValue.Text(""));
+            }
+        };
+    }
+
+    private static boolean anyMissing(List<JmespathExpression> operands, JsonValue envelope) {
+        return operands.stream().anyMatch(operand -> isMissing(operand, envelope));
+    }
+
+    private static JsonValue value(JmespathExpression expression, JsonValue envelope) {
+        return expression.evaluate(envelope, EnvelopeQueries.RUNTIME);
+    }
+
+    private static boolean isTruthy(JsonValue value) {
+        return EnvelopeQueries.RUNTIME.isTruthy(value);
+    }
+}

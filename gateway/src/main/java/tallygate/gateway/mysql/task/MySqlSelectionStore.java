@@ -1,0 +1,149 @@
+package tallygate.gateway.mysql.task;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.selection.Decision;
+import tallygate.gateway.selection.SelectionStore;
+import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
+
+/** Keeps a payment's decisions in the row of its first task, whose lock orders selecting and ignoring across nodes. */
+public final class MySqlSelectionStore implements SelectionStore {
+    private static final Actor GATEWAY = new Actor("select", "gateway");
+    private static final Pattern DECISION = Pattern.compile("([^,=]+)=([A-Z_]+)");
+    private static final int FLAGS = Flag.IGNORED.bit() | Flag.NOT_SELECTED.bit();
+
+    private static final MultiRowSql READ =
+            MultiRowSql.of("SELECT decisions FROM payment_selection FORCE INDEX (PRIMARY) WHERE task_id IN ((…))", "?");
+    private static final String LOCK =
+            "INSERT INTO payment_selection (task_id, decisions) VALUES (?, '') ON DUPLICATE KEY UPDATE task_id ="
+                    + " task_id";
+    private static final String WRITE = "UPDATE payment_selection SET decisions = ? WHERE task_id = ?";
+
+    private static final String IGNORE =
+            """
+            UPDATE async_task
+               SET status = %d, payment_flags = payment_flags | %d, lease_owner = 0, crashes = 0, last_error = NULL,
+                   next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+             WHERE id = ? AND status = %d AND lease_epoch = ?
+            """.formatted(TaskStatus.COMPENSATED.code(), FLAGS, TaskStatus.PROCESSING.code());
+
+    private static final String IS_IGNORED = "status = %d AND payment_flags & %d = %d"
+            .formatted(TaskStatus.COMPENSATED.code(), FLAGS | Flag.VOIDED.bit(), FLAGS);
+    private static final MultiRowSql IGNORED = MultiRowSql.of(
+            "SELECT id, route FROM async_task FORCE INDEX (PRIMARY) WHERE " + IS_IGNORED + " AND id IN ((…))", "?");
+
+    /** A task whose payload has expired still delivers its entry. */
+    private static final String REOPEN = """
+        UPDATE async_task
+           SET status = %d, payment_flags = payment_flags & ~%d, retry_count = 0,
+               payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}'),
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND %s
+        """.formatted(TaskStatus.PENDING.code(), FLAGS, IS_IGNORED);
+
+    private final Transactor database;
+
+    public MySqlSelectionStore(Transactor database) {
+        this.database = database;
+    }
+
+    @Override
+    public Map<String, Decision> decisions(List<TaskId> payment) {
+        return payment.isEmpty()
+                ? Map.of()
+                : database.run("read selection", Transactor.Mode.READ, session -> read(session, payment));
+    }
+
+    @Override
+    public Map<String, Decision> change(List<TaskId> payment, UnaryOperator<Map<String, Decision>> change) {
+        return database.run("select routes", Transactor.Mode.TRANSACTION, session -> {
+            Map<String, Decision> before = lock(session, payment);
+            Map<String, Decision> after = new TreeMap<>(change.apply(before));
+            if (!after.equals(before)) {
+                session.prepare(WRITE)
+                        .add(after.entrySet().stream().map(Object::toString).collect(Collectors.joining(",")))
+                        .add(payment.getFirst().value())
+                        .update();
+                reopen(session, payment, after);
+            }
+            return before;
+        });
+    }
+
+    @Override
+    public boolean ignore(Lease lease, String route, List<TaskId> payment) {
+        return database.run("ignore task", Transactor.Mode.TRANSACTION, session -> {
+            if (!payment.isEmpty() && isSelected(lock(session, payment), route)) {
+                return false;
+            }
+            return session.prepare(IGNORE)
+                            .add(lease.id().value())
+                            .add(lease.epoch())
+                            .update()
+                    == 1;
+        });
+    }
+
+    private static Map<String, Decision> lock(JdbcSession session, List<TaskId> payment) throws SQLException {
+        session.prepare(LOCK).add(payment.getFirst().value()).update();
+        return read(session, payment);
+    }
+
+    /** A payment that was joined from two has two rows, and a selection in either counts. */
+    private static Map<String, Decision> read(JdbcSession session, List<TaskId> payment) throws SQLException {
+        Map<String, Decision> decisions = new TreeMap<>();
+        Batches.query(session, READ, payment, (to, task) -> to.add(task.value()), row -> {
+            for (Matcher found = DECISION.matcher(row.getString("decisions")); found.find(); ) {
+                decisions.merge(
+                        found.group(1),
+                        Decision.valueOf(found.group(2)),
+                        (one, other) -> one.isSelected() ? one : other);
+            }
+        });
+        return decisions;
+    }
+
+    private static void reopen(JdbcSession session, List<TaskId> payment, Map<String, Decision> decisions)
+            throws SQLException {
+        List<Long> ignored = new ArrayList<>();
+        Batches.query(session, IGNORED, payment, (to, task) -> to.add(task.value()), row -> {
+            if (isSelected(decisions, row.getString("route"))) {
+                ignored.add(row.getLong("id"));
+            }
+        });
+        for (long id : ignored) {
+            if (session.prepare(REOPEN).add(id).update() == 1) {
+                AuditSql.write(
+                        session,
+                        GATEWAY,
+                        new AuditSql.Entry(
+                                "task-reopen",
+                                "task",
+                                Long.toString(id),
+                                "status=" + TaskStatus.COMPENSATED,
+                                "status=" + TaskStatus.PENDING,
+                                "its route selects the payment now"));
+            }
+        }
+    }
+
+    private static boolean isSelected(Map<String, Decision> decisions, String route) {
+        return decisions.getOrDefault(route, Decision.NOT_SELECTED).isSelected();
+    }
+}

@@ -1,0 +1,195 @@
+package tallygate.gateway.selection;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import tallygate.callback.Outcome;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.selection.SelectionRules.Verdict;
+import tallygate.gateway.task.LeasedHandler;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
+
+/**
+ * Applies {@code select} just before a task is delivered, so that intake and booking do not depend on it. It decides for all
+ * routes of the endpoint at once, and reports money that none of them gets.
+ */
+public final class PaymentSelection {
+    static final String NOT_SELECTED = "not-selected";
+    private static final String CONFLICT = "selection-conflict";
+    private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
+
+    private final StoredPayments payments;
+    private final SelectionStore store;
+    private final DiscrepancyStore discrepancies;
+    private final BiFunction<String, String, SelectingRoutes> routes;
+
+    /** @param routes by endpoint and route, from the current configuration */
+    public PaymentSelection(
+            StoredPayments payments,
+            SelectionStore store,
+            DiscrepancyStore discrepancies,
+            BiFunction<String, String, SelectingRoutes> routes) {
+        this.payments = payments;
+        this.store = store;
+        this.discrepancies = discrepancies;
+        this.routes = routes;
+    }
+
+    /** Empty if the task is to be delivered; otherwise how its attempt ends. */
+    public Optional<Outcome> screen(LeasedTask task) {
+        try {
+            Payment payment = payments.find(task.source(), task.payment());
+            List<TaskId> members = StoredPayments.taskIds(payment);
+            return store.decisions(members)
+                            .getOrDefault(task.route(), Decision.NOT_SELECTED)
+                            .isSelected()
+                    ? Optional.empty()
+                    : screen(task, payment);
+        } catch (StoreException | IllegalArgumentException e) {
+            return Optional.of(new Outcome.Park("select could not read its payment: " + e.getMessage(), Duration.ZERO));
+        }
+    }
+
+    private Optional<Outcome> screen(LeasedTask task, Payment payment) {
+        SelectingRoutes selecting = routes.apply(task.endpoint(), task.route());
+        SelectingRoutes.Selector own = selecting.byRoute().get(task.route());
+        if (own == null) {
+            return Optional.empty();
+        }
+        TaskId id = task.lease().id();
+        Set<String> waiting = selecting.byRoute().entrySet().stream()
+                .filter(route -> !payment.members().isEmpty()
+                        && task.age().compareTo(route.getValue().waitMax()) < 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        boolean hasEffect = !task.payment().ledger().effect().isEmpty();
+        Map<String, Verdict> verdicts = decide(selecting, payment, id, waiting, hasEffect);
+        Verdict verdict = verdicts.getOrDefault(task.route(), new Verdict.Wait());
+        if (isSelected(verdict)) {
+            return Optional.empty();
+        }
+        if (verdict instanceof Verdict.Failed(String error)) {
+            return Optional.of(new Outcome.Permanent(error));
+        }
+        boolean isLeftOver = hasEffect
+                && !selecting.mainTakesAll()
+                && verdicts.values().stream().noneMatch(PaymentSelection::isSelected);
+        // The undecided route may have no task for this event, so this one must stay to report the money.
+        if (verdict instanceof Verdict.Wait || (isLeftOver && verdicts.containsValue(new Verdict.Wait()))) {
+            return Optional.of(waitForFields(task, own.waitMax()));
+        }
+        if (isLeftOver && movesMoney(payment)) {
+            report(
+                    NOT_SELECTED,
+                    task,
+                    payment,
+                    "No route selects this payment. It is in the ledger, but no receiver has got it."
+                            + " It is delivered as soon as a route's select matches it. Otherwise book it by hand.");
+        } else if (verdict instanceof Verdict.TakenBy(String other, boolean wasByDefault) && wasByDefault) {
+            report(
+                    CONFLICT,
+                    task,
+                    payment,
+                    ("Route %s took this payment before an event had the fields that select reads. They name route %s,"
+                                    + " which has not got it. Move it by hand, and consider a longer select-wait.")
+                            .formatted(other, task.route()));
+        }
+        return Optional.of(
+                store.ignore(task.lease(), task.route(), StoredPayments.taskIds(payment))
+                        ? LeasedHandler.ENDED_WITHOUT_CALL
+                        : new Outcome.Park("its payment has just been selected", PAUSE_MIN));
+    }
+
+    /** Decides again about the payment of a task that no route has selected, and returns whether one has it now. */
+    boolean reconsider(TaskId id) {
+        Optional<TaskRow> found = payments.task(id);
+        if (found.isEmpty()) {
+            return false;
+        }
+        TaskRow task = found.get();
+        Payment payment = payments.find(task.source(), task.payment());
+        return decide(routes.apply(task.endpoint(), task.route()), payment, id, Set.of(), true).values().stream()
+                .anyMatch(PaymentSelection::isSelected);
+    }
+
+    /** @param storesDefaults false for an event without an effect, which may come long before the payment is made */
+    private Map<String, Verdict> decide(
+            SelectingRoutes selecting, Payment payment, TaskId task, Set<String> waiting, boolean storesDefaults) {
+        List<Evidence.Event> events = payments.events(payment, task, UnaryOperator.identity());
+        Map<String, Evidence> evidence = new LinkedHashMap<>();
+        selecting
+                .byRoute()
+                .forEach((route, selector) -> evidence.put(route, Evidence.of(selector.expression(), events)));
+        Map<String, Decision> before = payment.members().isEmpty()
+                ? Map.of()
+                : store.change(
+                        StoredPayments.taskIds(payment),
+                        stored -> decisions(new SelectionRules(evidence, stored, waiting), storesDefaults));
+        var rules = new SelectionRules(evidence, before, waiting);
+        return evidence.keySet().stream().collect(Collectors.toMap(route -> route, rules::verdict));
+    }
+
+    private static Map<String, Decision> decisions(SelectionRules rules, boolean storesDefaults) {
+        Map<String, Decision> after = new HashMap<>(rules.stored());
+        for (String route : rules.evidence().keySet()) {
+            if (rules.verdict(route) instanceof Verdict.Decided(Decision decision, boolean isDefault)
+                    && (storesDefaults || !isDefault)) {
+                after.put(route, decision);
+            }
+        }
+        return after;
+    }
+
+    private static boolean isSelected(Verdict verdict) {
+        return verdict instanceof Verdict.Decided decided && decided.decision().isSelected();
+    }
+
+    private static boolean movesMoney(Payment payment) {
+        return payment.facts().stream()
+                .flatMap(fact -> fact.report().stream())
+                .anyMatch(report -> report.effect().sign() != 0);
+    }
+
+    private static Outcome waitForFields(LeasedTask task, Duration waitMax) {
+        long millis = Math.min(
+                task.age().toMillis() / 4, waitMax.minus(task.age()).abs().toMillis());
+        return new Outcome.Park(
+                "waiting for an event of its payment with the fields that select reads",
+                Duration.ofMillis(Math.max(PAUSE_MIN.toMillis(), millis)));
+    }
+
+    private void report(String kind, LeasedTask task, Payment payment, String detail) {
+        List<Entry> entries = payment.entries();
+        String currency = entries.isEmpty() ? "" : entries.getLast().amount().currency();
+        long net = entries.stream()
+                .filter(entry -> entry.amount().currency().equals(currency))
+                .mapToLong(entry -> entry.amount().minor())
+                .sum();
+        discrepancies.open(new DiscrepancyFinding(
+                kind,
+                task.source(),
+                payment.facts().stream().findFirst().map(Fact::paymentKey).orElse(task.eventId()),
+                "delivery",
+                OptionalLong.of(task.lease().id().value()),
+                task.bizId(),
+                OptionalLong.empty(),
+                entries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(net),
+                currency,
+                detail));
+    }
+}

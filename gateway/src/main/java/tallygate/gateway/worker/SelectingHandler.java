@@ -1,0 +1,45 @@
+package tallygate.gateway.worker;
+
+import java.util.Map;
+import java.util.Optional;
+import tallygate.callback.Delivery;
+import tallygate.callback.Outcome;
+import tallygate.callback.handler.Handler;
+import tallygate.gateway.selection.PaymentSelection;
+import tallygate.gateway.task.LeasedHandler;
+import tallygate.gateway.task.LeasedTask;
+
+/** Runs a route's handler only on the payments that the route's {@code select} matches. */
+public final class SelectingHandler implements LeasedHandler {
+    private final Handler delegate;
+    private final PaymentSelection selection;
+
+    public SelectingHandler(Handler delegate, PaymentSelection selection) {
+        this.delegate = delegate;
+        this.selection = selection;
+    }
+
+    @Override
+    public Outcome handle(LeasedTask task) throws InterruptedException {
+        Optional<Outcome> withheld = selection.screen(task);
+        if (withheld.isPresent()) {
+            return withheld.get();
+        }
+        return delegate instanceof LeasedHandler leased ? leased.handle(task) : handle(DeliveryFactory.of(task));
+    }
+
+    @Override
+    public Outcome handle(Delivery delivery) throws InterruptedException {
+        return delegate.handle(delivery);
+    }
+
+    @Override
+    public Map<String, Double> readings() {
+        return delegate.readings();
+    }
+
+    @Override
+    public void close() {
+        delegate.close();
+    }
+}
