@@ -133,6 +133,7 @@ class ApiResponsesTest {
                 .replace("{route}", "orders")
                 .replace("{account}", id.equals(NOBODY) ? "nobody" : "stripe-eu")
                 .replace("{key}", "secret-1")
+                .replace("/selection", "/selection?select=bizId")
                 .replace("{name}", id.equals(NOBODY) ? "nobody" : "vera")
                 .replaceAll("\\{[^}]*}", id);
     }
