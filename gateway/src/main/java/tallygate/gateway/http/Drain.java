@@ -118,7 +118,7 @@ final class Drain {
                 "listener={} stage=closed requestsCut={}{}",
                 listener.name(),
                 cut.requests(),
-                cut.requests() == 0 ? "" : " connectionsCut=" + cut.connections() + "; their senders will send again");
+                cut.requests() == 0 ? "" : " connectionsCut=" + cut.connections());
         server.close()
                 .addListener(_ ->
                         loops.closeConnections().thenRun(() -> loops.shutDown().addListener(_ -> done.complete(cut))));

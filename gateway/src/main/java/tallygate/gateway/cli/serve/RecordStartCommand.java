@@ -31,6 +31,7 @@ public final class RecordStartCommand implements Callable<Integer> {
     private static final Duration READY_MAX = Duration.ofMinutes(2);
     private static final Clock CLOCK = Clock.systemUTC();
     private static final int CALLBACKS = 500;
+    private static final int RETRIES = 20;
     private static final List<String> PAGES = List.of("/livez", "/metrics", "/", "/login", "/api/v1/openapi.json");
 
     @Spec
@@ -103,14 +104,25 @@ public final class RecordStartCommand implements Callable<Integer> {
                 while (status(get("/readyz")) != 200 && System.nanoTime() < until) {
                     TimeUnit.MILLISECONDS.sleep(50);
                 }
-                for (int i = 0; i < CALLBACKS && status(callback("evt_record" + i)) == 200; i++) {
-                    served = i + 1;
-                }
+                sendCallbacks();
                 for (String page : PAGES) {
                     status(get(page));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
+            }
+        }
+
+        /** Repeats a callback after a 503, as a provider does: on a busy build machine, one may miss its deadline. */
+        private void sendCallbacks() throws InterruptedException {
+            int retriesLeft = RETRIES;
+            for (int sent = 0; sent < CALLBACKS; ) {
+                int status = status(callback("evt_record" + sent));
+                if (status == 200) {
+                    served = ++sent;
+                } else if (status != 503 || retriesLeft-- == 0) {
+                    return;
+                }
             }
         }
 
