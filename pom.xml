@@ -533,7 +533,7 @@
       <id>full</id>
       <properties>
         <integration.excluded/>
-        <argLine>-Dsim.histories=30000 -Dtallygate.crash.rounds=3</argLine>
+        <argLine>-Dsim.histories=30000 -Dtallygate.crash.rounds=3 -Dtallygate.screenshots=true</argLine>
       </properties>
     </profile>
     <!-- A test named by -Dtest or -Dit.test runs once, whatever its tier. -->

@@ -315,7 +315,10 @@
                   <groups>mysql</groups>
                   <excludedGroups>${integration.excluded}</excludedGroups>
                   <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>
-                  <systemPropertyVariables><tallygate.test.on-mysql>true</tallygate.test.on-mysql></systemPropertyVariables>
+                  <systemPropertyVariables>
+                    <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
+                    <tallygate.test.shuffles>1</tallygate.test.shuffles>
+                  </systemPropertyVariables>
                 </configuration>
               </execution>
             </executions>

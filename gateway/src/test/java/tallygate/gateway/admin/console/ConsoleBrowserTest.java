@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /**
  * Checks every screen in Chromium, in both languages, themes and sizes, for accessibility (axe), script and CSP errors.
- * Screenshots go to target/console-screens. Skipped without Chromium.
+ * With {@code -Dtallygate.screenshots=true}, screenshots go to target/console-screens. Skipped without Chromium.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")

@@ -183,12 +183,21 @@ class ConsoleKeyboardTest {
     @Test
     void hostileTextInEveryFieldIsTextOnEveryPage() {
         try (ConsoleFixture spoilt = new ConsoleFixture("target/console-hostile")) {
-            hostile(spoilt);
+            hostile(spoilt, PHONE);
         }
         assertThat(faults).isEmpty();
     }
 
-    private void hostile(ConsoleFixture scene) {
+    @Tag("full")
+    @Test
+    void hostileTextIsAlsoTextOnWideScreens() {
+        try (ConsoleFixture spoilt = new ConsoleFixture("target/console-hostile")) {
+            hostile(spoilt, WIDE);
+        }
+        assertThat(faults).isEmpty();
+    }
+
+    private void hostile(ConsoleFixture scene, ScreenCheck.Variant variant) {
         HostileRows rows = new HostileRows(scene.rig);
         rows.spoil();
         assertThat(rows.spoilt())
@@ -200,27 +209,25 @@ class ConsoleKeyboardTest {
                         "audit_log.reason",
                         "discrepancy.detail",
                         "saga_log.last_error");
-        for (ScreenCheck.Variant variant : List.of(WIDE, PHONE)) {
-            Page page = signedIn(scene, variant, true, "boss");
-            Set<String> showing = new HashSet<>();
-            scene.screens().forEach((name, path) -> {
-                scene.rig.advanceClock(Duration.ofSeconds(1));
-                int status = page.navigate(path).status();
-                Object found = page.evaluate("() => ({run: document.title === 'run',"
-                        + " made: document.querySelectorAll('img, [onerror], main script, b.evil').length,"
-                        + " turned: /[\\u202a-\\u202e\\u2066-\\u2069]/.test(document.body.innerText),"
-                        + " wide: Math.max(0, document.documentElement.scrollWidth - innerWidth)})");
-                if (String.valueOf(page.textContent("body")).contains("<img src=x onerror=")) {
-                    showing.add(name);
-                }
-                if (status >= 500 || !found.equals(HostileRows.HARMLESS)) {
-                    faults.add(variant.name() + " " + path + " " + status + " " + found);
-                }
-            });
-            if (showing.size() < SHOWING_MIN) {
-                faults.add(variant.name() + " hostile text was shown only by " + showing);
+        Page page = signedIn(scene, variant, true, "boss");
+        Set<String> showing = new HashSet<>();
+        scene.screens().forEach((name, path) -> {
+            scene.rig.advanceClock(Duration.ofSeconds(1));
+            int status = page.navigate(path).status();
+            Object found = page.evaluate("() => ({run: document.title === 'run',"
+                    + " made: document.querySelectorAll('img, [onerror], main script, b.evil').length,"
+                    + " turned: /[\\u202a-\\u202e\\u2066-\\u2069]/.test(document.body.innerText),"
+                    + " wide: Math.max(0, document.documentElement.scrollWidth - innerWidth)})");
+            if (String.valueOf(page.textContent("body")).contains("<img src=x onerror=")) {
+                showing.add(name);
             }
-            page.context().close();
+            if (status >= 500 || !found.equals(HostileRows.HARMLESS)) {
+                faults.add(variant.name() + " " + path + " " + status + " " + found);
+            }
+        });
+        if (showing.size() < SHOWING_MIN) {
+            faults.add(variant.name() + " hostile text was shown only by " + showing);
         }
+        page.context().close();
     }
 }

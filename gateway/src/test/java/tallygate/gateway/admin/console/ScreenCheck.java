@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes a screenshot and checks axe's rules, visible focus, horizontal overflow and injected scripts. */
+/** Checks axe's rules, visible focus, horizontal overflow and injected scripts. */
 final class ScreenCheck {
     /** WCAG 2.4.11: the focused element is never fully obscured, when tabbing in either direction. */
     private static final String COVERED = """
@@ -59,9 +59,11 @@ final class ScreenCheck {
     }
 
     void inspect(Page page, Variant variant, String name) {
-        page.screenshot(new Page.ScreenshotOptions()
-                .setFullPage(true)
-                .setPath(Path.of("target/console-screens", variant.name(), name + ".png")));
+        if (Boolean.getBoolean("tallygate.screenshots")) {
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setFullPage(true)
+                    .setPath(Path.of("target/console-screens", variant.name(), name + ".png")));
+        }
         page.evaluate(axe);
         Object found = page.evaluate(
                 "async () => (await axe.run(document, {runOnly: ['wcag2a','wcag2aa','wcag21aa','wcag22aa'],"
