@@ -112,7 +112,8 @@ class GoLiveIT {
                                     .toString()));
 
             assertThat(said.exit()).as(said.text()).isZero();
-            assertThat(said.text()).contains(": complete, 1 matched", "\n  COMPLETE\n", "[passed] live-keys", "[not applicable] ");
+            assertThat(said.text())
+                    .contains(": complete, 1 matched", "\n  COMPLETE\n", "[passed] live-keys", "[not applicable] ");
             assertThat(said.text().lines().filter(line -> line.startsWith("[failed]")))
                     .as(said.text())
                     .singleElement()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,6 +39,7 @@ final class ProviderLoad implements AutoCloseable {
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final List<String> acknowledged = new CopyOnWriteArrayList<>();
     private final Queue<Long> took = new ConcurrentLinkedQueue<>();
+    private final Map<String, Long> orders = new ConcurrentHashMap<>();
     private volatile boolean isOver;
 
     /** One provider: a connection of its own, a callback each {@code pause}. */
@@ -46,22 +48,46 @@ final class ProviderLoad implements AutoCloseable {
         clients.add(client);
         threads.submit(() -> {
             while (!isOver) {
-                deliver(client, url, Sender.newId());
+                String id = Sender.newId();
+                deliver(client, url, id, StripeCallback.of(id, Sender.SECRET));
                 LockSupport.parkNanos(pause.toNanos());
             }
             return null;
         });
     }
 
-    private void deliver(HttpClient client, URI url, String id) throws GeneralSecurityException, InterruptedException {
+    /** Sends whole Checkout payments, each event to one of the URLs at random. */
+    void beginCheckouts(List<URI> urls, Duration pause) throws GeneralSecurityException {
+        HttpClient client = client("127.0.0.1");
+        clients.add(client);
+        var random = new Random(clients.size());
+        threads.submit(() -> {
+            while (!isOver) {
+                StripeCheckout checkout = StripeCheckout.of(Sender.newId(), random);
+                orders.put(checkout.order(), checkout.netMinor());
+                for (StripeCheckout.Event event : checkout.events()) {
+                    URI url = urls.get(random.nextInt(urls.size()));
+                    deliver(client, url, event.id(), StripeCallback.signed(event.json(), Sender.SECRET));
+                    LockSupport.parkNanos(pause.toNanos());
+                }
+            }
+            return null;
+        });
+    }
+
+    /** The net amount of each Checkout payment, by order. */
+    Map<String, Long> orders() {
+        return Map.copyOf(orders);
+    }
+
+    private void deliver(HttpClient client, URI url, String id, StripeCallback callback) throws InterruptedException {
         for (int n = 1; n <= AGAIN_MAX; n++) {
             tries.put(id, n);
             String answer;
             try {
                 long began = System.nanoTime();
-                HttpResponse<String> response = client.send(
-                        request(url, StripeCallback.of(id, Sender.SECRET), Map.of()),
-                        HttpResponse.BodyHandlers.ofString());
+                HttpResponse<String> response =
+                        client.send(request(url, callback, Map.of()), HttpResponse.BodyHandlers.ofString());
                 if (response.statusCode() == 200) {
                     took.add(System.nanoTime() - began);
                     acknowledged.add(id);

@@ -1,13 +1,18 @@
 package tallygate.blackbox;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,6 +25,7 @@ import java.util.regex.Pattern;
 /** A business service that keeps what it got, and answers as told. */
 final class Receiver implements AutoCloseable {
     private static final Pattern EVENT = Pattern.compile("\"eventId\":\"([^\"]+)\"");
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -53,6 +59,23 @@ final class Receiver implements AutoCloseable {
 
     List<Call> calls() {
         return List.copyOf(calls);
+    }
+
+    /** What a shop books by the manual's rule: each idempotency key adds its delta to its order, once. */
+    Map<String, Long> orders() throws IOException {
+        Map<String, Long> orders = new HashMap<>();
+        Set<String> keys = new HashSet<>();
+        for (Call call : calls) {
+            if (keys.add(call.key())) {
+                JsonNode event = JSON.readTree(call.body());
+                orders.merge(
+                        event.path("bizId").asText(),
+                        event.at("/effect/deltaMinor").asLong(),
+                        Long::sum);
+            }
+        }
+        orders.values().removeIf(net -> net == 0);
+        return orders;
     }
 
     void answerWith(int next) {

@@ -1,13 +1,21 @@
 package tallygate.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -15,8 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.mysql.RootSql;
+import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** Three gateways start together on a three-node cluster, whose primary is killed under load. */
+/** Several gateways take Stripe Checkout payments: on a three-node cluster whose primary is killed, and on one server. */
 @Tag("full")
 class ScaleOutIT {
     private static final Logger log = LoggerFactory.getLogger(ScaleOutIT.class);
@@ -58,8 +69,8 @@ class ScaleOutIT {
                 gateways.add(GaleraScene.startGateway(folder.resolve(name), hosts, receiver));
             }
             gateways.forEach(RunningGateway::awaitReady);
-            for (RunningGateway gateway : gateways) {
-                load.begin(URI.create(gateway.callbacksUrl() + "shop"), Duration.ofMillis(20));
+            for (int sender = 0; sender < 3; sender++) {
+                load.beginCheckouts(urls(gateways), Duration.ofMillis(20));
             }
             GaleraScene.grow(load, 200);
 
@@ -72,11 +83,85 @@ class ScaleOutIT {
 
             assertThat(load.acknowledged()).hasSize(load.sent());
             GaleraScene.awaitStoredOnceAndDone(survivor, load.acknowledged());
-            // A delivery may be repeated, but only under the same idempotency key.
-            assertThat(receiver.calls().stream().map(Receiver.Call::key).distinct())
-                    .containsExactlyInAnyOrderElementsOf(load.acknowledged().stream()
-                            .map(id -> "shop:paid:pi_" + id)
-                            .toList());
+            assertBooked(load, receiver, () -> {
+                Connection connection = survivor.call();
+                connection.setCatalog("tallygate");
+                return connection;
+            });
         }
+    }
+
+    /** The server's counter is global, and no other test uses this JVM's server meanwhile. */
+    @Test
+    void aSecondGatewayAddsNoLockWaitsOnUnrelatedPayments() throws Exception {
+        TestDatabase database = TestDatabases.embedded();
+        try (var receiver = new Receiver();
+                var load = new ProviderLoad()) {
+            for (String name : List.of("a", "b")) {
+                gateways.add(startGateway(name, database, receiver).awaitReady());
+            }
+            long before = lockWaits(database);
+            for (int sender = 0; sender < 8; sender++) {
+                load.beginCheckouts(urls(List.of(gateways.get(sender % 2))), Duration.ofMillis(2));
+            }
+            GaleraScene.grow(load, 4_000);
+            load.end();
+            assertBooked(load, receiver, database::connect);
+            long waits = lockWaits(database) - before;
+
+            log.warn("{} row lock waits for {} events", waits, load.sent());
+            assertThat(waits).isZero();
+        }
+    }
+
+    private RunningGateway startGateway(String name, TestDatabase database, Receiver receiver) throws IOException {
+        return new RunningGateway(Files.createDirectories(folder.resolve(name)), """
+            database: { url: "%s", username: %s, password: "%s" }
+            endpoints:
+              - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
+            routes:
+              orders: { handler: { kind: http, url: "http://127.0.0.1:%d/e" } }
+            """.formatted(
+                        database.settings().url(),
+                        database.settings().username(),
+                        database.settings().password(),
+                        Sender.SECRET,
+                        receiver.port()));
+    }
+
+    private static long lockWaits(TestDatabase database) throws SQLException {
+        return Long.parseLong(RootSql.query(
+                        database,
+                        "SELECT variable_value FROM information_schema.global_status WHERE variable_name ="
+                                + " 'INNODB_ROW_LOCK_WAITS'")
+                .getFirst());
+    }
+
+    private static List<URI> urls(List<RunningGateway> nodes) {
+        return nodes.stream()
+                .map(node -> URI.create(node.callbacksUrl() + "shop"))
+                .toList();
+    }
+
+    /** The ledger and the receiver each end at the amount that was sent, order by order. */
+    private static void assertBooked(ProviderLoad load, Receiver receiver, Callable<Connection> database) {
+        await().atMost(GaleraScene.PATIENCE).untilAsserted(() -> {
+            assertThat(ledger(database)).isEqualTo(load.orders());
+            assertThat(receiver.orders()).isEqualTo(load.orders());
+        });
+    }
+
+    private static Map<String, Long> ledger(Callable<Connection> database) throws Exception {
+        Map<String, Long> orders = new HashMap<>();
+        try (Connection connection = database.call();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(
+                        "SELECT CONVERT(order_id USING utf8mb4) AS order_no, SUM(delta_minor) AS net"
+                                + " FROM ledger_entry GROUP BY order_id HAVING net <> 0")) {
+            while (row.next()) {
+                orders.put(row.getString("order_no"), row.getLong("net"));
+            }
+        }
+        return orders;
     }
 }

@@ -69,7 +69,8 @@ final class BacklogMonitor {
                         .toList(),
                 true);
         var unknownRoutes = now.counts().stream()
-                .filter(count -> !known.contains(count.route()) && !count.route().equals(TaskCounts.BOOKING))
+                .filter(count ->
+                        !known.contains(count.route()) && !count.route().equals(TaskCounts.BOOKING))
                 .toList();
         unknown.register(rows(unknownRoutes), true);
         for (TaskCounts.Count unknownRoute : unknownRoutes) {

@@ -22,7 +22,11 @@ class BacklogMonitorTest {
 
         new BacklogMonitor(() -> counts, inFlight, WorkerMetrics.in(registry)).runOnce();
 
-        assertThat(registry.get("tallygate.queue.depth").tag("route", TaskCounts.BOOKING).gauge().value()).isEqualTo(5);
+        assertThat(registry.get("tallygate.queue.depth")
+                        .tag("route", TaskCounts.BOOKING)
+                        .gauge()
+                        .value())
+                .isEqualTo(5);
         assertThat(registry.get("tallygate.queue.unknown.route").gauges())
                 .extracting(gauge -> gauge.getId().getTag("route"))
                 .containsExactly("removed");
