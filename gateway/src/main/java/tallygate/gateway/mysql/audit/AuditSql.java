@@ -27,15 +27,15 @@ public final class AuditSql {
             String action, String objectType, String objectId, String before, String after, String reason) {}
 
     public static void write(JdbcSession session, Actor actor, Entry entry) throws SQLException {
-        session.prepare(WRITE)
-                .add(actor.name())
-                .add(actor.origin())
-                .add(TextColumns.truncate(entry.action(), 64))
-                .add(TextColumns.truncate(entry.objectType(), 64))
-                .add(TextColumns.truncate(entry.objectId(), 255))
-                .add(entry.before())
-                .add(entry.after())
-                .add(TextColumns.truncate(entry.reason(), 1000))
-                .update();
+        session.update(
+                WRITE,
+                actor.name(),
+                actor.origin(),
+                TextColumns.truncate(entry.action(), 64),
+                TextColumns.truncate(entry.objectType(), 64),
+                TextColumns.truncate(entry.objectId(), 255),
+                entry.before(),
+                entry.after(),
+                TextColumns.truncate(entry.reason(), 1000));
     }
 }

@@ -3,7 +3,6 @@ package tallygate.gateway.mysql.audit;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,9 +10,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.AuditChainStore;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
-import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.RowValues;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 
 /** The audit log's hash chain. */
@@ -26,7 +25,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
     private static final String HEAD =
             "SELECT chain_seq, row_hash FROM audit_log WHERE chain_seq IS NOT NULL ORDER BY chain_seq DESC LIMIT 1";
     private static final String COLUMNS = """
-        SELECT id, DATE_FORMAT(at, '%Y-%m-%d %H:%i:%s.%f'), actor, origin, action, object_type, object_id, before_state,
+        SELECT id, DATE_FORMAT(at, '%Y-%m-%d %H:%i:%s.%f') AS at_text, actor, origin, action, object_type, object_id, before_state,
                after_state, reason, chain_seq, prev_hash, row_hash
           FROM audit_log
         """;
@@ -50,56 +49,54 @@ public final class MySqlAuditChainStore implements AuditChainStore {
         """;
     private static final String COUNT_UNCHAINED =
             "SELECT COUNT(*) FROM (SELECT 1 AS one FROM audit_log WHERE chain_seq IS NULL LIMIT 10000) some";
-    private static final String SETTLED_WITHOUT_AUDIT = """
-        SELECT t.id, 'compensated'
-          FROM async_task t
-         WHERE t.status = 4 AND t.payment_flags & 2 = 0 AND NOT EXISTS (
+    private static final String SETTLED_WITHOUT_AUDIT = Codes.expand("""
+        SELECT t.id, 'compensated' AS finding FROM async_task t
+         WHERE t.status = {task.compensated} AND t.payment_flags & {flag.ignored} = 0 AND NOT EXISTS (
                SELECT 1
                  FROM audit_log a
                 WHERE a.object_type = 'task' AND a.object_id = CONVERT(t.id, CHAR) COLLATE utf8mb4_bin
                   AND a.action IN ('task-settle', 'task-cancel'))
          LIMIT ?
-        """;
+        """);
     /** A callback that was never leased cannot have been handled, unless another task carries out its effect. */
-    private static final String DONE_UNSTARTED = """
-        SELECT w.id, 'success, which was never started'
+    private static final String DONE_UNSTARTED = Codes.expand("""
+        SELECT w.id, 'success, which was never started' AS finding
           FROM (SELECT id, status, lease_epoch, effect_of, endpoint
                   FROM async_task
                  ORDER BY id DESC
                  LIMIT 100000) w
-         WHERE w.status = 2 AND w.lease_epoch = 0 AND w.effect_of IS NULL AND w.endpoint <> ''
+         WHERE w.status = {task.success} AND w.lease_epoch = 0 AND w.effect_of IS NULL AND w.endpoint <> ''
          LIMIT ?
-        """;
+        """);
 
     /** Tasks that left the failed state without an audited action. */
-    private static final String REOPENED_WITHOUT_AUDIT = """
-        SELECT t.id, CONCAT(ELT(t.status + 1, 'pending', 'processing', 'success'), ' after it had failed')
+    private static final String REOPENED_WITHOUT_AUDIT = Codes.expand("""
+        SELECT t.id, CONCAT(ELT(t.status + 1, 'pending', 'processing', 'success'), ' after it had failed') AS finding
           FROM task_attempt p
           JOIN async_task t ON t.id = p.task_id
-         WHERE p.outcome = 'failed' AND t.status IN (0, 1, 2) AND NOT EXISTS (
+         WHERE p.outcome = 'failed' AND t.status IN ({task.pending}, {task.processing}, {task.success}) AND NOT EXISTS (
                SELECT 1
                  FROM audit_log a
                 WHERE a.object_type = 'task' AND a.object_id = CONVERT(t.id, CHAR) COLLATE utf8mb4_bin
                   AND a.action IN ('task-reopen', 'task-force') AND a.at >= p.ended_at)
          LIMIT ?
-        """;
+        """);
 
-    private static final String DONE_OTHERWISE = """
-        SELECT t.id, CONCAT('success, but its last try ended in ', p.outcome)
+    private static final String DONE_OTHERWISE = Codes.expand("""
+        SELECT t.id, CONCAT('success, but its last try ended in ', p.outcome) AS finding
           FROM task_attempt p
           JOIN async_task t ON t.id = p.task_id AND t.lease_epoch = p.lease_epoch
          WHERE p.outcome IN ('retry', 'park', 'given-back') AND p.ended_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY
-           AND t.status = 2
+           AND t.status = {task.success}
          LIMIT ?
-        """;
+        """);
     private static final String HEAD_AT = "SELECT row_hash FROM audit_log WHERE chain_seq = ?";
-    private static final String FAILED_WITHOUT_ATTEMPT = """
-        SELECT t.id, 'failed'
-          FROM async_task t
-         WHERE t.status = 3 AND COALESCE(t.last_error, '') NOT LIKE 'quarantined: %' AND NOT EXISTS (
+    private static final String FAILED_WITHOUT_ATTEMPT = Codes.expand("""
+        SELECT t.id, 'failed' AS finding FROM async_task t
+         WHERE t.status = {task.failed} AND COALESCE(t.last_error, '') NOT LIKE 'quarantined: %' AND NOT EXISTS (
                SELECT 1 FROM task_attempt p WHERE p.task_id = t.id AND p.outcome = 'failed')
          LIMIT ?
-        """;
+        """);
 
     private final Transactor transactor;
 
@@ -108,24 +105,26 @@ public final class MySqlAuditChainStore implements AuditChainStore {
     }
 
     /** An audit row and its position in the chain. An unchained row has sequence 0 and no digests. */
-    private record Link(long id, String[] fields, long seq, byte[] before, byte[] own) {
-        static List<Link> read(Params query) throws SQLException {
-            List<Link> links = new ArrayList<>();
-            try (ResultSet row = query.query()) {
-                while (row.next()) {
-                    String[] fields = new String[9];
-                    for (int i = 0; i < fields.length; i++) {
-                        fields[i] = row.getString(i + 2);
-                    }
-                    links.add(new Link(
-                            row.getLong(1),
-                            fields,
-                            row.getLong(11),
-                            RowValues.bytes(row, 12),
-                            RowValues.bytes(row, 13)));
-                }
+    private record Link(long id, List<String> fields, long seq, byte[] before, byte[] own) {
+        /** The hashed columns, in their order. */
+        private static final List<String> FIELDS = List.of(
+                "at_text",
+                "actor",
+                "origin",
+                "action",
+                "object_type",
+                "object_id",
+                "before_state",
+                "after_state",
+                "reason");
+
+        static Link of(Row row) throws SQLException {
+            List<String> fields = new ArrayList<>();
+            for (String column : FIELDS) {
+                fields.add(row.getString(column));
             }
-            return links;
+            return new Link(
+                    row.getLong("id"), fields, row.getLong("chain_seq"), row.bytes("prev_hash"), row.bytes("row_hash"));
         }
 
         /** SHA-256 of the previous digest, the position, the id and each length-prefixed field. */
@@ -144,35 +143,25 @@ public final class MySqlAuditChainStore implements AuditChainStore {
 
     @Override
     public int seal(int limit) {
-        transactor.run(
-                "audit duty",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(DUTY).update());
-        return transactor.run("chain audit log", Transactor.Mode.TRANSACTION, session -> {
-            try (ResultSet turn = session.prepare(LOCK_DUTY).query()) {
-                turn.next();
-            }
+        transactor.update("audit duty", DUTY);
+        return transactor.transaction("chain audit log", session -> {
+            session.prepare(LOCK_DUTY).exists();
             long seq = 0;
             byte[] last = ORIGIN;
-            try (ResultSet head = session.prepare(HEAD).query()) {
+            try (Row head = session.prepare(HEAD).rows()) {
                 if (head.next()) {
-                    seq = head.getLong(1);
-                    last = head.getBytes(2);
+                    seq = head.getLong("chain_seq");
+                    last = head.getBytes("row_hash");
                 }
             }
-            List<Link> open = Link.read(session.prepare(UNCHAINED).add(limit));
+            List<Link> open = session.prepare(UNCHAINED, limit).list(Link::of);
             for (Link link : open) {
                 byte[] own = link.digest(last, ++seq);
-                session.prepare(APPEND)
-                        .add(seq)
-                        .add(last)
-                        .add(own)
-                        .add(link.id())
-                        .update();
+                session.update(APPEND, seq, last, own, link.id());
                 last = own;
             }
             if (seq > 0) {
-                session.prepare(CHECKPOINT).add(seq).add(last).update();
+                session.update(CHECKPOINT, seq, last);
             }
             return open.size();
         });
@@ -184,10 +173,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
         byte[] last = ORIGIN;
         while (true) {
             long after = seq;
-            List<Link> page = transactor.run(
-                    "verify audit log",
-                    Transactor.Mode.READ,
-                    session -> Link.read(session.prepare(CHAINED).add(after).add(PAGE)));
+            List<Link> page = transactor.list("verify audit log", Link::of, CHAINED, after, PAGE);
             for (Link link : page) {
                 Optional<String> fault = fault(link, seq + 1, last);
                 if (fault.isPresent()) {
@@ -218,44 +204,37 @@ public final class MySqlAuditChainStore implements AuditChainStore {
 
     /** Finds an hourly checkpoint that is missing from the chain, which means truncation or rewriting. */
     private Optional<Break> heads() {
-        return transactor.run("verify heads", Transactor.Mode.READ, session -> {
-            try (ResultSet row = session.prepare(HEADS).query()) {
-                return row.next()
-                        ? Optional.of(new Break(row.getLong(1), "the chain differs from its hourly checkpoint"))
-                        : Optional.empty();
-            }
-        });
+        return transactor.first(
+                "verify heads",
+                row -> new Break(row.getLong("chain_seq"), "the chain differs from its hourly checkpoint"),
+                HEADS);
     }
 
     private Verdict verdict(long chained, Optional<Break> firstBreak) {
-        long unchained = transactor.run("count unchained audit rows", Transactor.Mode.READ, session -> {
-            try (ResultSet row = session.prepare(COUNT_UNCHAINED).query()) {
-                row.next();
-                return row.getLong(1);
-            }
-        });
+        long unchained = transactor.read(
+                "count unchained audit rows",
+                session -> session.prepare(COUNT_UNCHAINED).number());
         return new Verdict(chained, unchained, firstBreak);
     }
 
     @Override
     public Optional<Head> head() {
-        return transactor.run("head of audit log", Transactor.Mode.READ, session -> {
-            try (ResultSet row = session.prepare(HEAD).query()) {
-                return row.next()
-                        ? Optional.of(new Head(row.getLong(1), HexFormat.of().formatHex(row.getBytes(2))))
-                        : Optional.empty();
-            }
-        });
+        return transactor.first(
+                "head of audit log",
+                row -> new Head(row.getLong("chain_seq"), HexFormat.of().formatHex(row.getBytes("row_hash"))),
+                HEAD);
     }
 
     @Override
     public Optional<Break> compare(List<Head> heads) {
-        return transactor.run("compare heads", Transactor.Mode.READ, session -> {
+        return transactor.read("compare heads", session -> {
             for (Head head : heads) {
-                try (ResultSet row =
-                        session.prepare(HEAD_AT).add(head.chainSeq()).query()) {
+                try (Row row = session.prepare(HEAD_AT, head.chainSeq()).rows()) {
                     boolean exists = row.next();
-                    if (!exists || !HexFormat.of().formatHex(row.getBytes(1)).equals(head.rowHash())) {
+                    if (!exists
+                            || !HexFormat.of()
+                                    .formatHex(row.getBytes("row_hash"))
+                                    .equals(head.rowHash())) {
                         String what = exists ? "differs" : "is missing";
                         return Optional.of(new Break(head.chainSeq(), "the externally anchored row " + what));
                     }
@@ -267,7 +246,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
 
     @Override
     public List<String> unexplained(int limit) {
-        return transactor.run("unexplained states", Transactor.Mode.READ, session -> {
+        return transactor.read("unexplained states", session -> {
             List<String> lines = new ArrayList<>();
             for (String sql : List.of(
                     SETTLED_WITHOUT_AUDIT,
@@ -275,12 +254,9 @@ public final class MySqlAuditChainStore implements AuditChainStore {
                     DONE_UNSTARTED,
                     REOPENED_WITHOUT_AUDIT,
                     DONE_OTHERWISE)) {
-                try (ResultSet row = session.prepare(sql).add(limit).query()) {
-                    while (row.next()) {
-                        lines.add("task " + row.getLong(1) + " is " + row.getString(2)
-                                + ", and no attempt or audit row says why");
-                    }
-                }
+                session.prepare(sql, limit)
+                        .forEach(row -> lines.add("task " + row.getLong("id") + " is " + row.getString("finding")
+                                + ", and no attempt or audit row says why"));
             }
             return lines;
         });

@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.encryption;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -44,7 +43,7 @@ public final class AttemptResponses {
     public void bind(Params params, TaskTransition transition) throws SQLException {
         Optional<FailedCall> call = transition.call();
         if (call.isEmpty()) {
-            params.addOrNull((byte[]) null).add(0);
+            params.addAll((byte[]) null, 0);
         } else {
             bind(params, transition.lease(), call.get());
         }
@@ -56,47 +55,44 @@ public final class AttemptResponses {
                 + "\n" + body;
         PayloadCipher.Ciphertext ciphertext =
                 cipher.encrypt(CvvRedactor.dropped(text.getBytes(StandardCharsets.UTF_8)), aad(attempt));
-        params.add(ciphertext.bytes()).add(ciphertext.key());
+        params.addAll(ciphertext.bytes(), ciphertext.key());
     }
 
     /** The last 100 responses of a task, newest first and masked. */
     public Map<Lease, FailedCall> read(JdbcSession session, TaskId task) throws SQLException {
-        Map<Lease, FailedCall> calls = decrypt(session.prepare(OF_TASK).add(task.value()));
+        Map<Lease, FailedCall> calls = decrypt(session.prepare(OF_TASK, task));
         calls.replaceAll((_, call) -> call.withBody(Masking.text(call.body())));
         return calls;
     }
 
     /** Encrypts the responses in a range of task ids with the current key. */
     void reencrypt(JdbcSession session, long after, long upTo) throws SQLException {
-        Params query = session.prepare(UNDER_OTHER_KEY)
-                .add(after)
-                .add(upTo)
-                .add(cipher.keys().current().id());
+        Params query = session.prepare(
+                UNDER_OTHER_KEY, after, upTo, cipher.keys().current().id());
         for (Map.Entry<Lease, FailedCall> entry : decrypt(query).entrySet()) {
             Lease attempt = entry.getKey();
             Params update = session.prepare(REPLACE);
             bind(update, attempt, entry.getValue());
-            update.add(attempt.id().value()).add(attempt.epoch()).update();
+            update.addAll(attempt.id().value(), attempt.epoch()).update();
         }
     }
 
     private Map<Lease, FailedCall> decrypt(Params query) throws SQLException {
         Map<Lease, FailedCall> calls = new LinkedHashMap<>();
-        try (ResultSet row = query.query()) {
-            while (row.next()) {
-                var attempt = new Lease(new TaskId(row.getLong(1)), row.getInt(2));
-                try {
-                    byte[] plain =
-                            cipher.decrypt(new PayloadCipher.Ciphertext(row.getInt(3), row.getBytes(4)), aad(attempt));
-                    calls.put(attempt, parse(new String(plain, StandardCharsets.UTF_8)));
-                } catch (UnreadableException | NumberFormatException _) {
-                    log.warn(
-                            "task={} epoch={} the stored response is damaged or its key is missing",
-                            attempt.id(),
-                            attempt.epoch());
-                }
+        query.forEach(row -> {
+            var attempt = new Lease(row.taskId("task_id"), row.getInt("lease_epoch"));
+            try {
+                byte[] plain = cipher.decrypt(
+                        new PayloadCipher.Ciphertext(row.getInt("payload_key"), row.getBytes("response")),
+                        aad(attempt));
+                calls.put(attempt, parse(new String(plain, StandardCharsets.UTF_8)));
+            } catch (UnreadableException | NumberFormatException _) {
+                log.warn(
+                        "task={} epoch={} the stored response is damaged or its key is missing",
+                        attempt.id(),
+                        attempt.epoch());
             }
-        }
+        });
         return calls;
     }
 

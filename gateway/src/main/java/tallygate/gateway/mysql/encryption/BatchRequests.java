@@ -1,16 +1,15 @@
 package tallygate.gateway.mysql.encryption;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -93,8 +92,7 @@ public final class BatchRequests {
         var ids = tasks.stream().mapToLong(task -> task.id().value()).summaryStatistics();
         session.prepare(INSERT)
                 .addBytes(batchId)
-                .add(ids.getMin())
-                .add(ids.getMax())
+                .addAll(ids.getMin(), ids.getMax())
                 .addBlob(ciphertext.bytes())
                 .add(ciphertext.key())
                 .update();
@@ -119,24 +117,13 @@ public final class BatchRequests {
         }
         long first = TaskIds.firstOf(TaskIds.instantOf(task).minus(SEARCH_WINDOW));
         long last = TaskIds.firstOf(TaskIds.instantOf(task).plus(SEARCH_WINDOW));
-        try (ResultSet row = session.prepare(RANGE).addBytes(batchId).query()) {
+        try (Row row = session.prepare(RANGE).addBytes(batchId).rows()) {
             if (row.next()) {
-                first = row.getLong(1);
-                last = row.getLong(2);
+                first = row.getLong("first_task_id");
+                last = row.getLong("last_task_id");
             }
         }
-        List<TaskId> others = new ArrayList<>();
-        try (ResultSet rows = session.prepare(OTHER_TASKS)
-                .add(first)
-                .add(last)
-                .add(task.value())
-                .addBytes(batchId)
-                .query()) {
-            while (rows.next()) {
-                others.add(new TaskId(rows.getLong(1)));
-            }
-        }
-        return others;
+        return session.prepare(OTHER_TASKS, first, last, task).addBytes(batchId).list(rows -> rows.taskId("id"));
     }
 
     /** Deletes the shared request of a task, if it has one. */
@@ -145,28 +132,22 @@ public final class BatchRequests {
     }
 
     private String batchId(TaskId task) throws SQLException {
-        try (ResultSet row = session.prepare(OF_TASK).add(task.value()).query()) {
-            return row.next() ? PaymentColumns.read(row, 1).batchId() : "";
-        }
+        return session.prepare(OF_TASK, task)
+                .first(row -> PaymentColumns.read(row.results(), row.position("payment_flags"))
+                        .batchId())
+                .orElse("");
     }
 
     /** Deletes the requests in a range of task ids once retention has emptied all of their tasks. */
     public static void deleteUnused(JdbcSession session, long after, long upTo) throws SQLException {
-        session.prepare(DELETE_UNUSED).add(after).add(upTo).update();
+        session.update(DELETE_UNUSED, after, upTo);
     }
 
     /** Encrypts the requests in a range of task ids with the current key. */
     void reencrypt(long after, long upTo) throws SQLException {
-        List<String> batchIds = new ArrayList<>();
-        try (ResultSet rows = session.prepare(UNDER_OTHER_KEY)
-                .add(after)
-                .add(upTo)
-                .add(cipher.keys().current().id())
-                .query()) {
-            while (rows.next()) {
-                batchIds.add(new String(rows.getBytes(1), StandardCharsets.US_ASCII));
-            }
-        }
+        List<String> batchIds = session.prepare(
+                        UNDER_OTHER_KEY, after, upTo, cipher.keys().current().id())
+                .list(row -> new String(row.getBytes("batch_id"), StandardCharsets.US_ASCII));
         for (String batchId : batchIds) {
             try {
                 Optional<byte[]> plain = load(batchId);
@@ -185,10 +166,11 @@ public final class BatchRequests {
     }
 
     private Optional<byte[]> load(String batchId) throws SQLException, UnreadableException {
-        try (ResultSet row = session.prepare(FIND).addBytes(batchId).query()) {
+        try (Row row = session.prepare(FIND).addBytes(batchId).rows()) {
             return row.next()
-                    ? Optional.of(
-                            cipher.decrypt(new PayloadCipher.Ciphertext(row.getInt(1), row.getBytes(2)), aad(batchId)))
+                    ? Optional.of(cipher.decrypt(
+                            new PayloadCipher.Ciphertext(row.getInt("payload_key"), row.getBytes("request")),
+                            aad(batchId)))
                     : Optional.empty();
         }
     }

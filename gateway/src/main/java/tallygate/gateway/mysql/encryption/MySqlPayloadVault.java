@@ -1,11 +1,10 @@
 package tallygate.gateway.mysql.encryption;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.task.TaskContent;
@@ -53,24 +52,20 @@ public final class MySqlPayloadVault implements PayloadVault {
 
     @Override
     public Standing status() {
-        Optional<Long> run = transactor.run("reencryption", Transactor.Mode.READ, session -> {
-            try (ResultSet row = session.prepare(CURSOR).query()) {
-                return row.next() ? Optional.of(row.getLong(1)) : Optional.empty();
-            }
-        });
+        Optional<Long> run = transactor.first("reencryption", row -> row.getLong("last_id"), CURSOR);
         return new Standing(keys.isEnabled(), keys.counts(), keys.missing(), run);
     }
 
     @Override
     public boolean step(int rows) {
         return keys.isEnabled()
-                && transactor.run("reencrypt", Transactor.Mode.TRANSACTION, session -> {
+                && transactor.transaction("reencrypt", session -> {
                     long after;
-                    try (ResultSet mark = session.prepare(LOCK_CURSOR).query()) {
+                    try (Row mark = session.prepare(LOCK_CURSOR).rows()) {
                         if (!mark.next()) {
                             return false;
                         }
-                        after = mark.getLong(1);
+                        after = mark.getLong("last_id");
                     }
                     List<Long> ids = next(session, after, rows);
                     for (long id : ids) {
@@ -79,23 +74,17 @@ public final class MySqlPayloadVault implements PayloadVault {
                     new BatchRequests(session, reencrypt)
                             .reencrypt(after, ids.isEmpty() ? Long.MAX_VALUE : ids.getLast());
                     if (ids.isEmpty()) {
-                        session.prepare(END).update();
+                        session.update(END);
                     } else {
                         new AttemptResponses(reencrypt).reencrypt(session, after, ids.getLast());
-                        session.prepare(ADVANCE_CURSOR).add(ids.getLast()).update();
+                        session.update(ADVANCE_CURSOR, ids.getLast());
                     }
                     return !ids.isEmpty();
                 });
     }
 
     private static List<Long> next(JdbcSession session, long after, int rows) throws SQLException {
-        List<Long> ids = new ArrayList<>();
-        try (ResultSet row = session.prepare(NEXT).add(after).add(rows).query()) {
-            while (row.next()) {
-                ids.add(row.getLong(1));
-            }
-        }
-        return ids;
+        return session.prepare(NEXT, after, rows).list(row -> row.getLong("id"));
     }
 
     /** Leaves an undecryptable row unchanged, since its key may be restored. */
@@ -103,12 +92,12 @@ public final class MySqlPayloadVault implements PayloadVault {
         int now = keys.current().id();
         PayloadRows.RowBinding at;
         TaskContent held;
-        try (ResultSet row = session.prepare(ROW).add(id).add(now).query()) {
+        try (Row row = session.prepare(ROW, id, now).rows()) {
             if (!row.next()) {
                 return;
             }
-            at = PayloadRows.RowBinding.read(row, id, 9);
-            held = PayloadRows.content(row, 1, at, reencrypt);
+            at = PayloadRows.RowBinding.read(row.results(), id, row.position("source"));
+            held = PayloadRows.content(row.results(), row.position("request_method"), at, reencrypt);
         } catch (UnreadableException e) {
             return;
         }
@@ -122,11 +111,6 @@ public final class MySqlPayloadVault implements PayloadVault {
                 ? Optional.empty()
                 : Optional.of(held.content());
         PayloadCipher.Ciphertext ciphertext = reencrypt.encrypt(PayloadCipher.pack(request, content), at.aad());
-        return session.prepare(SET_CIPHERTEXT)
-                .add(ciphertext.bytes())
-                .add(ciphertext.key())
-                .add(at.id())
-                .add(at.key())
-                .update();
+        return session.update(SET_CIPHERTEXT, ciphertext.bytes(), ciphertext.key(), at.id(), at.key());
     }
 }

@@ -3,9 +3,7 @@ package tallygate.gateway.mysql.encryption;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,10 +74,9 @@ public final class PayloadKeys {
         if (known != null) {
             return known;
         }
-        Optional<Wrapped> row = database.run(
+        Optional<Wrapped> row = database.read(
                 "find payload key",
-                Transactor.Mode.READ,
-                session -> read(session.prepare(FIND).add(id)).stream().findFirst());
+                session -> read(session.prepare(FIND, id)).stream().findFirst());
         if (row.isEmpty()) {
             throw new UnreadableException("cannot be decrypted: the key is not in table payload_key");
         }
@@ -94,7 +91,7 @@ public final class PayloadKeys {
      * @return why payloads must not be written; empty if they may
      */
     Optional<String> prepare() {
-        List<Wrapped> all = database.run("payload keys", Transactor.Mode.READ, session -> read(session.prepare(ALL)));
+        List<Wrapped> all = database.read("payload keys", session -> read(session.prepare(ALL)));
         if (!isEnabled()) {
             return all.isEmpty()
                     ? Optional.empty()
@@ -111,11 +108,8 @@ public final class PayloadKeys {
                 }
             }
         }
-        database.run(
-                "payload key duty",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(DUTY).update());
-        current = database.run("payload key of today", Transactor.Mode.TRANSACTION, this::loadOrCreateCurrent);
+        database.update("payload key duty", DUTY);
+        current = database.transaction("payload key of today", this::loadOrCreateCurrent);
         return Optional.empty();
     }
 
@@ -125,15 +119,13 @@ public final class PayloadKeys {
 
     /** Ids of wrapping keys that are in use but no longer configured. */
     List<String> missing() {
-        List<Wrapped> all = database.run("payload keys", Transactor.Mode.READ, session -> read(session.prepare(ALL)));
+        List<Wrapped> all = database.read("payload keys", session -> read(session.prepare(ALL)));
         return wrappers(all).stream().filter(by -> wrapping.key(by).isEmpty()).toList();
     }
 
     private DataKey loadOrCreateCurrent(JdbcSession session) throws SQLException {
-        try (ResultSet turn = session.prepare(LOCK_DUTY).query()) {
-            turn.next();
-        }
-        List<Wrapped> recent = read(session.prepare(RECENT).add(wrapping.newest()));
+        session.prepare(LOCK_DUTY).exists();
+        List<Wrapped> recent = read(session.prepare(RECENT, wrapping.newest()));
         if (!recent.isEmpty()) {
             try {
                 return new DataKey(recent.getFirst().id(), unwrap(recent.getFirst()));
@@ -143,12 +135,8 @@ public final class PayloadKeys {
         }
         byte[] fresh = new byte[BYTES];
         random.nextBytes(fresh);
-        int id;
-        try (ResultSet last = session.prepare(LAST).query()) {
-            last.next();
-            id = last.getInt(1) + 1;
-        }
-        session.prepare(ADD).add(id).add(wrapping.newest()).add(wrap(id, fresh)).update();
+        int id = (int) session.prepare(LAST).number() + 1;
+        session.update(ADD, id, wrapping.newest(), wrap(id, fresh));
         return new DataKey(id, WrappingKeys.key(fresh));
     }
 
@@ -179,12 +167,7 @@ public final class PayloadKeys {
         } catch (UnreadableException e) {
             throw new StoreException(StoreException.Kind.REFUSED, "payload key " + row.id() + " " + e.getMessage());
         }
-        return session.prepare(REWRAP)
-                .add(wrapping.newest())
-                .add(wrap(row.id(), plain))
-                .add(row.id())
-                .add(row.by())
-                .update();
+        return session.update(REWRAP, wrapping.newest(), wrap(row.id(), plain), row.id(), row.by());
     }
 
     private byte[] wrap(int id, byte[] plain) {
@@ -205,18 +188,12 @@ public final class PayloadKeys {
     }
 
     private static List<Wrapped> read(Params query) throws SQLException {
-        List<Wrapped> found = new ArrayList<>();
-        try (ResultSet row = query.query()) {
-            while (row.next()) {
-                found.add(new Wrapped(row.getInt(1), row.getString(2), row.getBytes(3)));
-            }
-        }
-        return found;
+        return query.list(row -> new Wrapped(row.getInt("id"), row.getString("wrapped_by"), row.getBytes("wrapped")));
     }
 
     /** The number of data keys per wrapping key. */
     Map<String, Integer> counts() {
-        List<Wrapped> all = database.run("payload keys", Transactor.Mode.READ, session -> read(session.prepare(ALL)));
+        List<Wrapped> all = database.read("payload keys", session -> read(session.prepare(ALL)));
         Map<String, Integer> counts = new HashMap<>();
         all.forEach(row -> counts.merge(row.by(), 1, Integer::sum));
         return counts;

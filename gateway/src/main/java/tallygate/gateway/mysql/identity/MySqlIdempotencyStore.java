@@ -1,10 +1,10 @@
 package tallygate.gateway.mysql.identity;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 
 /** Stores the results of API writes by idempotency key. */
@@ -34,41 +34,41 @@ public final class MySqlIdempotencyStore implements IdempotencyStore {
 
     @Override
     public Known begin(String caller, String key, String digest) {
-        return transactor.run("begin write", Transactor.Mode.AUTOCOMMIT, session -> {
-            session.prepare(PURGE).update();
-            int begun = session.prepare(BEGIN).add(caller).add(key).add(digest).update();
+        return transactor.autocommit("begin write", session -> {
+            session.update(PURGE);
+            int begun = session.update(BEGIN, caller, key, digest);
             return begun == 1 ? new Known.Fresh() : known(session, caller, key, digest);
         });
     }
 
     private static Known known(JdbcSession session, String caller, String key, String digest) throws SQLException {
-        try (ResultSet row = session.prepare(FIND).add(caller).add(key).query()) {
+        try (Row row = session.prepare(FIND, caller, key).rows()) {
             if (!row.next()) {
                 return new Known.Unfinished();
             }
-            if (!row.getString(1).equals(digest)) {
+            if (!row.getString("digest").equals(digest)) {
                 return new Known.Other();
             }
-            byte[] body = row.getBytes(4);
-            return row.getInt(2) == 0
+            byte[] body = row.getBytes("body");
+            return row.getInt("status") == 0
                     ? new Known.Unfinished()
-                    : new Known.Done(row.getInt(2), row.getString(3), body == null ? new byte[0] : body);
+                    : new Known.Done(
+                            row.getInt("status"), row.getString("content_type"), body == null ? new byte[0] : body);
         }
     }
 
     @Override
     public void end(String caller, String key, Optional<Known.Done> answer) {
-        transactor.run(
+        transactor.autocommit(
                 "end write",
-                Transactor.Mode.AUTOCOMMIT,
                 session -> answer.isPresent()
-                        ? session.prepare(END)
-                                .add(answer.get().status())
-                                .add(answer.get().contentType())
-                                .add(answer.get().body())
-                                .add(caller)
-                                .add(key)
-                                .update()
-                        : session.prepare(FREE).add(caller).add(key).update());
+                        ? session.update(
+                                END,
+                                answer.get().status(),
+                                answer.get().contentType(),
+                                answer.get().body(),
+                                caller,
+                                key)
+                        : session.update(FREE, caller, key));
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.identity;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.Role;
+import tallygate.gateway.identity.Session;
 import tallygate.gateway.identity.User;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -25,52 +25,41 @@ public final class MySqlIdentityStore implements IdentityStore {
 
     @Override
     public Optional<User> user(String name) {
-        return transactor.run(
-                "find user",
-                Transactor.Mode.READ,
-                session -> readUsers(session.prepare(IdentitySql.USER_BY_NAME).add(name)).stream()
-                        .findFirst());
+        return transactor.first("find user", IdentityRows::user, IdentitySql.USER_BY_NAME, name);
     }
 
     @Override
     public Optional<User> user(long id) {
-        return transactor.run(
-                "find user",
-                Transactor.Mode.READ,
-                session -> readUsers(session.prepare(IdentitySql.USER_BY_ID).add(id)).stream()
-                        .findFirst());
+        return transactor.first("find user", IdentityRows::user, IdentitySql.USER_BY_ID, id);
     }
 
     @Override
     public List<User> users() {
-        return transactor.run(
-                "list users", Transactor.Mode.READ, session -> readUsers(session.prepare(IdentitySql.USERS)));
+        return transactor.list("list users", IdentityRows::user, IdentitySql.USERS);
     }
 
     @Override
     public boolean add(NewUser user, Actor actor) {
-        return transactor.run("add user", Transactor.Mode.TRANSACTION, session -> add(session, user, actor, ""));
+        return transactor.transaction("add user", session -> add(session, user, actor, ""));
     }
 
     @Override
     public boolean addFirst(NewUser user, Actor actor) {
-        return transactor.run("add first user", Transactor.Mode.TRANSACTION, session -> {
-            try (ResultSet rows = session.prepare(IdentitySql.ANY_USER).query()) {
-                if (rows.next()) {
-                    return false;
-                }
+        return transactor.transaction("add first user", session -> {
+            if (session.prepare(IdentitySql.ANY_USER).exists()) {
+                return false;
             }
             return add(session, user, actor, "the first start");
         });
     }
 
     private static boolean add(JdbcSession session, NewUser user, Actor actor, String reason) throws SQLException {
-        int added = session.prepare(IdentitySql.ADD_USER)
-                .add(User.requireFree(user.name()))
-                .add(user.role().word())
-                .add(user.passwordHash())
-                .add(user.mustChange() ? 1 : 0)
-                .update();
+        int added = session.update(
+                IdentitySql.ADD_USER,
+                User.requireFree(user.name()),
+                user.role().word(),
+                user.passwordHash(),
+                user.mustChange());
         if (added == 1) {
             audit(
                     session,
@@ -87,11 +76,7 @@ public final class MySqlIdentityStore implements IdentityStore {
     @Override
     public void password(long user, String hash, boolean mustChange, Actor actor) {
         change("set password", user, actor, "user-password", "", (session, before) -> {
-            session.prepare(IdentitySql.PASSWORD)
-                    .add(hash)
-                    .add(mustChange ? 1 : 0)
-                    .add(user)
-                    .update();
+            session.update(IdentitySql.PASSWORD, hash, mustChange, user);
             return "must_change=" + mustChange;
         });
     }
@@ -99,7 +84,7 @@ public final class MySqlIdentityStore implements IdentityStore {
     @Override
     public void role(long user, Role role, Actor actor, String reason) {
         change("set role", user, actor, "user-role", reason, (session, before) -> {
-            session.prepare(IdentitySql.ROLE).add(role.word()).add(user).update();
+            session.update(IdentitySql.ROLE, role.word(), user);
             return "role=" + role.word();
         });
     }
@@ -107,12 +92,9 @@ public final class MySqlIdentityStore implements IdentityStore {
     @Override
     public void disabled(long user, boolean isDisabled, Actor actor, String reason) {
         change("disable user", user, actor, isDisabled ? "user-disable" : "user-enable", reason, (session, before) -> {
-            session.prepare(IdentitySql.DISABLED)
-                    .add(isDisabled ? 1 : 0)
-                    .add(user)
-                    .update();
+            session.update(IdentitySql.DISABLED, isDisabled, user);
             if (isDisabled) {
-                session.prepare(IdentitySql.END_SESSIONS_OF).add(user).update();
+                session.update(IdentitySql.END_SESSIONS_OF, user);
             }
             return "disabled=" + isDisabled;
         });
@@ -120,22 +102,20 @@ public final class MySqlIdentityStore implements IdentityStore {
 
     @Override
     public void preferences(long user, User.Preferences wanted) {
-        transactor.run(
+        transactor.update(
                 "set preferences",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(IdentitySql.PREFERENCES)
-                        .add(wanted.language())
-                        .add(wanted.theme())
-                        .add(wanted.zone())
-                        .add(wanted.hasKeys() ? 1 : 0)
-                        .add(user)
-                        .update());
+                IdentitySql.PREFERENCES,
+                wanted.language(),
+                wanted.theme(),
+                wanted.zone(),
+                wanted.hasKeys(),
+                user);
     }
 
     @Override
     public void failed(long user, Instant lockedUntil, Actor actor) {
         change("record failed login", user, actor, "sign-in-failed", "", (session, before) -> {
-            session.prepare(IdentitySql.FAILED).add(lockedUntil).add(user).update();
+            session.update(IdentitySql.FAILED, lockedUntil, user);
             return "failures=" + (before.failures() + 1);
         });
     }
@@ -143,8 +123,8 @@ public final class MySqlIdentityStore implements IdentityStore {
     @Override
     public void signedIn(long user, Actor actor) {
         change("record login", user, actor, "sign-in", "", (session, before) -> {
-            session.prepare(IdentitySql.SIGNED_IN).add(user).update();
-            session.prepare(IdentitySql.PURGE_SESSIONS).update();
+            session.update(IdentitySql.SIGNED_IN, user);
+            session.update(IdentitySql.PURGE_SESSIONS);
             return "";
         });
     }
@@ -156,9 +136,8 @@ public final class MySqlIdentityStore implements IdentityStore {
     }
 
     private void change(String what, long id, Actor actor, String action, String reason, UserChange change) {
-        transactor.run(what, Transactor.Mode.TRANSACTION, session -> {
-            List<User> found =
-                    readUsers(session.prepare(IdentitySql.USER_LOCKED).add(id));
+        transactor.transaction(what, session -> {
+            List<User> found = session.prepare(IdentitySql.USER_LOCKED, id).list(IdentityRows::user);
             if (found.isEmpty()) {
                 throw new IllegalArgumentException("there is no user " + id);
             }
@@ -171,50 +150,36 @@ public final class MySqlIdentityStore implements IdentityStore {
     }
 
     @Override
-    public void open(tallygate.gateway.identity.Session opened) {
-        transactor.run(
+    public void open(Session opened) {
+        transactor.update(
                 "open session",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(IdentitySql.OPEN_SESSION)
-                        .add(opened.key())
-                        .add(opened.userId())
-                        .add(opened.createdAt())
-                        .add(opened.seenAt())
-                        .add(opened.confirmedAt())
-                        .add(opened.endsAt())
-                        .add(TextColumns.truncate(opened.device().origin(), 128))
-                        .add(TextColumns.truncate(opened.device().agent(), 255))
-                        .update());
+                IdentitySql.OPEN_SESSION,
+                opened.key(),
+                opened.userId(),
+                opened.createdAt(),
+                opened.seenAt(),
+                opened.confirmedAt(),
+                opened.endsAt(),
+                TextColumns.truncate(opened.device().origin(), 128),
+                TextColumns.truncate(opened.device().agent(), 255));
     }
 
     @Override
-    public Optional<tallygate.gateway.identity.Session> session(String key) {
-        return transactor.run(
+    public Optional<Session> session(String key) {
+        return transactor.read(
                 "find session",
-                Transactor.Mode.READ,
-                session -> readSessions(
-                                session.prepare(IdentitySql.SESSION_BY_KEY).add(key))
-                        .stream()
-                        .findFirst());
+                session -> session.prepare(IdentitySql.SESSION_BY_KEY, key).first(IdentityRows::session));
     }
 
     @Override
     public void seen(String key, Instant at) {
-        transactor.run(
-                "session seen",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(IdentitySql.SEEN).add(at).add(key).update());
+        transactor.update("session seen", IdentitySql.SEEN, at, key);
     }
 
     @Override
     public boolean renew(String key, String freshKey, Instant confirmedAt, Actor actor, String by) {
-        return transactor.run("renew session", Transactor.Mode.TRANSACTION, session -> {
-            boolean isOpen = session.prepare(IdentitySql.RENEW)
-                            .add(freshKey)
-                            .add(confirmedAt)
-                            .add(key)
-                            .update()
-                    == 1;
+        return transactor.transaction("renew session", session -> {
+            boolean isOpen = session.update(IdentitySql.RENEW, freshKey, confirmedAt, key) == 1;
             if (isOpen) {
                 audit(session, actor, by, actor.name(), "", "", "");
             }
@@ -224,8 +189,8 @@ public final class MySqlIdentityStore implements IdentityStore {
 
     @Override
     public boolean end(String key, Actor actor, String reason) {
-        return transactor.run("end session", Transactor.Mode.TRANSACTION, session -> {
-            boolean isEnded = session.prepare(IdentitySql.END_SESSION).add(key).update() == 1;
+        return transactor.transaction("end session", session -> {
+            boolean isEnded = session.update(IdentitySql.END_SESSION, key) == 1;
             if (isEnded) {
                 AuditSql.write(
                         session,
@@ -237,10 +202,10 @@ public final class MySqlIdentityStore implements IdentityStore {
     }
 
     @Override
-    public List<tallygate.gateway.identity.Session> sessions(Optional<Long> user) {
-        return transactor.run("list sessions", Transactor.Mode.READ, session -> {
+    public List<Session> sessions(Optional<Long> user) {
+        return transactor.read("list sessions", session -> {
             Params params = session.prepare(user.isPresent() ? IdentitySql.SESSIONS_OF : IdentitySql.SESSIONS);
-            return readSessions(user.isPresent() ? params.add(user.get()) : params);
+            return (user.isPresent() ? params.add(user.get()) : params).list(IdentityRows::session);
         });
     }
 
@@ -248,13 +213,5 @@ public final class MySqlIdentityStore implements IdentityStore {
             JdbcSession session, Actor actor, String action, String user, String before, String after, String reason)
             throws SQLException {
         AuditSql.write(session, actor, new AuditSql.Entry(action, "user", user, before, after, reason));
-    }
-
-    private static List<User> readUsers(Params query) throws SQLException {
-        return IdentityRows.users(query);
-    }
-
-    private static List<tallygate.gateway.identity.Session> readSessions(Params query) throws SQLException {
-        return IdentityRows.sessions(query);
     }
 }

@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.identity;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +11,6 @@ import tallygate.gateway.identity.oidc.LoginAttemptStore;
 import tallygate.gateway.identity.oidc.VerifiedIdentity;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
 
 /** Stores pending OIDC logins and the users they authenticate. */
@@ -25,24 +23,23 @@ public final class MySqlLoginAttemptStore implements LoginAttemptStore {
 
     @Override
     public void begin(Attempt attempt) {
-        transactor.run("begin sign-in", Transactor.Mode.TRANSACTION, session -> {
-            session.prepare(IdentitySql.PURGE_ATTEMPTS).add(attempt.begunAt()).update();
-            return session.prepare(IdentitySql.BEGIN)
-                    .add(attempt.stateDigest())
-                    .add(attempt.returnTo())
-                    .add(attempt.sessionKey())
-                    .add(attempt.begunAt())
-                    .add(attempt.endsAt())
-                    .update();
+        transactor.transaction("begin sign-in", session -> {
+            session.update(IdentitySql.PURGE_ATTEMPTS, attempt.begunAt());
+            return session.update(
+                    IdentitySql.BEGIN,
+                    attempt.stateDigest(),
+                    attempt.returnTo(),
+                    attempt.sessionKey(),
+                    attempt.begunAt(),
+                    attempt.endsAt());
         });
     }
 
     @Override
     public Optional<Attempt> take(String stateDigest, Instant now) {
-        return transactor.run("take sign-in", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("take sign-in", session -> {
             Optional<Attempt> found = read(session, stateDigest);
-            if (found.isPresent()
-                    && session.prepare(IdentitySql.TAKE).add(stateDigest).update() != 1) {
+            if (found.isPresent() && session.update(IdentitySql.TAKE, stateDigest) != 1) {
                 throw new IllegalStateException("a sign-in vanished under its lock");
             }
             return found.filter(attempt -> now.isBefore(attempt.endsAt()));
@@ -50,22 +47,18 @@ public final class MySqlLoginAttemptStore implements LoginAttemptStore {
     }
 
     private static Optional<Attempt> read(JdbcSession session, String stateDigest) throws SQLException {
-        try (ResultSet row =
-                session.prepare(IdentitySql.ATTEMPT).add(stateDigest).query()) {
-            return row.next()
-                    ? Optional.of(new Attempt(
-                            stateDigest,
-                            row.getString(1),
-                            row.getString(2),
-                            Params.instant(row, 3),
-                            Params.instant(row, 4)))
-                    : Optional.empty();
-        }
+        return session.prepare(IdentitySql.ATTEMPT, stateDigest)
+                .first(row -> new Attempt(
+                        stateDigest,
+                        row.getString("return_to"),
+                        row.getString("session_key"),
+                        row.instant("begun_at"),
+                        row.instant("ends_at")));
     }
 
     @Override
     public Optional<User> admit(VerifiedIdentity identity, Actor actor) {
-        return transactor.run("admit OIDC user", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("admit OIDC user", session -> {
             Optional<User> known = find(session, identity);
             if (known.isEmpty()) {
                 return add(session, identity, actor);
@@ -74,10 +67,7 @@ public final class MySqlLoginAttemptStore implements LoginAttemptStore {
             if (user.role() == identity.role()) {
                 return known;
             }
-            session.prepare(IdentitySql.ROLE)
-                    .add(identity.role().word())
-                    .add(user.id())
-                    .update();
+            session.update(IdentitySql.ROLE, identity.role().word(), user.id());
             audit(
                     session,
                     actor,
@@ -91,17 +81,17 @@ public final class MySqlLoginAttemptStore implements LoginAttemptStore {
 
     private static Optional<User> find(JdbcSession session, VerifiedIdentity identity) throws SQLException {
         byte[] subject = identity.subject().getBytes(StandardCharsets.UTF_8);
-        List<User> found = IdentityRows.users(session.prepare(IdentitySql.USER_BY_SUBJECT)
-                .add(identity.issuer())
-                .add(subject));
+        List<User> found = session.prepare(IdentitySql.USER_BY_SUBJECT, identity.issuer(), subject)
+                .list(IdentityRows::user);
         return found.stream().findFirst();
     }
 
     private static Optional<User> add(JdbcSession session, VerifiedIdentity identity, Actor actor) throws SQLException {
-        int added = session.prepare(IdentitySql.ADD_EXTERNAL)
-                .add(identity.name())
-                .add(identity.role().word())
-                .add(identity.issuer())
+        int added = session.prepare(
+                        IdentitySql.ADD_EXTERNAL,
+                        identity.name(),
+                        identity.role().word(),
+                        identity.issuer())
                 .addBytes(identity.subject())
                 .update();
         if (added != 1) {

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.identity;
 
-import java.sql.ResultSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,55 +20,35 @@ public final class MySqlTokenStore implements TokenStore {
 
     @Override
     public long add(NewToken token, Actor actor) {
-        return transactor.run("add token", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("add token", session -> {
             long life = token.life().map(time -> time.toNanos() / 1000).orElse(0L);
             String permissions =
                     token.permissions().stream().map(Permission::word).sorted().collect(Collectors.joining(","));
-            session.prepare(IdentitySql.ADD_TOKEN)
-                    .add(token.name())
-                    .add(token.digest())
-                    .add(permissions)
-                    .add(actor.name())
-                    .add(life)
-                    .add(life)
-                    .update();
-            try (ResultSet rows =
-                    session.prepare(IdentitySql.TOKEN_ID).add(token.digest()).query()) {
-                rows.next();
-                long id = rows.getLong(1);
-                String after = "permissions=" + permissions;
-                AuditSql.write(
-                        session,
-                        actor,
-                        new AuditSql.Entry("token-add", "token", Long.toString(id), "", after, token.name()));
-                return id;
-            }
+            session.update(IdentitySql.ADD_TOKEN, token.name(), token.digest(), permissions, actor.name(), life, life);
+            long id = session.prepare(IdentitySql.TOKEN_ID, token.digest()).number();
+            String after = "permissions=" + permissions;
+            AuditSql.write(
+                    session,
+                    actor,
+                    new AuditSql.Entry("token-add", "token", Long.toString(id), "", after, token.name()));
+            return id;
         });
     }
 
     @Override
     public Optional<AccessToken> token(String digest) {
-        return transactor.run(
-                "find token",
-                Transactor.Mode.READ,
-                session -> IdentityRows.tokens(
-                                session.prepare(IdentitySql.TOKEN_BY_DIGEST).add(digest))
-                        .stream()
-                        .findFirst());
+        return transactor.first("find token", IdentityRows::token, IdentitySql.TOKEN_BY_DIGEST, digest);
     }
 
     @Override
     public List<AccessToken> tokens() {
-        return transactor.run(
-                "list tokens",
-                Transactor.Mode.READ,
-                session -> IdentityRows.tokens(session.prepare(IdentitySql.TOKENS)));
+        return transactor.list("list tokens", IdentityRows::token, IdentitySql.TOKENS);
     }
 
     @Override
     public boolean revoke(long token, Actor actor, String reason) {
-        return transactor.run("revoke token", Transactor.Mode.TRANSACTION, session -> {
-            boolean isRevoked = session.prepare(IdentitySql.REVOKE).add(token).update() == 1;
+        return transactor.transaction("revoke token", session -> {
+            boolean isRevoked = session.update(IdentitySql.REVOKE, token) == 1;
             if (isRevoked) {
                 AuditSql.write(
                         session,
@@ -82,9 +61,6 @@ public final class MySqlTokenStore implements TokenStore {
 
     @Override
     public void used(long token) {
-        transactor.run(
-                "token used",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(IdentitySql.USED).add(token).update());
+        transactor.update("token used", IdentitySql.USED, token);
     }
 }

@@ -2,7 +2,9 @@ package tallygate.gateway.mysql.jdbc;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 
 /** Runs a {@link MultiRowSql} statement for any number of items, in as few round trips as its sizes allow. */
@@ -46,15 +48,36 @@ public final class Batches {
     public static void forEach(
             JdbcSession session, MultiRowSql sql, Collection<?> keys, Row.Handler handler, Object... leading)
             throws SQLException {
-        List<?> all = List.copyOf(keys);
-        for (int from = 0; from < all.size(); from += MultiRowSql.MAX) {
-            List<?> part = all.subList(from, Math.min(all.size(), from + MultiRowSql.MAX));
-            Params params = session.prepare(sql.atLeast(part.size()), leading);
-            for (int i = 0; i < MultiRowSql.roundUp(part.size()); i++) {
-                params.addAll(part.get(Math.min(i, part.size() - 1)));
-            }
-            params.forEach(handler);
+        for (List<?> part : parts(keys)) {
+            bind(session, sql, part, leading).forEach(handler);
         }
+    }
+
+    /** The same for an update or delete. Returns the number of affected rows. */
+    public static int updateAll(JdbcSession session, MultiRowSql sql, Collection<?> keys, Object... leading)
+            throws SQLException {
+        int affected = 0;
+        for (List<?> part : parts(keys)) {
+            affected += bind(session, sql, part, leading).update();
+        }
+        return affected;
+    }
+
+    /** Splits into parts of the sizes that {@link MultiRowSql} has, by repeating the last item. */
+    public static <T> List<List<T>> parts(Collection<T> items) {
+        List<T> all = List.copyOf(items);
+        List<List<T>> parts = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += MultiRowSql.MAX) {
+            List<T> part = new ArrayList<>(all.subList(from, Math.min(all.size(), from + MultiRowSql.MAX)));
+            part.addAll(Collections.nCopies(MultiRowSql.roundUp(part.size()) - part.size(), part.getLast()));
+            parts.add(part);
+        }
+        return parts;
+    }
+
+    private static Params bind(JdbcSession session, MultiRowSql sql, List<?> part, Object... leading)
+            throws SQLException {
+        return session.prepare(sql.exactly(part.size()), leading).addAll(part.toArray());
     }
 
     /** Returns the number of affected rows. */

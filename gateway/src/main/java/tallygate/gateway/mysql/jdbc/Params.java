@@ -224,10 +224,14 @@ public final class Params {
         return statement.executeQuery();
     }
 
+    /** For a caller that steps through the rows itself, and closes them. */
+    public Row rows() throws SQLException {
+        return new Row(query());
+    }
+
     public void forEach(Row.Handler handler) throws SQLException {
-        try (ResultSet results = query()) {
-            var row = new Row(results);
-            while (results.next()) {
+        try (Row row = rows()) {
+            while (row.next()) {
                 handler.accept(row);
             }
         }
@@ -247,8 +251,8 @@ public final class Params {
     }
 
     public <T> Optional<T> first(Row.Mapper<T> mapper) throws SQLException {
-        try (ResultSet results = query()) {
-            return results.next() ? Optional.of(mapper.map(new Row(results))) : Optional.empty();
+        try (Row row = rows()) {
+            return row.next() ? Optional.of(mapper.map(row)) : Optional.empty();
         }
     }
 

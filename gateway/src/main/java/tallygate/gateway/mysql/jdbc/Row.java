@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.jdbc;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -9,8 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.task.TaskId;
 
-/** The current row of a query, read by column name. It is valid only during the call that receives it. */
-public final class Row {
+/** The current row of a query, read by column name. A mapper or handler must not keep it. */
+public final class Row implements AutoCloseable {
     /** Converts a row to a value. */
     @FunctionalInterface
     public interface Mapper<T> {
@@ -25,8 +26,23 @@ public final class Row {
 
     private final ResultSet results;
 
-    public Row(ResultSet results) {
+    Row(ResultSet results) {
         this.results = results;
+    }
+
+    /** Moves to the next row of {@link Params#rows}. */
+    public boolean next() throws SQLException {
+        return results.next();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        results.close();
+    }
+
+    /** For {@link #results}. */
+    public int position(String column) throws SQLException {
+        return results.findColumn(column);
     }
 
     /** For the column groups that hot statements read by position. */
@@ -72,6 +88,10 @@ public final class Row {
 
     public Optional<String> optionalString(String column) throws SQLException {
         return Optional.ofNullable(results.getString(column));
+    }
+
+    public Optional<BigDecimal> optionalDecimal(String column) throws SQLException {
+        return Optional.ofNullable(results.getBigDecimal(column));
     }
 
     public OptionalLong optionalLong(String column) throws SQLException {

@@ -1,14 +1,12 @@
 package tallygate.gateway.mysql.node;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.payment.LedgerHistory;
@@ -30,8 +28,7 @@ public final class MySqlNodeStore implements NodeStore {
     @Override
     public NodeLease join(Registration registration, Duration term) {
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
-            Optional<NodeLease> taken = transactor.run(
-                    "join", Transactor.Mode.TRANSACTION, session -> tryJoin(session, registration, term));
+            Optional<NodeLease> taken = transactor.transaction("join", session -> tryJoin(session, registration, term));
             if (taken.isPresent()) {
                 return taken.get();
             }
@@ -44,58 +41,53 @@ public final class MySqlNodeStore implements NodeStore {
             throws SQLException {
         int node;
         long floor = 0;
-        try (ResultSet free = session.prepare(NodeSql.FREE).query()) {
-            node = free.next() ? free.getInt(1) : -1;
-            floor = node < 0 ? 0 : free.getLong(3);
+        try (Row free = session.prepare(NodeSql.FREE).rows()) {
+            node = free.next() ? free.getInt("node") : -1;
+            floor = node < 0 ? 0 : free.getLong("id_floor_millis");
         }
         if (node < 0) {
             node = add(session);
         }
         LedgerHistory.reopenAfterOlderNodes(session);
-        int taken = session.prepare(NodeSql.LEASE)
-                .add(TextColumns.truncate(registration.name(), 255))
-                .add(TextColumns.truncate(registration.version(), 64))
-                .add(TextColumns.truncate(registration.configDigest(), 64))
-                .add(term.toMillis())
-                .add(term.toMillis() * 1000)
-                .add(node)
-                .update();
+        int taken = session.update(
+                NodeSql.LEASE,
+                TextColumns.truncate(registration.name(), 255),
+                TextColumns.truncate(registration.version(), 64),
+                TextColumns.truncate(registration.configDigest(), 64),
+                term.toMillis(),
+                term.toMillis() * 1000,
+                node);
         if (taken == 0) {
             return Optional.empty();
         }
-        try (ResultSet rows = session.prepare(NodeSql.INCARNATION).add(node).query()) {
-            rows.next();
-            return Optional.of(new NodeLease(node, rows.getLong(1), floor));
-        }
+        return Optional.of(
+                new NodeLease(node, session.prepare(NodeSql.INCARNATION, node).number(), floor));
     }
 
     private static int add(JdbcSession session) throws SQLException {
-        try (ResultSet rows = session.prepare(NodeSql.NEXT).query()) {
-            rows.next();
-            int node = rows.getInt(1);
-            if (node > TaskIds.NODE_MAX) {
-                throw new StoreException(
-                        StoreException.Kind.UNAVAILABLE,
-                        "join: all " + (TaskIds.NODE_MAX + 1) + " node numbers are leased; a dead node's number is free"
-                                + " again when its lease ends");
-            }
-            session.prepare(NodeSql.ADD).add(node).update();
-            return node;
+        int node = (int) session.prepare(NodeSql.NEXT).number();
+        if (node > TaskIds.NODE_MAX) {
+            throw new StoreException(
+                    StoreException.Kind.UNAVAILABLE,
+                    "join: all " + (TaskIds.NODE_MAX + 1) + " node numbers are leased; a dead node's number is free"
+                            + " again when its lease ends");
         }
+        session.update(NodeSql.ADD, node);
+        return node;
     }
 
     @Override
     public HeartbeatResult heartbeat(NodeLease lease, Heartbeat heartbeat, Duration term) {
-        return transactor.run("heartbeat", Transactor.Mode.AUTOCOMMIT, session -> {
-            int beaten = session.prepare(NodeSql.HEARTBEAT)
-                    .add(TextColumns.truncate(heartbeat.configDigest(), 64))
-                    .add(heartbeat.clockSkew().toMillis())
-                    .add(LaneReadings.text(heartbeat.lanes()))
-                    .add(heartbeat.idHighWaterMillis() + term.toMillis())
-                    .add(term.toMillis() * 1000)
-                    .add(lease.node())
-                    .add(lease.incarnation())
-                    .update();
+        return transactor.autocommit("heartbeat", session -> {
+            int beaten = session.update(
+                    NodeSql.HEARTBEAT,
+                    TextColumns.truncate(heartbeat.configDigest(), 64),
+                    heartbeat.clockSkew().toMillis(),
+                    LaneReadings.text(heartbeat.lanes()),
+                    heartbeat.idHighWaterMillis() + term.toMillis(),
+                    term.toMillis() * 1000,
+                    lease.node(),
+                    lease.incarnation());
             if (beaten == 0 && !isHeld(session, lease)) {
                 return new HeartbeatResult.Lost();
             }
@@ -104,68 +96,44 @@ public final class MySqlNodeStore implements NodeStore {
     }
 
     private static Instant now(JdbcSession session) throws SQLException {
-        try (ResultSet rows = session.prepare(NodeSql.NOW).query()) {
-            rows.next();
-            return Params.instant(rows, 1);
-        }
+        return session.prepare(NodeSql.NOW).one(row -> row.instant("now"));
     }
 
     private static String server(JdbcSession session) throws SQLException {
         StringBuilder names = new StringBuilder();
-        try (ResultSet rows = session.prepare(NodeSql.SERVER).query()) {
-            while (rows.next()) {
-                names.append(rows.getString(1))
+        session.prepare(NodeSql.SERVER)
+                .forEach(row -> names.append(row.getString("Variable_name"))
                         .append('=')
-                        .append(rows.getString(2))
-                        .append(' ');
-            }
-        }
+                        .append(row.getString("Value"))
+                        .append(' '));
         return names.toString().strip();
     }
 
     /** Two heartbeats within one millisecond change nothing. */
     private static boolean isHeld(JdbcSession session, NodeLease lease) throws SQLException {
-        try (ResultSet rows = session.prepare(NodeSql.HELD)
-                .add(lease.node())
-                .add(lease.incarnation())
-                .query()) {
-            rows.next();
-            return rows.getInt(1) == 1;
-        }
+        return session.prepare(NodeSql.HELD, lease.node(), lease.incarnation()).number() == 1;
     }
 
     @Override
     public void leave(NodeLease lease, long idHighWaterMillis) {
-        transactor.run(
-                "leave",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(NodeSql.LEAVE)
-                        .add(idHighWaterMillis + 1)
-                        .add(lease.node())
-                        .add(lease.incarnation())
-                        .update());
+        transactor.update("leave", NodeSql.LEAVE, idHighWaterMillis + 1, lease.node(), lease.incarnation());
     }
 
     @Override
     public List<NodeRow> nodes() {
-        return transactor.run("nodes", Transactor.Mode.READ, session -> {
-            List<NodeRow> nodes = new ArrayList<>();
-            try (ResultSet rows = session.prepare(NodeSql.LIST).query()) {
-                while (rows.next()) {
-                    nodes.add(new NodeRow(
-                            rows.getInt(1),
-                            rows.getLong(2),
-                            rows.getString(3),
-                            rows.getString(4),
-                            rows.getString(5),
-                            Duration.ofMillis(rows.getLong(6)),
-                            Params.instant(rows, 7),
-                            Params.instant(rows, 8),
-                            rows.getBoolean(9),
-                            LaneReadings.of(rows.getString(10))));
-                }
-            }
-            return nodes;
-        });
+        return transactor.read(
+                "nodes",
+                session -> session.prepare(NodeSql.LIST)
+                        .list(row -> new NodeRow(
+                                row.getInt("node"),
+                                row.getLong("incarnation"),
+                                row.getString("name"),
+                                row.getString("version"),
+                                row.getString("config_digest"),
+                                Duration.ofMillis(row.getLong("clock_skew_millis")),
+                                row.instant("started_at"),
+                                row.instant("heartbeat_at"),
+                                row.getBoolean("is_live"),
+                                LaneReadings.of(row.getString("lanes")))));
     }
 }

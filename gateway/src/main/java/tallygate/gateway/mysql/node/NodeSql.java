@@ -47,7 +47,7 @@ public final class NodeSql {
          WHERE node = ? AND incarnation = ? AND lease_until > UTC_TIMESTAMP(3)
         """;
 
-    public static final String NOW = "SELECT UTC_TIMESTAMP(3)";
+    public static final String NOW = "SELECT UTC_TIMESTAMP(3) AS now";
 
     /** Identifies the server. MySQL and MariaDB each have only some of these variables. */
     static final String SERVER = """
@@ -63,7 +63,7 @@ public final class NodeSql {
 
     static final String LIST = """
         SELECT node, incarnation, name, version, config_digest, clock_skew_millis, started_at, heartbeat_at,
-               lease_until > UTC_TIMESTAMP(3), lanes
+               lease_until > UTC_TIMESTAMP(3) AS is_live, lanes
           FROM node
          WHERE heartbeat_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY
          ORDER BY lease_until > UTC_TIMESTAMP(3) DESC, node

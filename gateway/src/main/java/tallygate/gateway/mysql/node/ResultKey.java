@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.node;
 
 import java.security.SecureRandom;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -16,21 +15,19 @@ public final class ResultKey {
     private ResultKey() {}
 
     public static byte[] of(Transactor transactor) {
-        return transactor.run("result key", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("result key", session -> {
             byte[] known = read(session);
             if (known.length > 0) {
                 return known;
             }
             byte[] fresh = new byte[BYTES];
             new SecureRandom().nextBytes(fresh);
-            session.prepare(MAKE).add(fresh).update();
+            session.update(MAKE, fresh);
             return read(session);
         });
     }
 
     private static byte[] read(JdbcSession session) throws SQLException {
-        try (ResultSet rows = session.prepare(READ).query()) {
-            return rows.next() ? rows.getBytes(1) : new byte[0];
-        }
+        return session.prepare(READ).first(row -> row.getBytes("secret")).orElse(new byte[0]);
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,9 +15,11 @@ import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.encryption.UnreadableException;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -26,6 +27,8 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
 import tallygate.signature.RawRequest;
 
 /** Executes an action inside its approval's transaction, provided the object has not changed since the request. */
@@ -38,12 +41,12 @@ final class ApprovedActionExecutor {
     static final String REWRAP = "payload-key-rewrap";
     static final String REENCRYPT = "payload-reencrypt";
 
-    private static final String REOPEN = """
+    private static final String REOPEN = Codes.expand("""
         UPDATE async_task
-           SET status = 0, retry_count = 0, crashes = 0, wait_reason = 0,
+           SET status = {task.pending}, retry_count = 0, crashes = 0, wait_reason = {wait.none},
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = 2 AND payload IS NOT NULL
-        """;
+         WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = {task.success} AND payload IS NOT NULL
+        """);
     /** A run of the discrepancy's day then delivers the row, if its webhook is still missing. */
     private static final String APPROVE_DELIVERY =
             "UPDATE discrepancy SET delivery = %d WHERE id = ? AND theirs_minor = ? AND delivery = %d AND status <> %d"
@@ -52,14 +55,15 @@ final class ApprovedActionExecutor {
                             DiscrepancyFinding.Delivery.AVAILABLE.ordinal(),
                             DiscrepancyStatus.RESOLVED.code());
 
-    private static final String START =
-            "UPDATE bulk_job SET status = 1, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status = 5";
+    private static final String START = Codes.expand(
+            "UPDATE bulk_job SET status = {job.runs}, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status ="
+                    + " {job.waits_for_approval}");
     private static final String START_REENCRYPTION =
             "INSERT INTO retention_mark (name) VALUES ('reencrypt') ON DUPLICATE KEY UPDATE last_id = 0";
     private static final String TASK = """
         SELECT request_method, request_scheme, request_authority, request_target, request_headers, remote_address,
                payload, content, source, event_id, biz_id, amount_minor, currency, payload_key,
-               CONCAT(status, '.', lease_epoch, '.', retry_count), status, wait_reason
+               CONCAT(status, '.', lease_epoch, '.', retry_count) AS version, status, wait_reason
           FROM async_task
          WHERE id = ? AND payload IS NOT NULL
            FOR UPDATE
@@ -77,12 +81,12 @@ final class ApprovedActionExecutor {
     private static final String SAVE_HISTORY = """
         INSERT INTO payload_history (task_id, approval_id, content, payload_key, content_digest) VALUES (?, ?, ?, ?, ?)
         """;
-    private static final String ERASE_PAYLOAD = """
+    private static final String ERASE_PAYLOAD = Codes.expand("""
         UPDATE async_task
            SET payload = NULL, content = NULL, request_headers = NULL, request_target = NULL, remote_address = NULL,
                payload_key = 0, updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status IN (2, 4)
-        """;
+         WHERE id = ? AND status IN ({task.success}, {task.compensated})
+        """);
     private static final String KEEP_OWN_EVENT = """
         UPDATE async_task
            SET payload = ?, payload_key = ?, content = NULL, request_target = NULL, request_headers = NULL,
@@ -137,10 +141,10 @@ final class ApprovedActionExecutor {
     /** @return empty, with nothing done, if the object has changed since the request */
     Optional<Change> execute(long approval, Approval.What what, String detail, Approved approved) throws SQLException {
         return switch (what.action()) {
-            case BULK -> updateOne(session.prepare(START).add(number(what)), "", "runs");
+            case BULK -> updateOne(session.prepare(START, number(what)), "", "runs");
             case DELIVER ->
                 updateOne(
-                        session.prepare(APPROVE_DELIVERY).add(number(what)).add(Long.parseLong(detail)),
+                        session.prepare(APPROVE_DELIVERY, number(what), Long.parseLong(detail)),
                         "",
                         "delivery approved");
             case EDIT -> edit(approval, new TaskId(number(what)), detail);
@@ -152,8 +156,7 @@ final class ApprovedActionExecutor {
             case HeldTaskReleaser.SOME -> new HeldTaskReleaser(session).releaseAll(approval, detail, approved);
             case REWRAP -> isNewest(detail) ? Optional.of(rewrap(detail)) : Optional.empty();
             case REENCRYPT -> isNewest(detail) ? Optional.of(startReencryption()) : Optional.empty();
-            default ->
-                updateOne(session.prepare(REOPEN).add(number(what)).add(detail), "version=" + detail, "status=pending");
+            default -> updateOne(session.prepare(REOPEN, number(what), detail), "version=" + detail, "status=pending");
         };
     }
 
@@ -167,18 +170,20 @@ final class ApprovedActionExecutor {
 
     /** Empty when there is no such task, or its content is gone. */
     Optional<LockedTask> lockTask(TaskId id) throws SQLException {
-        try (ResultSet row = session.prepare(TASK).add(id.value()).query()) {
+        try (Row row = session.prepare(TASK, id).rows()) {
             if (!row.next()) {
                 return Optional.empty();
             }
-            PayloadRows.RowBinding at = PayloadRows.RowBinding.read(row, id.value(), 9);
-            int status = row.getInt(16);
+            PayloadRows.RowBinding at = PayloadRows.RowBinding.read(row.results(), id.value(), row.position("source"));
+            int status = row.getInt("status");
             return Optional.of(new LockedTask(
-                    PayloadRows.content(row, 1, at, cipher),
+                    PayloadRows.content(row.results(), row.position("request_method"), at, cipher),
                     at,
-                    row.getString(15),
-                    status == 2 || status == 4,
-                    status == 3 || (status == 0 && row.getInt(17) == 5)));
+                    row.getString("version"),
+                    status == TaskStatus.SUCCESS.code() || status == TaskStatus.COMPENSATED.code(),
+                    status == TaskStatus.FAILED.code()
+                            || (status == TaskStatus.PENDING.code()
+                                    && row.getInt("wait_reason") == WaitReason.HELD.code())));
         } catch (UnreadableException e) {
             throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage());
         }
@@ -206,13 +211,13 @@ final class ApprovedActionExecutor {
 
     /** Empty if the draft is missing or does not match the requested digest. */
     Optional<byte[]> draft(long approval, TaskId id, String digest) throws SQLException {
-        try (ResultSet row = session.prepare(DRAFT).add(approval).query()) {
+        try (Row row = session.prepare(DRAFT, approval).rows()) {
             if (!row.next()) {
                 return Optional.empty();
             }
             byte[] wanted = HexFormat.of().parseHex(digest);
             byte[] content = cipher.decryptOrFail(
-                    new PayloadCipher.Ciphertext(row.getInt(2), row.getBytes(1)),
+                    new PayloadCipher.Ciphertext(row.getInt("payload_key"), row.getBytes("content")),
                     contentAad("payload_draft", id, wanted));
             return Optional.of(content)
                     .filter(bytes -> Arrays.equals(IdColumns.sha256().digest(bytes), wanted));
@@ -230,28 +235,22 @@ final class ApprovedActionExecutor {
         byte[] digest = locked.digest();
         PayloadCipher.Ciphertext kept =
                 cipher.encrypt(locked.content().content(), contentAad("payload_history", id, digest));
-        session.prepare(SAVE_HISTORY)
-                .add(id.value())
-                .add(approval)
-                .add(kept.bytes())
-                .add(kept.key())
-                .add(digest)
-                .update();
+        session.update(SAVE_HISTORY, id, approval, kept.bytes(), kept.key(), digest);
     }
 
     private void store(LockedTask locked, byte[] content) throws SQLException {
         if (!cipher.isEnabled() && locked.binding().key() == 0) {
-            session.prepare(SET_CONTENT).add(content).add(locked.binding().id()).update();
+            session.update(SET_CONTENT, content, locked.binding().id());
             return;
         }
         PayloadCipher.Ciphertext ciphertext = cipher.encrypt(
                 PayloadCipher.pack(locked.content().request(), Optional.of(content)),
                 locked.binding().aad());
-        session.prepare(SET_CIPHERTEXT)
-                .add(ciphertext.bytes())
-                .add(ciphertext.key())
-                .add(locked.binding().id())
-                .update();
+        session.update(
+                SET_CIPHERTEXT,
+                ciphertext.bytes(),
+                ciphertext.key(),
+                locked.binding().id());
     }
 
     private Optional<Change> erase(TaskId id, String detail) throws SQLException {
@@ -269,16 +268,13 @@ final class ApprovedActionExecutor {
         }
         new BatchRequests(session, cipher).delete(id);
         RawRequest nothing = new RawRequest("", "", "", "", List.of(), new byte[0], "");
-        session.prepare(ERASE_HISTORY).add(id.value()).update();
-        session.prepare(ERASE_RESPONSES).add(id.value()).update();
-        session.prepare(ERASE_SAGAS).add(id.value()).update();
-        session.prepare(ERASE_SENDERS).add(id.value()).update();
-        session.prepare(EMPTY_CONFLICTS)
-                .add(RequestBytes.whole(nothing))
-                .add(id.value())
-                .update();
+        session.update(ERASE_HISTORY, id);
+        session.update(ERASE_RESPONSES, id);
+        session.update(ERASE_SAGAS, id);
+        session.update(ERASE_SENDERS, id);
+        session.update(EMPTY_CONFLICTS, RequestBytes.whole(nothing), id);
         String before = "content_sha256=" + HexFormat.of().formatHex(found.get().digest());
-        return updateOne(session.prepare(ERASE_PAYLOAD).add(id.value()), before, "erased");
+        return updateOne(session.prepare(ERASE_PAYLOAD, id), before, "erased");
     }
 
     /** Locks the other tasks that came in the same request, so that none is reopened during an erasure. */
@@ -297,7 +293,7 @@ final class ApprovedActionExecutor {
         boolean hasCopy = !request.target().isEmpty();
         boolean isWholeBatch = hasCopy ? Arrays.equals(event, request.body()) : event.length == 0;
         if (isWholeBatch || Arrays.equals(event, erased)) {
-            session.prepare(ERASE_PAYLOAD).add(other.binding().id()).update();
+            session.update(ERASE_PAYLOAD, other.binding().id());
         } else if (hasCopy) {
             PayloadCipher.Ciphertext payload = cipher.isEnabled()
                     ? cipher.encrypt(
@@ -307,9 +303,10 @@ final class ApprovedActionExecutor {
             // The flag keeps a route with format: original from forwarding the event as if it were the request.
             session.prepare(KEEP_OWN_EVENT)
                     .addBlob(payload.bytes())
-                    .add(payload.key())
-                    .add(Flag.SHARED_REQUEST.when(true))
-                    .add(other.binding().id())
+                    .addAll(
+                            payload.key(),
+                            Flag.SHARED_REQUEST.when(true),
+                            other.binding().id())
                     .update();
         }
     }
@@ -326,7 +323,7 @@ final class ApprovedActionExecutor {
     }
 
     private Change startReencryption() throws SQLException {
-        session.prepare(START_REENCRYPTION).update();
+        session.update(START_REENCRYPTION);
         return new Change("", "begun");
     }
 
@@ -339,12 +336,7 @@ final class ApprovedActionExecutor {
     private Optional<Change> revoke(Approval.What what, String detail, String requestedBy) throws SQLException {
         int at = detail.lastIndexOf(" from ");
         String from = Params.text(java.time.Instant.parse(detail.substring(at + 6)));
-        Params insert = session.prepare(REVOCATION)
-                .add(what.objectId())
-                .add(detail.substring(0, at))
-                .add(from)
-                .add(from)
-                .add(requestedBy);
+        Params insert = session.prepare(REVOCATION, what.objectId(), detail.substring(0, at), from, from, requestedBy);
         return updateOne(insert, "", detail + ": tasks received since then are put on hold");
     }
 

@@ -1,16 +1,14 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.RowValues;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.operations.OperationsStore;
-import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
@@ -18,11 +16,11 @@ import tallygate.gateway.task.TaskStatus;
  * share the limit, and an unused share passes to the next route.
  */
 final class FailedRows {
-    private static final String OF_LANE = """
-        SELECT t.id, t.route, COALESCE(t.last_error, ''), t.amount_minor, t.currency, t.updated_at
-          FROM (SELECT id FROM async_task WHERE status = 3 AND lane = ? ORDER BY next_retry_time DESC, id DESC LIMIT ?) f
+    private static final String OF_LANE = Codes.expand("""
+        SELECT t.id, t.route, COALESCE(t.last_error, '') AS last_error, t.amount_minor, t.currency, t.updated_at
+          FROM (SELECT id FROM async_task WHERE status = {task.failed} AND lane = ? ORDER BY next_retry_time DESC, id DESC LIMIT ?) f
           JOIN async_task t ON t.id = f.id
-        """;
+        """);
 
     private FailedRows() {}
 
@@ -33,18 +31,14 @@ final class FailedRows {
         List<OperationsStore.Failure> found = new ArrayList<>();
         for (int i = 0; i < lanes.size(); i++) {
             int share = (limit - found.size()) / (lanes.size() - i);
-            Params params = session.prepare(OF_LANE).add(lanes.get(i).number()).add(share);
-            try (ResultSet row = params.query()) {
-                while (row.next()) {
-                    found.add(new OperationsStore.Failure(
-                            new TaskId(row.getLong(1)),
-                            row.getString(2),
-                            row.getString(3),
-                            RowValues.amount(row, 4),
-                            row.getString(5),
-                            Params.instant(row, 6)));
-                }
-            }
+            Params params = session.prepare(OF_LANE, lanes.get(i).number(), share);
+            params.forEach(row -> found.add(new OperationsStore.Failure(
+                    row.taskId("id"),
+                    row.getString("route"),
+                    row.getString("last_error"),
+                    row.optionalLong("amount_minor"),
+                    row.getString("currency"),
+                    row.instant("updated_at"))));
         }
         boolean isCut = lanes.stream().mapToInt(Lane::failed).sum() > found.size();
         return new OperationsStore.Failures(found, isCut);

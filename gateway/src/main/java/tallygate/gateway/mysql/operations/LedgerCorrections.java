@@ -1,13 +1,12 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
@@ -72,8 +71,7 @@ final class LedgerCorrections {
     private void append(TaskId task, List<Header> facts, int flags) throws SQLException {
         int changed = session.prepare(APPEND)
                 .addBlob(RequestBytes.headers(facts))
-                .add(flags)
-                .add(task.value())
+                .addAll(flags, task)
                 .update();
         if (changed != 1) {
             throw new IllegalStateException("task " + task + " changed under its lock");
@@ -81,14 +79,13 @@ final class LedgerCorrections {
     }
 
     private Optional<Locked> lock(TaskId task) throws SQLException {
-        try (ResultSet row = session.prepare(LOCK).add(task.value()).query()) {
+        try (Row row = session.prepare(LOCK, task).rows()) {
             if (!row.next()) {
                 return Optional.empty();
             }
-            PaymentInfo info = PaymentColumns.read(row, row.findColumn("payment_flags"));
+            PaymentInfo info = PaymentColumns.read(row.results(), row.position("payment_flags"));
             return info.has(Flag.LEDGER) || info.needsBooking(row.getBoolean("has_effect"))
-                    ? Optional.of(new Locked(
-                            info, Params.instant(row, row.findColumn("now")).toEpochMilli()))
+                    ? Optional.of(new Locked(info, row.instant("now").toEpochMilli()))
                     : Optional.empty();
         }
     }

@@ -1,15 +1,15 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
@@ -53,28 +53,19 @@ public final class MySqlBulkStore implements BulkStore {
 
     private long insert(String action, LocalizedText selection, List<Selected> tasks, Actor actor) {
         String cause = TextColumns.truncate(selection.english(), 1000);
-        return transactor.run("plan job", Transactor.Mode.TRANSACTION, session -> {
-            session.prepare(BulkSql.PLAN)
-                    .add(action)
-                    .add(TextColumns.truncate(selection.encode(), 16_000))
-                    .add(cause)
-                    .add(actor.name())
-                    .add(actor.origin())
-                    .add(tasks.size())
-                    .update();
-            long job;
-            try (ResultSet row = session.prepare(BulkSql.LAST).query()) {
-                row.next();
-                job = row.getLong(1);
-            }
+        return transactor.transaction("plan job", session -> {
+            session.update(
+                    BulkSql.PLAN,
+                    action,
+                    TextColumns.truncate(selection.encode(), 16_000),
+                    cause,
+                    actor.name(),
+                    actor.origin(),
+                    tasks.size());
+            long job = session.prepare(BulkSql.LAST).number();
             int seq = 0;
             for (Selected task : tasks) {
-                session.prepare(BulkSql.ITEM)
-                        .add(job)
-                        .add(++seq)
-                        .add(task.id().value())
-                        .add(task.epoch())
-                        .update();
+                session.update(BulkSql.ITEM, job, ++seq, task.id(), task.epoch());
             }
             audit(session, actor, "job-plan", job, "tasks=" + tasks.size(), cause);
             return job;
@@ -88,32 +79,28 @@ public final class MySqlBulkStore implements BulkStore {
 
     @Override
     public Optional<BulkJob> find(long job) {
-        return transactor.run(
+        return transactor.read(
                 "find job",
-                Transactor.Mode.READ,
-                session -> read(session, session.prepare(BulkSql.BY_ID).add(job)).stream()
+                session -> read(session, session.prepare(BulkSql.BY_ID, job)).stream()
                         .findFirst());
     }
 
     @Override
     public List<BulkJob> list(int limit) {
-        return transactor.run(
-                "list jobs",
-                Transactor.Mode.READ,
-                session -> read(session, session.prepare(BulkSql.LIST).add(limit)));
+        return transactor.read("list jobs", session -> read(session, session.prepare(BulkSql.LIST, limit)));
     }
 
     @Override
     public boolean start(long job, BulkJob.Plan plan, boolean needsApproval, Actor actor) {
-        return transactor.run("start job", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("start job", session -> {
             BulkJob.State to = needsApproval ? BulkJob.State.WAITS_FOR_APPROVAL : BulkJob.State.RUNS;
-            boolean isStarted = session.prepare(BulkSql.START)
-                            .add(to.ordinal())
-                            .add(TextColumns.truncate(plan.reason(), 1000))
-                            .add(plan.pace())
-                            .add(plan.hasCanary() ? 1 : 0)
-                            .add(job)
-                            .update()
+            boolean isStarted = session.update(
+                            BulkSql.START,
+                            to.ordinal(),
+                            TextColumns.truncate(plan.reason(), 1000),
+                            plan.pace(),
+                            plan.hasCanary(),
+                            job)
                     == 1;
             if (isStarted) {
                 audit(session, actor, "job-start", job, "state=" + to, plan.reason());
@@ -124,13 +111,9 @@ public final class MySqlBulkStore implements BulkStore {
 
     @Override
     public boolean move(long job, BulkJob.State from, BulkJob.State to, Actor actor, String note) {
-        return transactor.run("change job state", Transactor.Mode.TRANSACTION, session -> {
-            boolean isMoved = session.prepare(BulkSql.SET_STATUS)
-                            .add(to.ordinal())
-                            .add(TextColumns.truncate(note, 1000))
-                            .add(job)
-                            .add(from.ordinal())
-                            .update()
+        return transactor.transaction("change job state", session -> {
+            boolean isMoved = session.update(
+                            BulkSql.SET_STATUS, to.ordinal(), TextColumns.truncate(note, 1000), job, from.ordinal())
                     == 1;
             if (isMoved) {
                 audit(session, actor, "job-" + to.name().toLowerCase(java.util.Locale.ROOT), job, "state=" + to, note);
@@ -141,15 +124,10 @@ public final class MySqlBulkStore implements BulkStore {
 
     @Override
     public List<Long> lease(long owner) {
-        return transactor.run("lease job", Transactor.Mode.TRANSACTION, session -> {
-            List<Long> jobs = new ArrayList<>();
-            try (ResultSet row = session.prepare(BulkSql.LEASABLE).add(owner).query()) {
-                while (row.next()) {
-                    jobs.add(row.getLong(1));
-                }
-            }
+        return transactor.transaction("lease job", session -> {
+            List<Long> jobs = session.prepare(BulkSql.LEASABLE, owner).list(row -> row.getLong("id"));
             for (long job : jobs) {
-                session.prepare(BulkSql.LEASE).add(owner).add(job).update();
+                session.update(BulkSql.LEASE, owner, job);
             }
             return jobs;
         });
@@ -157,22 +135,14 @@ public final class MySqlBulkStore implements BulkStore {
 
     @Override
     public List<TaskId> inFlight(long job) {
-        return transactor.run("read in-flight tasks of job", Transactor.Mode.READ, session -> {
-            List<TaskId> tasks = new ArrayList<>();
-            try (ResultSet row = session.prepare(BulkSql.IN_FLIGHT).add(job).query()) {
-                while (row.next()) {
-                    tasks.add(new TaskId(row.getLong(1)));
-                }
-            }
-            return tasks;
-        });
+        return transactor.list("read in-flight tasks of job", row -> row.taskId("task_id"), BulkSql.IN_FLIGHT, job);
     }
 
     @Override
     public BulkJob settle(long job) {
-        return transactor.run("settle job", Transactor.Mode.TRANSACTION, session -> {
-            session.prepare(BulkSql.SETTLE).add(job).update();
-            return read(session, session.prepare(BulkSql.BY_ID).add(job)).getFirst();
+        return transactor.transaction("settle job", session -> {
+            session.update(BulkSql.SETTLE, job);
+            return read(session, session.prepare(BulkSql.BY_ID, job)).getFirst();
         });
     }
 
@@ -182,8 +152,7 @@ public final class MySqlBulkStore implements BulkStore {
     @Override
     public void send(long job, int count) {
         for (int i = 0; i < count; i++) {
-            boolean isSent =
-                    transactor.run("send task of job", Transactor.Mode.TRANSACTION, session -> sendOne(session, job));
+            boolean isSent = transactor.transaction("send task of job", session -> sendOne(session, job));
             if (!isSent) {
                 return;
             }
@@ -193,41 +162,36 @@ public final class MySqlBulkStore implements BulkStore {
     private static boolean sendOne(JdbcSession session, long job) throws SQLException {
         Actor actor;
         String reason;
-        try (ResultSet row = session.prepare(BulkSql.RUNNING).add(job).query()) {
+        try (Row row = session.prepare(BulkSql.RUNNING, job).rows()) {
             if (!row.next()) {
                 return false;
             }
-            actor = new Actor(row.getString(1), row.getString(2));
-            reason = "job " + job + ": " + row.getString(3);
+            actor = new Actor(row.getString("requested_by"), row.getString("origin"));
+            reason = "job " + job + ": " + row.getString("reason");
         }
         Item item;
-        try (ResultSet row = session.prepare(BulkSql.NEXT).add(job).query()) {
+        try (Row row = session.prepare(BulkSql.NEXT, job).rows()) {
             if (!row.next()) {
                 return false;
             }
-            item = new Item(row.getInt(1), row.getLong(2), row.getInt(3));
+            item = new Item(row.getInt("seq"), row.getLong("task_id"), row.getInt("lease_epoch"));
         }
         Optional<TaskStatus> before;
-        try (ResultSet row = session.prepare(BulkSql.LOCK_TASK)
-                .add(item.task())
-                .add(item.epoch())
-                .add(item.epoch())
-                .query()) {
-            before = row.next() ? Optional.of(TaskStatus.of(row.getInt(1))) : Optional.empty();
-        }
+        before = session.prepare(BulkSql.LOCK_TASK, item.task(), item.epoch(), item.epoch())
+                .first(row -> TaskStatus.of(row.getInt("status")));
         int changed = before.isEmpty()
                 ? 0
-                : session.prepare(AdminSql.CHANGE)
-                        .add(TaskStatus.PENDING.code())
-                        .add(TaskStatus.PENDING.code())
-                        .add(item.task())
-                        .add(before.get().code())
-                        .update();
-        session.prepare(BulkSql.SET_ITEM_STATE)
-                .add(changed == 1 ? 1 : 4)
-                .add(job)
-                .add(item.seq())
-                .update();
+                : session.update(
+                        AdminSql.CHANGE,
+                        TaskStatus.PENDING.code(),
+                        TaskStatus.PENDING.code(),
+                        item.task(),
+                        before.get().code());
+        session.update(
+                BulkSql.SET_ITEM_STATE,
+                (changed == 1 ? Codes.BulkItem.SENT : Codes.BulkItem.SKIPPED).ordinal(),
+                job,
+                item.seq());
         if (changed == 1) {
             String task = Long.toString(item.task());
             AuditSql.write(
@@ -245,30 +209,24 @@ public final class MySqlBulkStore implements BulkStore {
     }
 
     private static List<BulkJob> read(JdbcSession session, Params query) throws SQLException {
-        List<BulkJob> jobs = new ArrayList<>();
-        try (ResultSet row = query.query()) {
-            while (row.next()) {
-                jobs.add(new BulkJob(
-                        row.getLong(1),
-                        LocalizedText.decode(row.getString(10), row.getString(2)),
-                        row.getString(11).equals("replay"),
-                        new BulkJob.Plan(row.getString(3), row.getString(4), row.getInt(5), row.getBoolean(6)),
-                        BulkJob.State.values()[row.getInt(7)],
-                        progress(session, row.getLong(1)),
-                        row.getString(8),
-                        Params.instant(row, 9)));
-            }
-        }
-        return jobs;
+        return query.list(row -> new BulkJob(
+                row.getLong("id"),
+                LocalizedText.decode(row.getString("selection"), row.getString("cause")),
+                row.getString("action").equals("replay"),
+                new BulkJob.Plan(
+                        row.getString("requested_by"),
+                        row.getString("reason"),
+                        row.getInt("per_second"),
+                        row.getBoolean("canary")),
+                BulkJob.State.values()[row.getInt("status")],
+                progress(session, row.getLong("id")),
+                row.getString("note"),
+                row.instant("created_at")));
     }
 
     private static BulkJob.Progress progress(JdbcSession session, long job) throws SQLException {
         int[] counts = new int[5];
-        try (ResultSet row = session.prepare(BulkSql.COUNT).add(job).query()) {
-            while (row.next()) {
-                counts[row.getInt(1)] = row.getInt(2);
-            }
-        }
+        session.prepare(BulkSql.COUNT, job).forEach(row -> counts[row.getInt("state")] = row.getInt("total"));
         return new BulkJob.Progress(counts[0], counts[1], counts[2], counts[3], counts[4]);
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,16 +16,14 @@ import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
-import tallygate.gateway.mysql.identity.IdentityRows;
 import tallygate.gateway.mysql.ingest.InsertConflictResolver;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.RowValues;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
-import tallygate.gateway.mysql.task.LeasedRows;
 import tallygate.gateway.mysql.task.TaskRows;
 import tallygate.gateway.operations.ConflictRow;
 import tallygate.gateway.operations.FoundTasks;
@@ -54,9 +51,8 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public FoundTasks search(TaskSearch search) {
-        return transactor.run(
+        return transactor.read(
                 "search tasks",
-                Transactor.Mode.READ,
                 session -> search.text().isPresent()
                         ? new FoundTasks(byText(session, search.text().get(), search), Optional.empty(), false)
                         : new TaskIndexScan(session, search).run());
@@ -65,17 +61,13 @@ public final class MySqlOperationsStore implements OperationsStore {
     private static List<TaskRow> byText(JdbcSession session, String text, TaskSearch search) throws SQLException {
         Map<Long, TaskRow> found = new LinkedHashMap<>();
         if (text.matches("\\d{1,18}")) {
-            collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_ID)).add(Long.parseLong(text)));
+            collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_ID), Long.parseLong(text)));
         }
         byte[] key = IdColumns.column(text);
-        collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_BIZ)).add(key));
-        collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_TXN)).add(key));
+        collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_BIZ), key));
+        collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_TXN), key));
         for (String source : search.sources()) {
-            collect(
-                    found,
-                    session.prepare(AdminSql.tasks(OperationsSql.BY_EVENT))
-                            .add(IdColumns.column(source))
-                            .add(key));
+            collect(found, session.prepare(AdminSql.tasks(OperationsSql.BY_EVENT), IdColumns.column(source), key));
         }
         return new ArrayList<>(found.values());
     }
@@ -86,26 +78,25 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public Failures failures(int limit) {
-        return transactor.run("failed tasks", Transactor.Mode.READ, session -> FailedRows.read(session, limit));
+        return transactor.read("failed tasks", session -> FailedRows.read(session, limit));
     }
 
     @Override
     public List<TaskRow> ofOrder(String bizId) {
-        return transactor.run(
+        return transactor.read(
                 "tasks of order",
-                Transactor.Mode.READ,
-                session -> TaskRows.read(
-                        session.prepare(AdminSql.tasks(OperationsSql.BY_BIZ)).add(IdColumns.column(bizId))));
+                session ->
+                        TaskRows.read(session.prepare(AdminSql.tasks(OperationsSql.BY_BIZ), IdColumns.column(bizId))));
     }
 
     @Override
     public List<TimelineEntry> timeline(List<TaskRow> tasks, String bizId) {
-        return transactor.run("timeline", Transactor.Mode.READ, session -> new Timeline(session).of(tasks, bizId));
+        return transactor.read("timeline", session -> new Timeline(session).of(tasks, bizId));
     }
 
     @Override
     public Optional<TaskContent> readPayload(TaskId task, Actor actor, String what) {
-        return transactor.run("read payload", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("read payload", session -> {
             Optional<TaskContent> content = MySqlAdminStore.content(session, task, cipher);
             if (content.isPresent()) {
                 AuditSql.write(
@@ -117,7 +108,7 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public Map<Lease, FailedCall> readResponses(TaskId task, Actor actor) {
-        return transactor.run("read responses", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("read responses", session -> {
             Map<Lease, FailedCall> calls = new AttemptResponses(cipher).read(session, task);
             if (!calls.isEmpty()) {
                 AuditSql.write(
@@ -129,11 +120,8 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public boolean skipBackoff(TaskId task, Actor actor, String reason) {
-        return transactor.run("skip backoff", Transactor.Mode.TRANSACTION, session -> {
-            boolean changed = session.prepare(OperationsSql.SKIP_BACKOFF)
-                            .add(task.value())
-                            .update()
-                    == 1;
+        return transactor.transaction("skip backoff", session -> {
+            boolean changed = session.update(OperationsSql.SKIP_BACKOFF, task) == 1;
             if (changed) {
                 AuditSql.write(
                         session,
@@ -146,24 +134,9 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public Set<TaskId> withoutPayload(List<TaskId> tasks) {
-        return transactor.run("tasks without payload", Transactor.Mode.READ, session -> {
+        return transactor.read("tasks without payload", session -> {
             Set<TaskId> found = new HashSet<>();
-            for (int from = 0; from < tasks.size(); from += MultiRowSql.MAX) {
-                long[] ids = MultiRowSql.padded(tasks.stream()
-                        .skip(from)
-                        .limit(MultiRowSql.MAX)
-                        .mapToLong(TaskId::value)
-                        .toArray());
-                Params query = session.prepare(OperationsSql.WITHOUT_PAYLOAD.exactly(ids.length));
-                for (long id : ids) {
-                    query.add(id);
-                }
-                try (ResultSet row = query.query()) {
-                    while (row.next()) {
-                        found.add(new TaskId(row.getLong(1)));
-                    }
-                }
-            }
+            Batches.forEach(session, OperationsSql.WITHOUT_PAYLOAD, tasks, row -> found.add(row.taskId("id")));
             return found;
         });
     }
@@ -186,9 +159,8 @@ public final class MySqlOperationsStore implements OperationsStore {
             values.add(colon < 0 ? "task" : object.substring(0, colon));
             values.add(object.substring(colon + 1));
         });
-        return transactor.run("audit log", Transactor.Mode.READ, session -> {
-            Params params = session.prepare(OperationsSql.AUDIT.formatted(String.join("", conditions)))
-                    .add(query.before());
+        return transactor.read("audit log", session -> {
+            Params params = session.prepare(OperationsSql.AUDIT.formatted(String.join("", conditions)), query.before());
             for (String value : values) {
                 params.add(value);
             }
@@ -199,67 +171,52 @@ public final class MySqlOperationsStore implements OperationsStore {
     @Override
     public List<ConflictRow> conflicts(boolean isOpen, long before, int limit) {
         String sql = isOpen ? OperationsSql.CONFLICTS_OPEN : OperationsSql.CONFLICTS;
-        return transactor.run(
-                "list conflicts",
-                Transactor.Mode.READ,
-                session -> read(session.prepare(sql).add(before).add(limit)));
+        return transactor.list("list conflicts", MySqlOperationsStore::conflictRow, sql, before, limit);
     }
 
     @Override
     public Optional<ConflictRow> conflict(long id) {
-        return transactor.run(
-                "find conflict",
-                Transactor.Mode.READ,
-                session -> read(session.prepare(OperationsSql.CONFLICT_BY_ID).add(id)).stream()
-                        .findFirst());
+        return transactor.first("find conflict", MySqlOperationsStore::conflictRow, OperationsSql.CONFLICT_BY_ID, id);
     }
 
-    private static List<ConflictRow> read(Params query) throws SQLException {
-        List<ConflictRow> found = new ArrayList<>();
-        try (ResultSet row = query.query()) {
-            while (row.next()) {
-                found.add(new ConflictRow(
-                        row.getLong(1),
-                        new TaskId(row.getLong(2)),
-                        LeasedRows.key(row, 3, "source", null),
-                        LeasedRows.key(row, 4, "event_id", null),
-                        row.getString(5),
-                        RowValues.amount(row, 6),
-                        row.getString(7),
-                        Params.instant(row, 8),
-                        IdentityRows.instant(row, 9),
-                        row.getString(10),
-                        row.getString(11)));
-            }
-        }
-        return found;
+    private static ConflictRow conflictRow(Row row) throws SQLException {
+        return new ConflictRow(
+                row.getLong("id"),
+                row.taskId("task_id"),
+                row.text("source"),
+                row.text("event_id"),
+                row.getString("endpoint"),
+                row.optionalLong("amount_minor"),
+                row.getString("currency"),
+                row.instant("first_seen"),
+                row.optionalInstant("resolved_at"),
+                row.getString("resolved_by"),
+                row.getString("resolution"));
     }
 
     @Override
     public Optional<TaskContent> readConflict(long id, Actor actor) {
-        return transactor.run("read conflict", Transactor.Mode.TRANSACTION, session -> {
-            try (ResultSet row =
-                    session.prepare(OperationsSql.CONFLICT_REQUEST).add(id).query()) {
-                if (!row.next()) {
-                    return Optional.empty();
-                }
-                String conflict = Long.toString(id);
-                AuditSql.write(session, actor, new AuditSql.Entry("payload-read", "conflict", conflict, "", "", ""));
-                return Optional.of(conflicting(row));
-            }
-        });
+        return transactor.transaction(
+                "read conflict",
+                session -> session.prepare(OperationsSql.CONFLICT_REQUEST, id).first(row -> {
+                    String conflict = Long.toString(id);
+                    AuditSql.write(
+                            session, actor, new AuditSql.Entry("payload-read", "conflict", conflict, "", "", ""));
+
+                    return conflicting(row);
+                }));
     }
 
-    private TaskContent conflicting(ResultSet row) throws SQLException {
-        int key = row.getInt(3);
+    private TaskContent conflicting(Row row) throws SQLException {
+        int key = row.getInt("payload_key");
         if (key != 0) {
-            byte[] bound = InsertConflictResolver.conflictAad(new TaskId(row.getLong(4)), row.getBytes(5));
+            byte[] bound = InsertConflictResolver.conflictAad(row.taskId("task_id"), row.getBytes("content_digest"));
             return PayloadCipher.unpack(
-                    cipher.decryptOrFail(new PayloadCipher.Ciphertext(key, row.getBytes(1)), bound));
+                    cipher.decryptOrFail(new PayloadCipher.Ciphertext(key, row.getBytes("request")), bound));
         }
         try {
-            RawRequest request = RequestBytes.whole(RowValues.bytes(row, 1));
-            byte[] content = row.getBytes(2);
+            RawRequest request = RequestBytes.whole(row.bytes("request"));
+            byte[] content = row.getBytes("content");
             return new TaskContent(request, content == null ? request.body() : content);
         } catch (IllegalArgumentException e) {
             throw new StoreException(
@@ -269,12 +226,8 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public boolean resolveConflict(long id, Actor actor, String resolution) {
-        return transactor.run("resolve conflict", Transactor.Mode.TRANSACTION, session -> {
-            int resolved = session.prepare(OperationsSql.RESOLVE)
-                    .add(actor.name())
-                    .add(resolution)
-                    .add(id)
-                    .update();
+        return transactor.transaction("resolve conflict", session -> {
+            int resolved = session.update(OperationsSql.RESOLVE, actor.name(), resolution, id);
             if (resolved == 1) {
                 AuditSql.Entry entry = new AuditSql.Entry(
                         "conflict-resolve", "conflict", Long.toString(id), "open", "resolved", resolution);
@@ -286,9 +239,8 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public Waiting waiting() {
-        return transactor.run(
+        return transactor.read(
                 "count waiting",
-                Transactor.Mode.READ,
                 session -> new Waiting(
                         number(session, OperationsSql.WAIT_FAILED),
                         number(session, OperationsSql.WAIT_CONFLICTS),
@@ -299,23 +251,22 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public TaskStatusCounts statusCounts() {
-        return transactor.run("tally", Transactor.Mode.READ, session -> {
+        return transactor.read("tally", session -> {
             int[] byState = new int[TaskStatus.values().length];
             int waiting = 0;
             int ignored = 0;
             Optional<Instant> since = Optional.empty();
-            try (ResultSet row = session.prepare(OperationsSql.TALLY)
-                    .add(TaskStatusCounts.TASKS_MAX)
-                    .query()) {
+            try (Row row = session.prepare(OperationsSql.TALLY, TaskStatusCounts.TASKS_MAX)
+                    .rows()) {
                 while (row.next()) {
-                    if (row.getInt(1) >= byState.length) {
+                    if (row.getInt("status") >= byState.length) {
                         continue;
                     }
-                    boolean waits = row.getBoolean(2);
-                    waiting += waits ? row.getInt(3) : 0;
-                    byState[row.getInt(1)] += waits ? 0 : row.getInt(3) - row.getInt(5);
-                    ignored += row.getInt(5);
-                    Instant first = Params.instant(row, 4);
+                    boolean waits = row.getBoolean("waits");
+                    waiting += waits ? row.getInt("total") : 0;
+                    byState[row.getInt("status")] += waits ? 0 : row.getInt("total") - row.getInt("ignored");
+                    ignored += row.getInt("ignored");
+                    Instant first = row.instant("oldest");
                     since = Optional.of(
                             since.filter(known -> known.isBefore(first)).orElse(first));
                 }
@@ -326,9 +277,6 @@ public final class MySqlOperationsStore implements OperationsStore {
     }
 
     private static int number(JdbcSession session, String sql) throws SQLException {
-        try (ResultSet row = session.prepare(sql).query()) {
-            row.next();
-            return row.getInt(1);
-        }
+        return (int) session.prepare(sql).number();
     }
 }

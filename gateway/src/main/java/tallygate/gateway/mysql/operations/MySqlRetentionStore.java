@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.task.RetentionStore;
@@ -28,14 +28,13 @@ public final class MySqlRetentionStore implements RetentionStore {
     @Override
     public Step step(Pass pass, Duration age, int rowsMax, Duration pause) {
         String name = pass.name().toLowerCase(Locale.ROOT);
-        return transactor.run("retention step", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("retention step", session -> {
             long from;
-            try (ResultSet mark =
-                    session.prepare(RetentionSql.LOCK_CURSOR).add(name).query()) {
+            try (Row mark = session.prepare(RetentionSql.LOCK_CURSOR, name).rows()) {
                 if (!mark.next()) {
                     return new Step.NotNow();
                 }
-                from = mark.getLong(1);
+                from = mark.getLong("last_id");
             }
             if (pass == Pass.STATEMENTS) {
                 return statements(session, from, age, new StepLimits(name, rowsMax, pause));
@@ -45,14 +44,11 @@ public final class MySqlRetentionStore implements RetentionStore {
             }
             long to;
             int seen;
-            try (ResultSet window = session.prepare(RetentionSql.WINDOW)
-                    .add(from)
-                    .add(micros(age))
-                    .add(rowsMax)
-                    .query()) {
+            try (Row window = session.prepare(RetentionSql.WINDOW, from, micros(age), rowsMax)
+                    .rows()) {
                 window.next();
-                to = window.getLong(1);
-                seen = window.getInt(2);
+                to = window.getLong("last_id");
+                seen = window.getInt("total");
             }
             if (seen == 0) {
                 if (pass == Pass.PAYLOADS) {
@@ -65,12 +61,7 @@ public final class MySqlRetentionStore implements RetentionStore {
                 case PAYLOADS -> {
                     updateRange(session, RetentionSql.EMPTY_RESPONSES, from, to, age);
                     int emptied = updateRange(session, RetentionSql.EMPTY, from, to, age);
-                    session.prepare(RetentionSql.EMPTY_CONFLICTS)
-                            .add(NO_REQUEST)
-                            .add(from)
-                            .add(to)
-                            .add(micros(age))
-                            .update();
+                    session.update(RetentionSql.EMPTY_CONFLICTS, NO_REQUEST, from, to, micros(age));
                     yield emptied;
                 }
                 case ROWS -> {
@@ -78,23 +69,14 @@ public final class MySqlRetentionStore implements RetentionStore {
                     updateRange(session, RetentionSql.DELETE_CONFLICTS, from, to, age);
                     updateRange(session, RetentionSql.DELETE_PROBES, from, to, age);
                     int deleted = updateRange(session, RetentionSql.DELETE, from, to, age);
-                    session.prepare(RetentionSql.DELETE_DUPLICATES)
-                            .add(from)
-                            .add(to)
-                            .update();
-                    session.prepare(RetentionSql.DELETE_REFERENCES)
-                            .add(from)
-                            .add(to)
-                            .update();
-                    session.prepare(RetentionSql.DELETE_BATCH_DELIVERIES)
-                            .add(from)
-                            .add(to)
-                            .update();
+                    session.update(RetentionSql.DELETE_DUPLICATES, from, to);
+                    session.update(RetentionSql.DELETE_REFERENCES, from, to);
+                    session.update(RetentionSql.DELETE_BATCH_DELIVERIES, from, to);
                     yield deleted;
                 }
                 case STATEMENTS, SAGAS -> throw new IllegalStateException(pass + " has steps of its own");
             };
-            session.prepare(RetentionSql.DELETE_HISTORY).add(from).add(to).update();
+            session.update(RetentionSql.DELETE_HISTORY, from, to);
             BatchRequests.deleteUnused(session, from, to);
             advanceCursor(session, name, to, pause);
             return new Step.Done(seen, changed);
@@ -105,24 +87,16 @@ public final class MySqlRetentionStore implements RetentionStore {
 
     /** Once for each pass. These tables hold operators' edits and a capped number of rejections, so they are small. */
     private static void deleteCopiesWithoutTask(JdbcSession session, long lastTask, Duration age) throws SQLException {
-        session.prepare(RetentionSql.DELETE_HISTORY)
-                .add(lastTask)
-                .add(Long.MAX_VALUE)
-                .update();
-        session.prepare(RetentionSql.DELETE_EXPIRED_DRAFTS).update();
-        session.prepare(RetentionSql.DELETE_ACCEPTED_REJECTIONS)
-                .add(micros(age))
-                .update();
+        session.update(RetentionSql.DELETE_HISTORY, lastTask, Long.MAX_VALUE);
+        session.update(RetentionSql.DELETE_EXPIRED_DRAFTS);
+        session.update(RetentionSql.DELETE_ACCEPTED_REJECTIONS, micros(age));
     }
 
     private static Step sagas(JdbcSession session, long from, Duration age, StepLimits limits) throws SQLException {
         long to;
         int seen;
-        try (ResultSet window = session.prepare(RetentionSql.SAGA_WINDOW)
-                .add(micros(age))
-                .add(from)
-                .add(limits.rowsMax())
-                .query()) {
+        try (Row window = session.prepare(RetentionSql.SAGA_WINDOW, micros(age), from, limits.rowsMax())
+                .rows()) {
             window.next();
             to = window.getLong("last_id");
             seen = window.getInt("old_sagas");
@@ -132,7 +106,7 @@ public final class MySqlRetentionStore implements RetentionStore {
             return new Step.PassEnded();
         }
         int emptied = updateRange(session, RetentionSql.EMPTY_SAGAS, from, to, age);
-        session.prepare(RetentionSql.EMPTY_SAGA_RESPONSES).add(from).add(to).update();
+        session.update(RetentionSql.EMPTY_SAGA_RESPONSES, from, to);
         advanceCursor(session, limits.name(), to, limits.pause());
         return new Step.Done(seen, emptied);
     }
@@ -140,20 +114,18 @@ public final class MySqlRetentionStore implements RetentionStore {
     private static Step statements(JdbcSession session, long from, Duration age, StepLimits limits)
             throws SQLException {
         long file;
-        try (ResultSet found = session.prepare(RetentionSql.OLD_FILE)
-                .add(from)
-                .add(micros(age))
-                .query()) {
+        try (Row found =
+                session.prepare(RetentionSql.OLD_FILE, from, micros(age)).rows()) {
             if (!found.next()) {
                 advanceCursor(session, limits.name(), 0, BETWEEN_PASSES);
                 return new Step.PassEnded();
             }
-            file = found.getLong(1);
+            file = found.getLong("id");
         }
         // A file's rows stand in one of the two tables.
         int deleted = 0;
         for (String sql : new String[] {RetentionSql.DELETE_STATEMENT_ROWS, RetentionSql.DELETE_FUND_ROWS}) {
-            deleted += session.prepare(sql).add(file).add(limits.rowsMax()).update();
+            deleted += session.update(sql, file, limits.rowsMax());
         }
         advanceCursor(session, limits.name(), deleted < limits.rowsMax() ? file : from, limits.pause());
         return new Step.Done(deleted, deleted);
@@ -161,15 +133,11 @@ public final class MySqlRetentionStore implements RetentionStore {
 
     private static int updateRange(JdbcSession session, String sql, long from, long to, Duration age)
             throws SQLException {
-        return session.prepare(sql).add(from).add(to).add(micros(age)).update();
+        return session.update(sql, from, to, micros(age));
     }
 
     private static void advanceCursor(JdbcSession session, String name, long to, Duration pause) throws SQLException {
-        session.prepare(RetentionSql.ADVANCE_CURSOR)
-                .add(to)
-                .add(micros(pause))
-                .add(name)
-                .update();
+        session.update(RetentionSql.ADVANCE_CURSOR, to, micros(pause), name);
     }
 
     private static long micros(Duration duration) {

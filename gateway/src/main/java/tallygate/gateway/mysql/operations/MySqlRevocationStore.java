@@ -1,11 +1,10 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -23,28 +22,29 @@ public final class MySqlRevocationStore implements RevocationStore {
          ORDER BY id DESC
          LIMIT ?
         """;
-    private static final String LOCK_NEXT = """
-        SELECT id, endpoint, key_id, last_id, created_at < UTC_TIMESTAMP(3) - INTERVAL 10 SECOND
+    private static final String LOCK_NEXT = Codes.expand("""
+        SELECT id, endpoint, key_id, last_id, created_at < UTC_TIMESTAMP(3) - INTERVAL 10 SECOND AS may_end
           FROM key_revocation
-         WHERE status = 0
+         WHERE status = {revocation.running}
          ORDER BY id
          LIMIT 1
            FOR UPDATE SKIP LOCKED
-        """;
+        """);
     private static final String WINDOW = """
-        SELECT COALESCE(MAX(w.id), 0), COUNT(*), COALESCE(SUM(w.endpoint = ?), 0)
+        SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total, COALESCE(SUM(w.endpoint = ?), 0) AS of_endpoint
           FROM (SELECT id, endpoint FROM async_task WHERE id > ? ORDER BY id LIMIT ?) w
         """;
-    private static final String HOLD = """
-        UPDATE async_task
-           SET wait_reason = 5, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, last_error = ?,
-               updated_at = UTC_TIMESTAMP(3), %s,
-               payment_flags = payment_flags | IF(payment_flags & %d <> 0, %d, 0)
-         WHERE id > ? AND id <= ? AND endpoint = ? AND status = 0 AND wait_reason <> 5
-        """.formatted(WorkSql.RECHECK, Flag.LEDGER.bit(), Flag.AWAITS_BOOKING.bit());
+    private static final String HOLD =
+            Codes.expand("""
+                UPDATE async_task
+                   SET wait_reason = {wait.held}, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, last_error = ?,
+                       updated_at = UTC_TIMESTAMP(3), %s,
+                       payment_flags = payment_flags | IF(payment_flags & %d <> 0, %d, 0)
+                 WHERE id > ? AND id <= ? AND endpoint = ? AND status = {task.pending} AND wait_reason <> {wait.held}
+                """.formatted(WorkSql.RECHECK, Flag.LEDGER.bit(), Flag.AWAITS_BOOKING.bit()));
     private static final String ADVANCE_CURSOR =
             "UPDATE key_revocation SET last_id = ?, seen = seen + ?, held = held + ? WHERE id = ?";
-    private static final String END = "UPDATE key_revocation SET status = 1 WHERE id = ?";
+    private static final String END = Codes.expand("UPDATE key_revocation SET status = {revocation.done} WHERE id = ?");
 
     private final Transactor transactor;
 
@@ -54,37 +54,37 @@ public final class MySqlRevocationStore implements RevocationStore {
 
     @Override
     public List<Row> list(int limit) {
-        return transactor.run("list revocations", Transactor.Mode.READ, session -> {
-            List<Row> found = new ArrayList<>();
-            try (ResultSet row = session.prepare(LIST).add(limit).query()) {
-                while (row.next()) {
-                    found.add(new Row(
-                            row.getLong(1),
-                            row.getString(2),
-                            row.getString(3),
-                            Params.instant(row, 4),
-                            row.getLong(5),
-                            row.getLong(6),
-                            row.getInt(7) == 1,
-                            row.getString(8),
-                            Params.instant(row, 9)));
-                }
-            }
-            return found;
-        });
+        return transactor.read(
+                "list revocations",
+                session -> session.prepare(LIST, limit)
+                        .list(row -> new Row(
+                                row.getLong("id"),
+                                row.getString("endpoint"),
+                                row.getString("key_id"),
+                                row.instant("from_at"),
+                                row.getLong("seen"),
+                                row.getLong("held"),
+                                row.getInt("status") == 1,
+                                row.getString("asked_by"),
+                                row.instant("created_at"))));
     }
 
     private record Run(long id, String endpoint, String key, long after, boolean mayEnd) {}
 
     @Override
     public boolean step(int rows) {
-        return transactor.run("hold tasks of a revoked key", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("hold tasks of a revoked key", session -> {
             Run run;
-            try (ResultSet row = session.prepare(LOCK_NEXT).query()) {
+            try (var row = session.prepare(LOCK_NEXT).rows()) {
                 if (!row.next()) {
                     return false;
                 }
-                run = new Run(row.getLong(1), row.getString(2), row.getString(3), row.getLong(4), row.getBoolean(5));
+                run = new Run(
+                        row.getLong("id"),
+                        row.getString("endpoint"),
+                        row.getString("key_id"),
+                        row.getLong("last_id"),
+                        row.getBoolean("may_end"));
             }
             return step(session, run, rows);
         });
@@ -94,30 +94,24 @@ public final class MySqlRevocationStore implements RevocationStore {
     private static boolean step(JdbcSession session, Run run, int rows) throws SQLException {
         long last;
         long seen;
-        Params query =
-                session.prepare(WINDOW).add(run.endpoint()).add(run.after()).add(rows);
-        try (ResultSet window = query.query()) {
+        Params query = session.prepare(WINDOW, run.endpoint(), run.after(), rows);
+        try (var window = query.rows()) {
             window.next();
-            last = window.getLong(1);
-            seen = window.getLong(3);
-            if (window.getInt(2) == 0) {
-                return run.mayEnd() && session.prepare(END).add(run.id()).update() == 1;
+            last = window.getLong("last_id");
+            seen = window.getLong("of_endpoint");
+            if (window.getInt("total") == 0) {
+                return run.mayEnd() && session.update(END, run.id()) == 1;
             }
         }
-        int held = session.prepare(HOLD)
-                .add(NewTask.Start.Held.WAIT.toMillis() * 1000)
-                .add(TextColumns.truncate(
-                        "on hold: key " + run.key() + " is revoked; confirm at the provider, then release", 512))
-                .add(run.after())
-                .add(last)
-                .add(run.endpoint())
-                .update();
-        session.prepare(ADVANCE_CURSOR)
-                .add(last)
-                .add(seen)
-                .add(held)
-                .add(run.id())
-                .update();
+        int held = session.update(
+                HOLD,
+                NewTask.Start.Held.WAIT.toMillis() * 1000,
+                TextColumns.truncate(
+                        "on hold: key " + run.key() + " is revoked; confirm at the provider, then release", 512),
+                run.after(),
+                last,
+                run.endpoint());
+        session.update(ADVANCE_CURSOR, last, seen, held, run.id());
         if (held > 0) {
             AuditSql.write(
                     session,

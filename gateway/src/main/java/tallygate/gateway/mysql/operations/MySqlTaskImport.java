@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -45,31 +44,27 @@ public final class MySqlTaskImport implements TaskImport {
 
     @Override
     public Chunk take(Origin origin, long afterId, int rowsMax) {
-        return transactor.run("import tasks", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("import tasks", session -> {
             Chunk window = window(session, origin, afterId, rowsMax);
             if (window.seen() == 0) {
                 return window;
             }
-            Params params = session.prepare(insert(origin)).add(IdColumns.column(origin.source()));
+            Params params = session.prepare(insert(origin), IdColumns.column(origin.source()));
             if (!origin.route().isEmpty()) {
                 params.add(origin.route());
             }
-            int added = params.add(origin.zone())
-                    .add(origin.zone())
-                    .add(origin.zone())
-                    .add(afterId)
-                    .add(window.lastId())
+            int added = params.addAll(origin.zone(), origin.zone(), origin.zone(), afterId, window.lastId())
                     .update();
-            session.prepare("""
-                INSERT INTO task_import_mark (source, newest_at)
-                SELECT ?, COALESCE(CONVERT_TZ(MAX(l.created_at), ?, '+00:00'), UTC_TIMESTAMP(3)) FROM %s l WHERE l.id > ? AND l.id <= ?
-                    ON DUPLICATE KEY UPDATE newest_at = GREATEST(task_import_mark.newest_at, VALUES(newest_at))
-                """.formatted(table(origin)))
-                    .add(IdColumns.column(origin.source()))
-                    .add(origin.zone())
-                    .add(afterId)
-                    .add(window.lastId())
-                    .update();
+            session.update(
+                    """
+                    INSERT INTO task_import_mark (source, newest_at)
+                    SELECT ?, COALESCE(CONVERT_TZ(MAX(l.created_at), ?, '+00:00'), UTC_TIMESTAMP(3)) FROM %s l WHERE l.id > ? AND l.id <= ?
+                        ON DUPLICATE KEY UPDATE newest_at = GREATEST(task_import_mark.newest_at, VALUES(newest_at))
+                    """.formatted(table(origin)),
+                    IdColumns.column(origin.source()),
+                    origin.zone(),
+                    afterId,
+                    window.lastId());
             long lost = missing(session, origin, afterId, window.lastId());
             if (lost != 0) {
                 // A key other than the event id collided, or a status is invalid.
@@ -83,32 +78,24 @@ public final class MySqlTaskImport implements TaskImport {
 
     @Override
     public Chunk look(Origin origin) {
-        return transactor.run("preview import", Transactor.Mode.READ, session -> {
+        return transactor.read("preview import", session -> {
             Chunk all = window(session, origin, Long.MIN_VALUE, Integer.MAX_VALUE);
             return new Chunk(all.lastId(), all.seen(), (int) missing(session, origin, Long.MIN_VALUE, Long.MAX_VALUE));
         });
     }
 
     private static Chunk window(JdbcSession session, Origin origin, long afterId, int rowsMax) throws SQLException {
-        String sql = "SELECT COALESCE(MAX(w.id), 0), COUNT(*) FROM (SELECT id FROM " + table(origin)
+        String sql = "SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total FROM (SELECT id FROM " + table(origin)
                 + " WHERE id > ? ORDER BY id LIMIT ?) w";
-        try (ResultSet row = session.prepare(sql).add(afterId).add(rowsMax).query()) {
-            row.next();
-            return new Chunk(row.getLong(1), row.getInt(2), 0);
-        }
+        return session.prepare(sql, afterId, rowsMax)
+                .one(row -> new Chunk(row.getLong("last_id"), row.getInt("total"), 0));
     }
 
     private static long missing(JdbcSession session, Origin origin, long afterId, long lastId) throws SQLException {
         String sql = "SELECT COUNT(*) FROM " + table(origin)
                 + " l WHERE l.id > ? AND l.id <= ? AND NOT EXISTS (SELECT 1 FROM async_task t WHERE t.source = ? AND"
                 + " t.event_id = " + EVENT_ID + ")";
-        try (ResultSet row = session.prepare(sql)
-                .add(afterId)
-                .add(lastId)
-                .add(IdColumns.column(origin.source()))
-                .query()) {
-            row.next();
-            return row.getLong(1);
-        }
+        return session.prepare(sql, afterId, lastId, IdColumns.column(origin.source()))
+                .number();
     }
 }

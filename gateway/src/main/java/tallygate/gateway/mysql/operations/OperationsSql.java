@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.operations;
 
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -51,11 +52,11 @@ public final class OperationsSql {
 
     static final String IN_STATUS = " AND t.status + 0 = ?";
     public static final String IN_SPAN = " AND t.id >= ? AND t.id < ?";
-    static final String SKIP_BACKOFF = """
+    static final String SKIP_BACKOFF = Codes.expand("""
         UPDATE async_task
            SET next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = 0 AND wait_reason IN (0, 1) AND attempts > 0 AND next_retry_time > UTC_TIMESTAMP(3)
-        """;
+         WHERE id = ? AND status = {task.pending} AND wait_reason IN ({wait.none}, {wait.early}) AND attempts > 0 AND next_retry_time > UTC_TIMESTAMP(3)
+        """);
 
     static final MultiRowSql WITHOUT_PAYLOAD =
             MultiRowSql.of("SELECT id FROM async_task WHERE payload IS NULL AND id IN ((…))", "?");
@@ -90,7 +91,8 @@ public final class OperationsSql {
         """;
 
     static final String DUPLICATES_OF =
-            "SELECT copies, first_seen, last_seen, COALESCE(last_address, '') FROM callback_copy WHERE task_id = ?";
+            "SELECT copies, first_seen, last_seen, COALESCE(last_address, '') AS last_address FROM callback_copy WHERE"
+                    + " task_id = ?";
 
     static final String AUDIT_OF = """
         SELECT at, action, actor, reason
@@ -101,7 +103,7 @@ public final class OperationsSql {
         """;
 
     static final String SAGA_STEPS = """
-        SELECT l.updated_at, l.saga_id, l.request_id, l.step_name, l.action_status, l.tries, COALESCE(l.last_error, '')
+        SELECT l.updated_at, l.saga_id, l.request_id, l.step_name, l.action_status, l.tries, COALESCE(l.last_error, '') AS last_error
           FROM saga_instance s
           JOIN saga_log l ON l.saga_id = s.saga_id
          WHERE s.biz_id = ?
@@ -110,7 +112,7 @@ public final class OperationsSql {
         """;
 
     static final String PROBE_OF = """
-        SELECT COALESCE(answered_at, due_at), asked, answer, detail
+        SELECT COALESCE(answered_at, due_at) AS at, asked, answer, detail
           FROM task_probe
          WHERE task_id = ? AND asked > 0
         """;
@@ -132,7 +134,7 @@ public final class OperationsSql {
 
     private static final String CONFLICT = """
         SELECT id, task_id, source, event_id, endpoint, amount_minor, currency, first_seen, resolved_at,
-               COALESCE(resolved_by, ''), COALESCE(resolution, '')
+               COALESCE(resolved_by, '') AS resolved_by, COALESCE(resolution, '') AS resolution
           FROM callback_conflict
         """;
 
@@ -157,24 +159,26 @@ public final class OperationsSql {
          LIMIT ?
         """;
 
-    static final String TALLY = """
-        SELECT status, status = 0 AND (wait_reason <> 0 OR next_retry_time > UTC_TIMESTAMP(3) AND lane <> %d) AS waits, COUNT(*),
-               MIN(created_at), SUM(payment_flags & 2 <> 0)
+    static final String TALLY = Codes.expand("""
+        SELECT status, status = {task.pending} AND (wait_reason <> {wait.none} OR next_retry_time > UTC_TIMESTAMP(3) AND lane <> %d) AS waits, COUNT(*) AS total,
+               MIN(created_at) AS oldest, SUM(payment_flags & {flag.ignored} <> 0) AS ignored
           FROM (SELECT status, lane, wait_reason, next_retry_time, created_at, payment_flags
                   FROM async_task ORDER BY id DESC LIMIT ?) newest
          GROUP BY 1, 2
-        """.formatted(LaneIds.BOOKING);
+        """.formatted(LaneIds.BOOKING));
 
-    static final String WAIT_FAILED =
-            "SELECT COUNT(*) FROM (SELECT 1 AS one FROM async_task WHERE status = 3 LIMIT 1000) some";
+    static final String WAIT_FAILED = Codes.expand(
+            "SELECT COUNT(*) FROM (SELECT 1 AS one FROM async_task WHERE status = {task.failed} LIMIT 1000) some");
     static final String WAIT_CONFLICTS = "SELECT COUNT(*) FROM (SELECT 1 AS one FROM callback_conflict"
             + " WHERE resolved_at IS NULL LIMIT 1000) some";
     static final String WAIT_DISCREPANCIES =
-            "SELECT COUNT(*) FROM (SELECT 1 AS one FROM discrepancy WHERE status IN (0, 1) LIMIT 1000) some";
-    static final String WAIT_DEAD =
-            "SELECT COUNT(*) FROM (SELECT 1 AS one FROM compensation_dead_letter WHERE status = 0 LIMIT 1000) some";
-    static final String WAIT_APPROVALS = "SELECT COUNT(*) FROM (SELECT 1 AS one FROM approval"
-            + " WHERE status = 0 AND expires_at > UTC_TIMESTAMP(3) LIMIT 1000) some";
+            Codes.expand("SELECT COUNT(*) FROM (SELECT 1 AS one FROM discrepancy WHERE status IN ({discrepancy.open},"
+                    + " {discrepancy.in_work}) LIMIT 1000) some");
+    static final String WAIT_DEAD = Codes.expand(
+            "SELECT COUNT(*) FROM (SELECT 1 AS one FROM compensation_dead_letter WHERE status = {letter.open} LIMIT"
+                    + " 1000) some");
+    static final String WAIT_APPROVALS = Codes.expand("SELECT COUNT(*) FROM (SELECT 1 AS one FROM approval"
+            + " WHERE status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) LIMIT 1000) some");
 
     private OperationsSql() {}
 }

@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.operations;
 
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.saga.SagaStatus;
 
 /** Retention statements. Each step covers a bounded range of the primary key. */
@@ -12,7 +13,7 @@ public final class RetentionSql {
         """;
 
     public static final String WINDOW = """
-        SELECT COALESCE(MAX(w.id), 0), COUNT(*)
+        SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total
           FROM (SELECT id
                   FROM async_task
                  WHERE id > ?
@@ -23,15 +24,16 @@ public final class RetentionSql {
         """;
 
     /** {@code next_retry_time} of an ended task is its end. */
-    public static final String EMPTY = """
+    public static final String EMPTY = Codes.expand("""
         UPDATE async_task
            SET payload = NULL, content = NULL, request_headers = NULL, request_target = NULL
-         WHERE id > ? AND id <= ? AND status IN (2, 4) AND payload IS NOT NULL
+         WHERE id > ? AND id <= ? AND status IN ({task.success}, {task.compensated}) AND payload IS NOT NULL
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
-        """;
+        """);
 
-    private static final String ENDED = " FROM async_task t WHERE t.id > ? AND t.id <= ? AND t.status IN (2, 4)"
-            + " AND t.next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND";
+    private static final String ENDED = Codes.expand(
+            " FROM async_task t WHERE t.id > ? AND t.id <= ? AND t.status IN ({task.success}, {task.compensated})"
+                    + " AND t.next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND");
 
     static final String EMPTY_RESPONSES = "UPDATE task_attempt a JOIN (SELECT t.id" + ENDED
             + ") ended ON ended.id = a.task_id SET a.response = NULL, a.payload_key = 0 WHERE a.response IS NOT NULL";
@@ -91,11 +93,11 @@ public final class RetentionSql {
 
     static final String DELETE_PROBES = "DELETE FROM task_probe WHERE task_id IN (SELECT t.id" + ENDED + ")";
 
-    public static final String DELETE = """
+    public static final String DELETE = Codes.expand("""
         DELETE FROM async_task
-         WHERE id > ? AND id <= ? AND status IN (2, 4)
+         WHERE id > ? AND id <= ? AND status IN ({task.success}, {task.compensated})
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
-        """;
+        """);
 
     /** Runs after the tasks are deleted. An entry written concurrently is removed by the next pass. */
     static final String DELETE_DUPLICATES = """

@@ -1,7 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,8 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.RowValues;
 import tallygate.gateway.operations.TimelineEntry;
 import tallygate.gateway.task.DuplicateCount;
 import tallygate.gateway.task.TaskId;
@@ -59,21 +55,18 @@ final class Timeline {
     }
 
     private void attempts(TaskRow task) throws SQLException {
-        try (ResultSet row =
-                session.prepare(OperationsSql.ATTEMPTS).add(task.id().value()).query()) {
-            while (row.next()) {
-                String outcome = row.getString(2);
-                if (!outcome.equals("done")) {
-                    String text = row.getString(4);
-                    all.add(new TimelineEntry(
-                            Params.instant(row, 1),
-                            TimelineEntry.Actor.WORKER,
-                            outcome,
-                            task.id().toString(),
-                            row.getInt(3) + (text.isEmpty() ? "" : ": " + text)));
-                }
+        session.prepare(OperationsSql.ATTEMPTS, task.id()).forEach(row -> {
+            String outcome = row.getString("outcome");
+            if (!outcome.equals("done")) {
+                String text = row.getString("error");
+                all.add(new TimelineEntry(
+                        row.instant("ended_at"),
+                        TimelineEntry.Actor.WORKER,
+                        outcome,
+                        task.id().toString(),
+                        row.getInt("lease_epoch") + (text.isEmpty() ? "" : ": " + text)));
             }
-        }
+        });
     }
 
     /** Only the first and last duplicates have a timestamp. */
@@ -91,43 +84,30 @@ final class Timeline {
     }
 
     static Optional<DuplicateCount> duplicates(JdbcSession session, TaskId task) throws SQLException {
-        try (ResultSet row =
-                session.prepare(OperationsSql.DUPLICATES_OF).add(task.value()).query()) {
-            return row.next()
-                    ? Optional.of(new DuplicateCount(
-                            row.getLong(1),
-                            Params.instant(row, 2),
-                            Params.instant(row, 3),
-                            new String(RowValues.bytes(row, 4), StandardCharsets.UTF_8)))
-                    : Optional.empty();
-        }
+        return session.prepare(OperationsSql.DUPLICATES_OF, task)
+                .first(row -> new DuplicateCount(
+                        row.getLong("copies"),
+                        row.instant("first_seen"),
+                        row.instant("last_seen"),
+                        row.text("last_address")));
     }
 
     private void conflicts(TaskRow task) throws SQLException {
-        try (ResultSet row = session.prepare(OperationsSql.CONFLICTS_OF)
-                .add(task.id().value())
-                .query()) {
-            while (row.next()) {
-                all.add(new TimelineEntry(
-                        Params.instant(row, 1), TimelineEntry.Actor.PROVIDER, "conflict", row.getString(2), ""));
-            }
-        }
+        session.prepare(OperationsSql.CONFLICTS_OF, task.id())
+                .forEach(row -> all.add(new TimelineEntry(
+                        row.instant("first_seen"), TimelineEntry.Actor.PROVIDER, "conflict", row.getString("id"), "")));
     }
 
     private void operatorActions(TaskRow task) throws SQLException {
-        try (ResultSet row = session.prepare(OperationsSql.AUDIT_OF)
-                .add(task.id().toString())
-                .query()) {
-            while (row.next()) {
-                String reason = row.getString(4);
-                all.add(new TimelineEntry(
-                        Params.instant(row, 1),
-                        isAutomatic(row.getString(3)) ? TimelineEntry.Actor.GATE : TimelineEntry.Actor.PERSON,
-                        row.getString(2),
-                        task.id().toString(),
-                        row.getString(3) + (reason.isEmpty() ? "" : ": " + reason)));
-            }
-        }
+        session.prepare(OperationsSql.AUDIT_OF, task.id().toString()).forEach(row -> {
+            String reason = row.getString("reason");
+            all.add(new TimelineEntry(
+                    row.instant("at"),
+                    isAutomatic(row.getString("actor")) ? TimelineEntry.Actor.GATE : TimelineEntry.Actor.PERSON,
+                    row.getString("action"),
+                    task.id().toString(),
+                    row.getString("actor") + (reason.isEmpty() ? "" : ": " + reason)));
+        });
     }
 
     private static boolean isAutomatic(String actor) {
@@ -136,23 +116,20 @@ final class Timeline {
 
     /** Adds the outcome probe's result. */
     private void probe(TaskRow task) throws SQLException {
-        try (ResultSet row =
-                session.prepare(OperationsSql.PROBE_OF).add(task.id().value()).query()) {
-            while (row.next()) {
-                String kind = switch (row.getInt(3)) {
-                    case 0 -> "probe-open";
-                    case 1 -> "probe-applied";
-                    case 2 -> "probe-not-applied";
-                    default -> "unknown";
-                };
-                add(
-                        Params.instant(row, 1),
-                        TimelineEntry.Actor.WORKER,
-                        kind,
-                        task,
-                        asked(row.getInt(2), row.getString(4)));
-            }
-        }
+        session.prepare(OperationsSql.PROBE_OF, task.id()).forEach(row -> {
+            String kind = switch (row.getInt("answer")) {
+                case 0 -> "probe-open";
+                case 1 -> "probe-applied";
+                case 2 -> "probe-not-applied";
+                default -> "unknown";
+            };
+            add(
+                    row.instant("at"),
+                    TimelineEntry.Actor.WORKER,
+                    kind,
+                    task,
+                    asked(row.getInt("asked"), row.getString("detail")));
+        });
     }
 
     /** Adds the results of provider inquiries. */
@@ -163,22 +140,19 @@ final class Timeline {
         if (reference.isEmpty()) {
             return;
         }
-        try (ResultSet row = session.prepare(OperationsSql.INQUIRIES_OF)
-                .add(IdColumns.column(task.source()))
-                .add(IdColumns.column(reference))
-                .query()) {
-            while (row.next()) {
-                String kind =
-                        row.getInt(3) == 0 ? "question-open" : row.getInt(3) == 1 ? "question-answered" : "unknown";
-                String answer = row.getString(4);
-                add(
-                        Params.instant(row, 1),
-                        TimelineEntry.Actor.GATE,
-                        kind,
-                        task,
-                        asked(row.getInt(2), answer.isEmpty() ? row.getString(5) : answer));
-            }
-        }
+        session.prepare(OperationsSql.INQUIRIES_OF, IdColumns.column(task.source()), IdColumns.column(reference))
+                .forEach(row -> {
+                    String kind = row.getInt("status") == 0
+                            ? "question-open"
+                            : row.getInt("status") == 1 ? "question-answered" : "unknown";
+                    String answer = row.getString("answer");
+                    add(
+                            row.instant("updated_at"),
+                            TimelineEntry.Actor.GATE,
+                            kind,
+                            task,
+                            asked(row.getInt("asked"), answer.isEmpty() ? row.getString("detail") : answer));
+                });
     }
 
     private static String asked(int times, String answer) {
@@ -186,20 +160,16 @@ final class Timeline {
     }
 
     private void statementRows(TaskRow task) throws SQLException {
-        try (ResultSet row = session.prepare(OperationsSql.STATEMENT_ROWS_OF)
-                .add(task.id().value())
-                .query()) {
-            while (row.next()) {
-                String verdict = row.getString(6);
-                add(
-                        Params.instant(row, 1),
-                        TimelineEntry.Actor.PROVIDER,
-                        "statement-row",
-                        task,
-                        row.getString(2) + " " + row.getString(4) + " " + row.getLong(3) + " " + row.getString(5)
-                                + (verdict.isEmpty() ? "" : ": " + verdict));
-            }
-        }
+        session.prepare(OperationsSql.STATEMENT_ROWS_OF, task.id()).forEach(row -> {
+            String verdict = row.getString("verdict");
+            add(
+                    row.instant("occurred_at"),
+                    TimelineEntry.Actor.PROVIDER,
+                    "statement-row",
+                    task,
+                    row.getString("bill_day") + " " + row.getString("currency") + " " + row.getLong("gross_minor") + " "
+                            + row.getString("word") + (verdict.isEmpty() ? "" : ": " + verdict));
+        });
     }
 
     private void add(Instant at, TimelineEntry.Actor actor, String kind, TaskRow task, String text) {
@@ -207,26 +177,23 @@ final class Timeline {
     }
 
     private void sagas(String bizId) throws SQLException {
-        try (ResultSet row = session.prepare(OperationsSql.SAGA_STEPS)
-                .add(IdColumns.column(bizId))
-                .query()) {
-            while (row.next()) {
-                String kind = switch (row.getInt(5)) {
-                    case 0 -> "saga-sent";
-                    case 1 -> "saga-done";
-                    case 2 -> "saga-refused";
-                    case 3 -> "saga-undone";
-                    case 4 -> "dead";
-                    default -> "unknown";
-                };
-                String error = row.getString(7);
-                all.add(new TimelineEntry(
-                        Params.instant(row, 1),
-                        TimelineEntry.Actor.SAGA,
-                        kind,
-                        row.getString(2),
-                        row.getString(3) + " " + row.getString(4) + (error.isEmpty() ? "" : ": " + error)));
-            }
-        }
+        session.prepare(OperationsSql.SAGA_STEPS, IdColumns.column(bizId)).forEach(row -> {
+            String kind = switch (row.getInt("action_status")) {
+                case 0 -> "saga-sent";
+                case 1 -> "saga-done";
+                case 2 -> "saga-refused";
+                case 3 -> "saga-undone";
+                case 4 -> "dead";
+                default -> "unknown";
+            };
+            String error = row.getString("last_error");
+            all.add(new TimelineEntry(
+                    row.instant("updated_at"),
+                    TimelineEntry.Actor.SAGA,
+                    kind,
+                    row.getString("saga_id"),
+                    row.getString("request_id") + " " + row.getString("step_name")
+                            + (error.isEmpty() ? "" : ": " + error)));
+        });
     }
 }

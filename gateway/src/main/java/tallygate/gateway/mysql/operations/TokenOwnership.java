@@ -1,8 +1,6 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -36,12 +34,6 @@ final class TokenOwnership {
     }
 
     private static List<String> owners(JdbcSession session, String token) throws SQLException {
-        List<String> owners = new ArrayList<>();
-        try (ResultSet row = session.prepare(OWNERS).add(token).query()) {
-            while (row.next()) {
-                owners.add(row.getString(1));
-            }
-        }
-        return owners;
+        return session.prepare(OWNERS, token).list(row -> row.getString("owner"));
     }
 }

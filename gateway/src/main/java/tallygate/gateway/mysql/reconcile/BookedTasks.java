@@ -142,17 +142,12 @@ final class BookedTasks {
         return new LocalPayment(
                 row.taskId("id"),
                 row.getString("endpoint"),
-                text(row, "biz_id"),
+                LongIds.text(row, "biz_id"),
                 Bookings.effectOf(row),
-                text(row, "provider_txn_id"),
+                LongIds.text(row, "provider_txn_id"),
                 isUnbooked ? OptionalLong.empty() : row.optionalLong("amount_minor"),
                 row.getString("currency"),
                 TaskStatus.of(row.getInt("status")),
                 false);
-    }
-
-    /** The full text of an id column. */
-    static String text(Row row, String column) throws SQLException {
-        return LongIds.text(column, row.text(column), row.getBytes("overlong"));
     }
 }

@@ -28,6 +28,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
+import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.task.EffectKeys;
@@ -138,7 +139,7 @@ final class Bookings {
 
     /** The key of a row of {@code ledger_entry} or {@code async_task}, without the account. */
     static String effectOf(Row row) throws SQLException {
-        return EffectKeys.effect(BookedTasks.text(row, "effect_key"));
+        return EffectKeys.effect(LongIds.text(row, "effect_key"));
     }
 
     /** The effect that a correction's key names; any other key is its own effect. */

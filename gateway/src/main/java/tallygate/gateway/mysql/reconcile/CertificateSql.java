@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.reconcile;
 
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
@@ -18,16 +19,16 @@ final class CertificateSql {
             "SELECT line AS range_end FROM statement_row FORCE INDEX (PRIMARY) WHERE file_id = ? AND line > ? ORDER BY"
                     + " line LIMIT 1 OFFSET ?";
 
-    static final String TASK_TOTALS = """
+    static final String TASK_TOTALS = Codes.expand("""
         SELECT t.endpoint,
-               CASE WHEN t.status = 2 THEN 'done' WHEN t.status = 4 THEN 'compensated' WHEN t.status = 3 THEN 'failed'
-                    WHEN t.status = 0 AND t.wait_reason <> 0 THEN 'parked' ELSE 'open' END AS state,
+               CASE WHEN t.status = {task.success} THEN 'done' WHEN t.status = {task.compensated} THEN 'compensated' WHEN t.status = {task.failed} THEN 'failed'
+                    WHEN t.status = {task.pending} AND t.wait_reason <> {wait.none} THEN 'parked' ELSE 'open' END AS state,
                t.effect_of IS NOT NULL AS linked,
                COALESCE(t.remote_address, '') LIKE 'recovered:%' AS recovered,
                COUNT(*) AS tasks
           FROM async_task t FORCE INDEX (PRIMARY)
          WHERE (…) AND
-        """ + IN_DAY + " GROUP BY t.endpoint, state, linked, recovered";
+        """ + IN_DAY + " GROUP BY t.endpoint, state, linked, recovered");
 
     /**
      * What is booked and delivered for a file's payments and refunds. A booking counts for its first row only. Rows that an

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +21,6 @@ final class DayCounts {
     private static final int RANGE_ROWS = 5_000;
 
     record Range(long after, long last) {}
-
-    interface RowMapper<T> {
-        T map(ResultSet row) throws SQLException;
-    }
 
     interface RangeQuery {
         Params prepare() throws SQLException;
@@ -70,10 +65,7 @@ final class DayCounts {
     }
 
     static List<Range> rowRanges(JdbcSession session, long file) throws SQLException {
-        return ranges(
-                0,
-                Long.MAX_VALUE,
-                () -> session.prepare(CertificateSql.ROW_RANGE_END).add(file));
+        return ranges(0, Long.MAX_VALUE, () -> session.prepare(CertificateSql.ROW_RANGE_END, file));
     }
 
     static List<Range> ranges(long start, long last, RangeQuery query) throws SQLException {
@@ -100,15 +92,5 @@ final class DayCounts {
     private static DayTotals.Booked booked(Row row) throws SQLException {
         return new DayTotals.Booked(
                 RowKind.of(row.getInt("kind")), row.getString("in_currency"), row.getLong("sum_minor"));
-    }
-
-    static <T> List<T> list(Params params, RowMapper<T> mapper) throws SQLException {
-        List<T> found = new ArrayList<>();
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                found.add(mapper.map(rows));
-            }
-        }
-        return found;
     }
 }

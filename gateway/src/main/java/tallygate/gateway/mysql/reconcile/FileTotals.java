@@ -1,15 +1,16 @@
 package tallygate.gateway.mysql.reconcile;
 
 import java.math.BigDecimal;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -22,7 +23,8 @@ final class FileTotals {
                     + " fee, net FROM statement_total";
 
     /** Imports and runs take the same lock before they change the file's rows. */
-    private static final String LOCK = "SELECT is_summed FROM statement_file WHERE id = ? AND status <> 2 FOR UPDATE";
+    private static final String LOCK =
+            Codes.expand("SELECT is_summed FROM statement_file WHERE id = ? AND status <> {file.replaced} FOR UPDATE");
 
     private static final String SUM = """
         SELECT MIN(source) AS account, MIN(bill_day) AS bill_day, kind, verdict, currency, fee_currency, net_currency, payout,
@@ -45,62 +47,57 @@ final class FileTotals {
     /** Needs a transaction. */
     static List<RowGroup> of(JdbcSession session, long file) throws SQLException {
         refresh(session, file);
-        return DayCounts.list(session.prepare(COLUMNS + " WHERE file_id = ?").add(file), FileTotals::group);
+        return session.prepare(COLUMNS + " WHERE file_id = ?", file).list(FileTotals::group);
     }
 
     /** Needs a transaction. */
     static void refresh(JdbcSession session, long file) throws SQLException {
-        if (!DayCounts.list(session.prepare(LOCK).add(file), row -> row.getBoolean("is_summed"))
+        if (!session.prepare(LOCK, file)
+                .list(row -> row.getBoolean("is_summed"))
                 .contains(false)) {
             return;
         }
 
-        session.prepare(StatementSql.DELETE_TOTALS).add(file).update();
-        int position = 0;
+        session.update(StatementSql.DELETE_TOTALS, file);
+        var position = new AtomicInteger();
         for (DayCounts.Range range : DayCounts.rowRanges(session, file)) {
-            List<Map.Entry<String, RowGroup>> groups = DayCounts.list(
-                    session.prepare(SUM).add(file).add(range.after()).add(range.last()),
-                    row -> Map.entry(DiscrepancyRows.text(row, "account"), group(row)));
-            for (int from = 0; from < groups.size(); ) {
-                int size = MultiRowSql.roundDown(groups.size() - from);
-                Params params = session.prepare(INSERT.exactly(size));
-                for (var entry : groups.subList(from, from + size)) {
-                    bind(params.add(file).add(position++).addBytes(entry.getKey()), entry.getValue());
-                }
-                params.update();
-                from += size;
-            }
+            List<Map.Entry<String, RowGroup>> groups = session.prepare(SUM, file, range.after(), range.last())
+                    .list(row -> Map.entry(row.text("account"), group(row)));
+            Batches.update(
+                    session,
+                    INSERT,
+                    groups,
+                    (to, entry) -> bind(
+                            to.addAll(file, position.getAndIncrement()).addBytes(entry.getKey()), entry.getValue()));
         }
-        session.prepare(MARK).add(file).update();
+        session.update(MARK, file);
     }
 
     private static void bind(Params to, RowGroup group) throws SQLException {
-        to.add(group.day().toString())
-                .add(group.kind().code())
-                .add(group.result())
-                .add(group.currency())
-                .add(group.fee().currency())
-                .add(group.settlement().currency())
+        to.addAll(
+                        group.day(),
+                        group.kind().code(),
+                        group.result(),
+                        group.currency(),
+                        group.fee().currency(),
+                        group.settlement().currency())
                 .addBytes(group.settlement().payout())
-                .add(group.count())
-                .add(group.grossMinor())
-                .addOrNull(group.fee().amount().map(BigDecimal::toPlainString).orElse(null))
-                .addOrNull(
+                .addAll(
+                        group.count(),
+                        group.grossMinor(),
+                        group.fee().amount().map(BigDecimal::toPlainString).orElse(null),
                         group.settlement().net().map(BigDecimal::toPlainString).orElse(null));
     }
 
-    static RowGroup group(ResultSet row) throws SQLException {
+    static RowGroup group(Row row) throws SQLException {
         return new RowGroup(
-                LocalDate.parse(row.getString("bill_day")),
+                row.date("bill_day"),
                 RowKind.of(row.getInt("kind")),
                 row.getString("verdict"),
                 row.getLong("row_count"),
                 row.getLong("gross_minor"),
                 row.getString("currency"),
-                new Fee(Optional.ofNullable(row.getBigDecimal("fee")), row.getString("fee_currency")),
-                new Settlement(
-                        Optional.ofNullable(row.getBigDecimal("net")),
-                        row.getString("net_currency"),
-                        DiscrepancyRows.text(row, "payout")));
+                new Fee(row.optionalDecimal("fee"), row.getString("fee_currency")),
+                new Settlement(row.optionalDecimal("net"), row.getString("net_currency"), row.text("payout")));
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -35,18 +34,19 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     @Override
     public Opened open(DiscrepancyFinding finding) {
-        return transactor.run("open discrepancy", Transactor.Mode.TRANSACTION, session -> open(session, finding));
+        return transactor.transaction("open discrepancy", session -> open(session, finding));
     }
 
     /** Runs in the caller's transaction. */
     public static Opened open(JdbcSession session, DiscrepancyFinding finding) throws SQLException {
-        Params params = session.prepare(DiscrepancySql.INSERT)
-                .add(finding.kind())
-                .add(IdColumns.column(finding.source()))
-                .add(IdColumns.column(finding.reference()))
-                .add(TextColumns.truncate(finding.statement(), 255))
-                .add(finding.task())
-                .add(IdColumns.column(finding.bizId()));
+        Params params = session.prepare(
+                DiscrepancySql.INSERT,
+                finding.kind(),
+                IdColumns.column(finding.source()),
+                IdColumns.column(finding.reference()),
+                TextColumns.truncate(finding.statement(), 255),
+                finding.task(),
+                IdColumns.column(finding.bizId()));
         int inserted = amounts(params, finding).update();
         DiscrepancyRow row = byKey(session, finding.source(), finding.reference(), finding.kind())
                 .orElseThrow(
@@ -67,36 +67,31 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     }
 
     private static Params amounts(Params params, DiscrepancyFinding finding) throws SQLException {
-        return params.add(finding.oursMinor())
-                .add(finding.theirsMinor())
-                .add(finding.currency())
-                .add(TextColumns.truncate(finding.detail(), 1000))
-                .addOrNull(finding.day().map(LocalDate::toString).orElse(null))
-                .addOrNull(
-                        finding.sentence().key().isEmpty() || finding.detail().length() > 1000
-                                ? null
-                                : finding.sentence().toJson().toString())
-                .add(finding.delivery().ordinal());
+        return params.addAll(
+                finding.oursMinor(),
+                finding.theirsMinor(),
+                finding.currency(),
+                TextColumns.truncate(finding.detail(), 1000),
+                finding.day(),
+                finding.sentence().key().isEmpty() || finding.detail().length() > 1000
+                        ? null
+                        : finding.sentence().toJson().toString(),
+                finding.delivery().ordinal());
     }
 
     private static void seen(JdbcSession session, String sql, DiscrepancyRow row, DiscrepancyFinding finding)
             throws SQLException {
-        Params params = session.prepare(sql)
-                .add(TextColumns.truncate(finding.statement(), 255))
-                .add(finding.task());
+        Params params = session.prepare(sql, TextColumns.truncate(finding.statement(), 255), finding.task());
         // The row is locked, so no change means that the same values were written within one millisecond.
         requireOneAtMost(
-                amounts(params, finding).add(row.id()).add(row.version()).update(), row.id());
+                amounts(params, finding).addAll(row.id(), row.version()).update(), row.id());
     }
 
     @Override
     public Moved move(long id, int seenVersion, DiscrepancyMove move, Actor actor) {
-        return transactor.run("change discrepancy", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("change discrepancy", session -> {
             Optional<DiscrepancyRow> before =
-                    DiscrepancyRows.read(
-                                    session.prepare(DiscrepancySql.FIND_LOCKED).add(id))
-                            .stream()
-                            .findFirst();
+                    session.prepare(DiscrepancySql.FIND_LOCKED, id).first(DiscrepancyRows::row);
             if (before.isEmpty()) {
                 return new Moved.Missing();
             }
@@ -121,15 +116,14 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
             throws SQLException {
         Params params = switch (move) {
             case DiscrepancyMove.Assign(var owner, var note) ->
-                session.prepare(DiscrepancySql.ASSIGN).add(owner).add(TextColumns.truncate(note, 1000));
+                session.prepare(DiscrepancySql.ASSIGN, owner, TextColumns.truncate(note, 1000));
             case DiscrepancyMove.PutBack(var note) ->
-                session.prepare(DiscrepancySql.PUT_BACK).add(TextColumns.truncate(note, 1000));
+                session.prepare(DiscrepancySql.PUT_BACK, TextColumns.truncate(note, 1000));
             case DiscrepancyMove.Resolve(var resolution) ->
-                session.prepare(DiscrepancySql.RESOLVE).add(resolution).add(actor.name());
-            case DiscrepancyMove.Reopen(var note) ->
-                session.prepare(DiscrepancySql.REOPEN).add(note);
+                session.prepare(DiscrepancySql.RESOLVE, resolution, actor.name());
+            case DiscrepancyMove.Reopen(var note) -> session.prepare(DiscrepancySql.REOPEN, note);
         };
-        return params.add(row.id()).add(row.version()).update();
+        return params.addAll(row.id(), row.version()).update();
     }
 
     private static DiscrepancyRow audit(JdbcSession session, Actor actor, DiscrepancyMove move, DiscrepancyRow before)
@@ -150,10 +144,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     @Override
     public boolean explain(String source, String reference, String kind, String how) {
-        return transactor.run(
-                "explain discrepancy",
-                Transactor.Mode.TRANSACTION,
-                session -> explain(session, source, reference, kind, how));
+        return transactor.transaction("explain discrepancy", session -> explain(session, source, reference, kind, how));
     }
 
     /** Runs in the caller's transaction. */
@@ -174,12 +165,9 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     private static Optional<DiscrepancyRow> byKey(JdbcSession session, String source, String reference, String kind)
             throws SQLException {
-        return DiscrepancyRows.read(session.prepare(DiscrepancySql.BY_KEY_LOCKED)
-                        .add(IdColumns.column(source))
-                        .add(IdColumns.column(reference))
-                        .add(kind))
-                .stream()
-                .findFirst();
+        return session.prepare(
+                        DiscrepancySql.BY_KEY_LOCKED, IdColumns.column(source), IdColumns.column(reference), kind)
+                .first(DiscrepancyRows::row);
     }
 
     private static void requireOneAtMost(int changed, long id) {
@@ -190,12 +178,11 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     @Override
     public Optional<DiscrepancyRow> find(long id) {
-        return transactor.run("find discrepancy", Transactor.Mode.READ, session -> find(session, id));
+        return transactor.read("find discrepancy", session -> find(session, id));
     }
 
     private static Optional<DiscrepancyRow> find(JdbcSession session, long id) throws SQLException {
-        return DiscrepancyRows.read(session.prepare(DiscrepancySql.FIND).add(id)).stream()
-                .findFirst();
+        return session.prepare(DiscrepancySql.FIND, id).first(DiscrepancyRows::row);
     }
 
     @Override
@@ -213,8 +200,8 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                     .sorted()
                     .collect(Collectors.joining(", ", "status IN (", ")")));
         }
-        return transactor.run("list discrepancies", Transactor.Mode.READ, session -> {
-            Params params = session.prepare(DiscrepancySql.list(conditions)).add(query.before());
+        return transactor.read("list discrepancies", session -> {
+            Params params = session.prepare(DiscrepancySql.list(conditions), query.before());
             if (query.source().isPresent()) {
                 params.add(IdColumns.column(query.source().get()));
             }
@@ -228,21 +215,16 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                     .toList()) {
                 params.add(day.toString());
             }
-            return DiscrepancyRows.read(params.add(query.limit()));
+            return params.add(query.limit()).list(DiscrepancyRows::row);
         });
     }
 
     @Override
     public List<Count> counts() {
-        return transactor.run("count discrepancies", Transactor.Mode.READ, session -> {
-            List<Count> counts = new ArrayList<>();
-            try (ResultSet rows = session.prepare(DiscrepancySql.COUNTS).query()) {
-                while (rows.next()) {
-                    counts.add(new Count(
-                            DiscrepancyRows.text(rows, 1), rows.getString(2), rows.getLong(3), rows.getLong(4)));
-                }
-            }
-            return counts;
-        });
+        return transactor.list(
+                "count discrepancies",
+                row -> new Count(
+                        row.text("source"), row.getString("kind"), row.getLong("total"), row.getLong("oldest_seconds")),
+                DiscrepancySql.COUNTS);
     }
 }

@@ -1,15 +1,16 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.FetchStore;
@@ -24,39 +25,39 @@ public final class MySqlFetchStore implements FetchStore {
             ON DUPLICATE KEY UPDATE source = source
         """;
 
-    private static final String ENQUEUE_NOW = """
+    private static final String ENQUEUE_NOW = Codes.expand("""
         INSERT INTO statement_fetch (source, bill_day, report)
         VALUES (?, ?, ?)
-            ON DUPLICATE KEY UPDATE status = 0, next_try_time = UTC_TIMESTAMP(3), going = ''
-        """;
+            ON DUPLICATE KEY UPDATE status = {fetch.wanted}, next_try_time = UTC_TIMESTAMP(3), going = ''
+        """);
 
-    private static final MultiRowSql DUE = MultiRowSql.of("""
+    private static final MultiRowSql DUE = MultiRowSql.of(Codes.expand("""
         SELECT source, bill_day, report, going, tries
           FROM statement_fetch
-         WHERE status = 0 AND next_try_time <= UTC_TIMESTAMP(3) AND source IN ((…))
+         WHERE status = {fetch.wanted} AND next_try_time <= UTC_TIMESTAMP(3) AND source IN ((…))
          ORDER BY next_try_time
          LIMIT 1
            FOR UPDATE SKIP LOCKED
-        """, "?");
+        """), "?");
 
-    private static final String LEASE = """
+    private static final String LEASE = Codes.expand("""
         UPDATE statement_fetch
            SET tries = tries + 1, next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
-         WHERE source = ? AND bill_day = ? AND report = ? AND status = 0 AND tries = ?
-        """;
+         WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
+        """);
 
-    private static final String RESCHEDULE = """
+    private static final String RESCHEDULE = Codes.expand("""
         UPDATE statement_fetch
            SET next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, going = ?, detail = ?,
                updated_at = UTC_TIMESTAMP(3)
-         WHERE source = ? AND bill_day = ? AND report = ? AND status = 0 AND tries = ?
-        """;
+         WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
+        """);
 
-    private static final String END = """
+    private static final String END = Codes.expand("""
         UPDATE statement_fetch
            SET status = ?, going = '', detail = ?, updated_at = UTC_TIMESTAMP(3)
-         WHERE source = ? AND bill_day = ? AND report = ? AND status = 0 AND tries = ?
-        """;
+         WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
+        """);
 
     private static final String SELECT =
             "SELECT source, bill_day, report, status, tries, next_try_time, detail FROM statement_fetch";
@@ -70,24 +71,20 @@ public final class MySqlFetchStore implements FetchStore {
     }
 
     private static Params bindKey(Params params, Item item) throws SQLException {
-        return params.add(IdColumns.column(item.source()))
-                .add(item.day().toString())
-                .add(IdColumns.column(item.report()));
+        return params.addAll(IdColumns.column(item.source()), item.day(), IdColumns.column(item.report()));
     }
 
     @Override
     public boolean enqueue(Item item) {
-        return transactor.run(
+        return transactor.autocommit(
                 "enqueue statement download",
-                Transactor.Mode.AUTOCOMMIT,
                 session -> bindKey(session.prepare(ENQUEUE), item).update() == 1);
     }
 
     @Override
     public void enqueueNow(Item item) {
-        transactor.run(
+        transactor.autocommit(
                 "enqueue immediate statement download",
-                Transactor.Mode.AUTOCOMMIT,
                 session -> bindKey(session.prepare(ENQUEUE_NOW), item).update());
     }
 
@@ -96,16 +93,12 @@ public final class MySqlFetchStore implements FetchStore {
         if (sources.isEmpty()) {
             return Optional.empty();
         }
-        return transactor.run("lease statement download", Transactor.Mode.TRANSACTION, session -> {
-            for (List<byte[]> part : RelatedMovementQueries.parts(sources)) {
-                Params params = session.prepare(DUE.exactly(part.size()));
-                for (byte[] source : part) {
-                    params.add(source);
-                }
-                Optional<Leased> due = due(params);
+        return transactor.transaction("lease statement download", session -> {
+            for (List<byte[]> part : Batches.parts(IdColumns.columns(sources))) {
+                Optional<Leased> due = due(session.prepare(DUE.exactly(part.size()), part.toArray()));
                 if (due.isPresent()) {
                     requireOne(bindKey(
-                                    session.prepare(LEASE).add(micros(lease)),
+                                    session.prepare(LEASE, micros(lease)),
                                     due.get().item())
                             .add(due.get().attempts() - 1)
                             .update());
@@ -117,15 +110,11 @@ public final class MySqlFetchStore implements FetchStore {
     }
 
     private static Optional<Leased> due(Params params) throws SQLException {
-        try (ResultSet rows = params.query()) {
-            return rows.next()
-                    ? Optional.of(new Leased(item(rows), rows.getString(4), rows.getInt(5) + 1))
-                    : Optional.empty();
-        }
+        return params.first(row -> new Leased(item(row), row.getString("going"), row.getInt("tries") + 1));
     }
 
-    private static Item item(ResultSet row) throws SQLException {
-        return new Item(DiscrepancyRows.text(row, 1), LocalDate.parse(row.getString(2)), DiscrepancyRows.text(row, 3));
+    private static Item item(Row row) throws SQLException {
+        return new Item(row.text("source"), row.date("bill_day"), row.text("report"));
     }
 
     private static void requireOne(int changed) {
@@ -136,14 +125,14 @@ public final class MySqlFetchStore implements FetchStore {
 
     @Override
     public boolean reschedule(Leased leased, Duration delay, String resumeToken, String detail) {
-        return transactor.run(
+        return transactor.autocommit(
                 "fetch later",
-                Transactor.Mode.AUTOCOMMIT,
                 session -> bindKey(
-                                        session.prepare(RESCHEDULE)
-                                                .add(micros(delay))
-                                                .add(resumeToken)
-                                                .add(TextColumns.truncate(detail, TextColumns.ERROR_MAX)),
+                                        session.prepare(
+                                                RESCHEDULE,
+                                                micros(delay),
+                                                resumeToken,
+                                                TextColumns.truncate(detail, TextColumns.ERROR_MAX)),
                                         leased.item())
                                 .add(leased.attempts())
                                 .update()
@@ -152,13 +141,11 @@ public final class MySqlFetchStore implements FetchStore {
 
     @Override
     public boolean end(Leased leased, Outcome end, String detail) {
-        return transactor.run(
+        return transactor.autocommit(
                 "end fetch",
-                Transactor.Mode.AUTOCOMMIT,
                 session -> bindKey(
-                                        session.prepare(END)
-                                                .add(end.code())
-                                                .add(TextColumns.truncate(detail, TextColumns.ERROR_MAX)),
+                                        session.prepare(
+                                                END, end.code(), TextColumns.truncate(detail, TextColumns.ERROR_MAX)),
                                         leased.item())
                                 .add(leased.attempts())
                                 .update()
@@ -167,33 +154,22 @@ public final class MySqlFetchStore implements FetchStore {
 
     @Override
     public Optional<View> find(Item item) {
-        return transactor.run(
-                "find fetch",
-                Transactor.Mode.READ,
-                session -> read(bindKey(session.prepare(FIND), item)).stream().findFirst());
+        return transactor.read(
+                "find fetch", session -> bindKey(session.prepare(FIND), item).first(MySqlFetchStore::view));
     }
 
     @Override
     public List<View> ofDay(LocalDate day) {
-        return transactor.run(
-                "fetches of a day",
-                Transactor.Mode.READ,
-                session -> read(session.prepare(OF_DAY).add(day.toString())));
+        return transactor.list("fetches of a day", MySqlFetchStore::view, OF_DAY, day);
     }
 
-    private static List<View> read(Params params) throws SQLException {
-        List<View> found = new ArrayList<>();
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                found.add(new View(
-                        item(rows),
-                        STATES[rows.getInt(4)],
-                        rows.getInt(5),
-                        Params.instant(rows, 6),
-                        rows.getString(7)));
-            }
-        }
-        return found;
+    private static View view(Row row) throws SQLException {
+        return new View(
+                item(row),
+                STATES[row.getInt("status")],
+                row.getInt("tries"),
+                row.instant("next_try_time"),
+                row.getString("detail"));
     }
 
     private static long micros(Duration duration) {

@@ -1,28 +1,25 @@
 package tallygate.gateway.mysql.reconcile;
 
 import java.math.BigDecimal;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** Stores balance movements . */
+/** Stores balance movements. */
 public final class MySqlFundStore implements FundStore {
     private final Transactor transactor;
 
@@ -31,71 +28,62 @@ public final class MySqlFundStore implements FundStore {
     }
 
     static void bind(Params to, StoredFile file, String source, StatementRow row) throws SQLException {
-        to.add(file.id())
-                .add(row.line())
-                .add(IdColumns.column(source))
-                .add(file.day().toString())
-                .add(IdColumns.column(row.ids().transaction()))
-                .add(IdColumns.column(row.ids().original()))
-                .add(IdColumns.column(row.ids().order()))
-                .add(row.kind().code())
-                .add(row.settlement().net().orElse(BigDecimal.ZERO).signum() < 0 ? -row.grossMinor() : row.grossMinor())
-                .add(row.settlement().balanceMinor().orElse(0))
-                .add(row.currency())
-                .add(row.occurredAt());
+        to.addAll(
+                file.id(),
+                row.line(),
+                IdColumns.column(source),
+                file.day(),
+                IdColumns.column(row.ids().transaction()),
+                IdColumns.column(row.ids().original()),
+                IdColumns.column(row.ids().order()),
+                row.kind().code(),
+                row.settlement().net().orElse(BigDecimal.ZERO).signum() < 0 ? -row.grossMinor() : row.grossMinor(),
+                row.settlement().balanceMinor().orElse(0),
+                row.currency(),
+                row.occurredAt());
     }
 
     @Override
     public List<Movement> movements(String source, LocalDate day, long afterFile, long afterLine, int limit) {
-        return transactor.run("movements of a day", Transactor.Mode.READ, session -> {
-            List<Movement> found = new ArrayList<>();
-            try (ResultSet rows = session.prepare(FundSql.ROWS)
-                    .add(IdColumns.column(source))
-                    .add(day.toString())
-                    .add(afterFile)
-                    .add(afterFile)
-                    .add(afterLine)
-                    .add(limit)
-                    .query()) {
-                while (rows.next()) {
-                    found.add(new Movement(
-                            rows.getLong(1),
-                            rows.getLong(2),
-                            RowKind.of(rows.getInt(3)),
-                            DiscrepancyRows.text(rows, 4),
-                            DiscrepancyRows.text(rows, 5),
-                            rows.getLong(6),
-                            rows.getLong(7),
-                            rows.getString(8),
-                            Params.instant(rows, 9)));
-                }
-            }
-            return found;
-        });
+        return transactor.read(
+                "movements of a day",
+                session -> session.prepare(
+                                FundSql.ROWS, IdColumns.column(source), day, afterFile, afterFile, afterLine, limit)
+                        .list(row -> new Movement(
+                                row.getLong("file_id"),
+                                row.getLong("line"),
+                                RowKind.of(row.getInt("kind")),
+                                row.text("flow"),
+                                row.text("business"),
+                                row.getLong("amount_minor"),
+                                row.getLong("balance_minor"),
+                                row.getString("currency"),
+                                row.instant("occurred_at"))));
     }
 
     @Override
     public OptionalLong lastBalance(String source, LocalDate day) {
-        return transactor.run("balance of a day", Transactor.Mode.READ, session -> {
-            try (ResultSet rows = session.prepare(FundSql.LAST_BALANCE)
-                    .add(IdColumns.column(source))
-                    .add(day.toString())
-                    .query()) {
-                return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();
+        return transactor.read("balance of a day", session -> {
+            try (Row rows = session.prepare(FundSql.LAST_BALANCE, IdColumns.column(source), day)
+                    .rows()) {
+                return rows.next() ? OptionalLong.of(rows.getLong("balance_minor")) : OptionalLong.empty();
             }
         });
     }
 
     @Override
     public Map<String, Map<RowKind, Moved>> moved(String source, Collection<String> businesses) {
-        return transactor.run("movements of payments", Transactor.Mode.READ, session -> {
+        return transactor.read("movements of payments", session -> {
             Map<String, Map<RowKind, Moved>> found = new HashMap<>();
-            each(
+            Batches.forEach(
                     session,
                     FundSql.MOVED,
-                    source,
-                    businesses,
-                    row -> kinds(found, row).put(RowKind.of(row.getInt(2)), new Moved(row.getLong(3), row.getLong(4))));
+                    IdColumns.columns(businesses),
+                    row -> kinds(found, row)
+                            .put(
+                                    RowKind.of(row.getInt("kind")),
+                                    new Moved(row.getLong("sum_minor"), row.getLong("total"))),
+                    IdColumns.column(source));
             return found;
         });
     }
@@ -103,52 +91,35 @@ public final class MySqlFundStore implements FundStore {
     @Override
     public Map<String, Map<RowKind, Booked>> booked(
             String source, Collection<String> businesses, boolean refundsByPayment) {
-        return transactor.run("rows of payments", Transactor.Mode.READ, session -> {
+        return transactor.read("rows of payments", session -> {
             Map<String, Map<RowKind, Booked>> found = new HashMap<>();
-            each(session, FundSql.BOOKED_BY_TRANSACTION, source, businesses, row -> book(found, row));
+            List<byte[]> keys = IdColumns.columns(businesses);
+            Batches.forEach(
+                    session, FundSql.BOOKED_BY_TRANSACTION, keys, row -> book(found, row), IdColumns.column(source));
             if (refundsByPayment) {
-                each(session, FundSql.BOOKED_BY_PAYMENT, source, businesses, row -> book(found, row));
+                Batches.forEach(
+                        session, FundSql.BOOKED_BY_PAYMENT, keys, row -> book(found, row), IdColumns.column(source));
             }
             return found;
         });
     }
 
     /** A sum is known only if every row states its value. */
-    private static void book(Map<String, Map<RowKind, Booked>> found, ResultSet row) throws SQLException {
-        long rows = row.getLong(5);
-        boolean isNetWhole = row.getLong(6) == rows;
-        boolean isFeeWhole = row.getLong(7) == rows;
+    private static void book(Map<String, Map<RowKind, Booked>> found, Row row) throws SQLException {
+        long rows = row.getLong("total");
+        boolean isNetWhole = row.getLong("with_net") == rows;
+        boolean isFeeWhole = row.getLong("with_fee") == rows;
         kinds(found, row)
                 .put(
-                        RowKind.of(row.getInt(2)),
+                        RowKind.of(row.getInt("kind")),
                         new Booked(
-                                Optional.ofNullable(row.getBigDecimal(3)).filter(_ -> isNetWhole),
-                                Optional.ofNullable(row.getBigDecimal(4)).filter(_ -> isFeeWhole),
+                                row.optionalDecimal("net_sum").filter(_ -> isNetWhole),
+                                row.optionalDecimal("fee_sum").filter(_ -> isFeeWhole),
                                 rows,
-                                row.getString(8)));
+                                row.getString("any_currency")));
     }
 
-    private static <T> Map<RowKind, T> kinds(Map<String, Map<RowKind, T>> found, ResultSet row) throws SQLException {
-        return found.computeIfAbsent(DiscrepancyRows.text(row, 1), _ -> new EnumMap<>(RowKind.class));
-    }
-
-    private interface RowHandler {
-        void take(ResultSet row) throws SQLException;
-    }
-
-    private static void each(
-            JdbcSession session, MultiRowSql shapes, String source, Collection<String> keys, RowHandler handler)
-            throws SQLException {
-        for (List<byte[]> part : RelatedMovementQueries.parts(keys)) {
-            Params params = session.prepare(shapes.exactly(part.size())).add(IdColumns.column(source));
-            for (byte[] key : part) {
-                params.add(key);
-            }
-            try (ResultSet rows = params.query()) {
-                while (rows.next()) {
-                    handler.take(rows);
-                }
-            }
-        }
+    private static <T> Map<RowKind, T> kinds(Map<String, Map<RowKind, T>> found, Row row) throws SQLException {
+        return found.computeIfAbsent(row.text("business"), _ -> new EnumMap<>(RowKind.class));
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +10,7 @@ import java.util.Set;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.GapStore;
 
@@ -68,20 +67,16 @@ public final class MySqlGapStore implements GapStore {
 
     @Override
     public void register(String source) {
-        transactor.run("register account", Transactor.Mode.TRANSACTION, session -> register(session, source));
+        transactor.transaction("register account", session -> register(session, source));
     }
 
     /** An account that already has tasks, after an upgrade or a restore, was configured before its first one. */
     private static boolean register(JdbcSession session, String source) throws SQLException {
-        boolean isNew = session.prepare(REGISTER).add(IdColumns.column(source)).update() > 0;
+        boolean isNew = session.update(REGISTER, IdColumns.column(source)) > 0;
         if (isNew) {
-            try (ResultSet row =
-                    session.prepare(EARLY_TASK).add(IdColumns.column(source)).query()) {
+            try (Row row = session.prepare(EARLY_TASK, IdColumns.column(source)).rows()) {
                 if (row.next()) {
-                    session.prepare(BACKDATE)
-                            .add(Params.instant(row, 1))
-                            .add(IdColumns.column(source))
-                            .update();
+                    session.update(BACKDATE, row.instant("created_at"), IdColumns.column(source));
                 }
             }
         }
@@ -90,66 +85,43 @@ public final class MySqlGapStore implements GapStore {
 
     @Override
     public Set<String> receivedTypes(String source) {
-        return transactor.run("received event types", Transactor.Mode.READ, session -> {
+        return transactor.read("received event types", session -> {
             Set<String> types = new HashSet<>();
-            try (ResultSet rows = session.prepare(RECEIVED_TYPES)
-                    .add(IdColumns.column(source))
-                    .query()) {
-                while (rows.next()) {
-                    types.add(rows.getString(1));
-                }
-            }
+            session.prepare(RECEIVED_TYPES, IdColumns.column(source))
+                    .forEach(row -> types.add(row.getString("event_type")));
             return types;
         });
     }
 
     @Override
     public Optional<Mark> lease(String source, Duration lease) {
-        return transactor.run("lease gap checkpoint", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("lease gap checkpoint", session -> {
             register(session, source);
-            int leased = session.prepare(LEASE)
-                    .add(lease.toMillis() * 1000)
-                    .add(IdColumns.column(source))
-                    .update();
+            int leased = session.update(LEASE, lease.toMillis() * 1000, IdColumns.column(source));
             if (leased > 1) {
                 throw new IllegalStateException(leased + " gap marks share account " + source);
             }
             if (leased == 0) {
                 return Optional.empty();
             }
-            try (ResultSet row =
-                    session.prepare(READ).add(IdColumns.column(source)).query()) {
-                row.next();
-                return Optional.of(new Mark(Params.instant(row, 1), Params.instant(row, 2)));
-            }
+            return session.prepare(READ, IdColumns.column(source))
+                    .first(row -> new Mark(row.instant("confirmed_until"), row.instant("configured_at")));
         });
     }
 
     @Override
     public void release(String source) {
-        transactor.run(
-                "release gap checkpoint",
-                Transactor.Mode.AUTOCOMMIT,
-                session ->
-                        session.prepare(RELEASE).add(IdColumns.column(source)).update());
+        transactor.autocommit("release gap checkpoint", session -> session.update(RELEASE, IdColumns.column(source)));
     }
 
     @Override
     public Set<String> known(String source, Collection<String> eventIds) {
-        return transactor.run(
-                "known events",
-                Transactor.Mode.READ,
-                session -> RelatedMovementQueries.knownKeys(session, KNOWN, source, eventIds));
+        return transactor.read(
+                "known events", session -> AccountKeys.known(session, KNOWN, "event_id", source, eventIds));
     }
 
     @Override
     public void confirm(String source, Instant until) {
-        transactor.run(
-                "confirm gap mark",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(CONFIRM)
-                        .add(until)
-                        .add(IdColumns.column(source))
-                        .update());
+        transactor.update("confirm gap mark", CONFIRM, until, IdColumns.column(source));
     }
 }

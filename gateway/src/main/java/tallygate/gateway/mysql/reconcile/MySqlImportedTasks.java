@@ -1,7 +1,5 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,22 +32,15 @@ public final class MySqlImportedTasks implements ImportedTasks {
                         event.bizId(), event.providerTxnId(), event.facts().paymentId(), event.eventId())
                 .filter(id -> !id.isEmpty())
                 .toList();
-        return transactor.run("imported tasks", Transactor.Mode.READ, session -> {
+        return transactor.read("imported tasks", session -> {
             Params byOrder = session.prepare(BY_ORDER);
             for (int i = 0; i < 3; i++) {
                 byOrder.add(IdColumns.column(ids.get(Math.min(i, ids.size() - 1))));
             }
-            return exists(byOrder.add(IdColumns.column(source)).add(occurredAt))
+            return byOrder.addAll(IdColumns.column(source), occurredAt).exists()
                     || (event.bizId().isEmpty()
-                            && exists(session.prepare(BY_TIME)
-                                    .add(IdColumns.column(source))
-                                    .add(occurredAt)));
+                            && session.prepare(BY_TIME, IdColumns.column(source), occurredAt)
+                                    .exists());
         });
-    }
-
-    private static boolean exists(Params query) throws SQLException {
-        try (ResultSet rows = query.query()) {
-            return rows.next();
-        }
     }
 }

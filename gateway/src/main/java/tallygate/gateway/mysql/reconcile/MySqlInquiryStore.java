@@ -1,24 +1,21 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.task.LeasedRows;
+import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.reconcile.Inquiry;
 import tallygate.gateway.reconcile.InquiryStore;
-import tallygate.gateway.task.TaskId;
 
 /** Stores provider inquiries. Each is leased to one node at a time. */
 public final class MySqlInquiryStore implements InquiryStore {
@@ -32,38 +29,33 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     @Override
     public boolean open(Inquiry inquiry, Duration first, Duration until) {
-        return transactor.run("open inquiry", Transactor.Mode.AUTOCOMMIT, session -> {
-            Params params = session.prepare(InquirySql.OPEN)
-                    .add(IdColumns.column(inquiry.source()))
-                    .add(inquiry.reason().code())
-                    .add(IdColumns.column(inquiry.reference()))
-                    .add(inquiry.endpoint())
-                    .add(IdColumns.column(inquiry.transaction()))
-                    .add(IdColumns.column(inquiry.order()))
-                    .add(inquiry.amountMinor())
-                    .add(inquiry.currency())
-                    .add(inquiry.task().map(TaskId::value).map(OptionalLong::of).orElse(OptionalLong.empty()))
-                    .add(micros(first))
-                    .add(micros(until));
-            return params.update() > 0;
-        });
+        return transactor.autocommit(
+                "open inquiry",
+                session -> session.prepare(
+                                        InquirySql.OPEN,
+                                        IdColumns.column(inquiry.source()),
+                                        inquiry.reason().code(),
+                                        IdColumns.column(inquiry.reference()),
+                                        inquiry.endpoint(),
+                                        IdColumns.column(inquiry.transaction()),
+                                        IdColumns.column(inquiry.order()),
+                                        inquiry.amountMinor(),
+                                        inquiry.currency(),
+                                        inquiry.task(),
+                                        micros(first),
+                                        micros(until))
+                                .update()
+                        > 0);
     }
 
     @Override
     public List<Leased> leaseDue(int limit, Duration lease) {
-        return transactor.run("lease inquiries", Transactor.Mode.TRANSACTION, session -> {
-            List<Leased> due = new ArrayList<>();
-            try (ResultSet rows = session.prepare(InquirySql.DUE).add(limit).query()) {
-                while (rows.next()) {
-                    due.add(new Leased(rows.getLong(1), inquiry(rows), rows.getInt(11) + 1, rows.getBoolean(16)));
-                }
-            }
+        return transactor.transaction("lease inquiries", session -> {
+            List<Leased> due = session.prepare(InquirySql.DUE, limit)
+                    .list(row -> new Leased(
+                            row.getLong("id"), inquiry(row), row.getInt("asked") + 1, row.getBoolean("is_last")));
             for (Leased one : due) {
-                int leased = session.prepare(InquirySql.LEASE)
-                        .add(micros(lease))
-                        .add(one.id())
-                        .add(one.attempts() - 1)
-                        .update();
+                int leased = session.update(InquirySql.LEASE, micros(lease), one.id(), one.attempts() - 1);
                 if (leased != 1) {
                     throw new IllegalStateException(leased + " questions " + one.id() + " changed under their lock");
                 }
@@ -72,49 +64,44 @@ public final class MySqlInquiryStore implements InquiryStore {
         });
     }
 
-    private static Inquiry inquiry(ResultSet row) throws SQLException {
-        long amount = row.getLong(8);
-        OptionalLong minor = row.wasNull() ? OptionalLong.empty() : OptionalLong.of(amount);
-        long task = row.getLong(10);
-        Optional<TaskId> of = row.wasNull() ? Optional.empty() : Optional.of(new TaskId(task));
+    private static Inquiry inquiry(Row row) throws SQLException {
+
         return new Inquiry(
-                DiscrepancyRows.text(row, 2),
-                Inquiry.Reason.of(row.getString(3)),
-                DiscrepancyRows.text(row, 4),
-                row.getString(5),
-                DiscrepancyRows.text(row, 6),
-                DiscrepancyRows.text(row, 7),
-                minor,
-                row.getString(9),
-                of);
+                row.text("source"),
+                Inquiry.Reason.of(row.getString("reason")),
+                row.text("reference"),
+                row.getString("endpoint"),
+                row.text("txn"),
+                row.text("order_no"),
+                row.optionalLong("amount_minor"),
+                row.getString("currency"),
+                row.optionalTaskId("task_id"));
     }
 
     @Override
     public boolean reschedule(Leased leased, Duration delay, String answer, String detail) {
-        return transactor.run(
+        return transactor.autocommit(
                 "reschedule inquiry",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> isOne(session.prepare(InquirySql.RESCHEDULE)
-                        .add(micros(delay))
-                        .add(answer)
-                        .add(TextColumns.truncate(detail, TextColumns.ERROR_MAX))
-                        .add(leased.id())
-                        .add(leased.attempts())
-                        .update()));
+                session -> isOne(session.update(
+                        InquirySql.RESCHEDULE,
+                        micros(delay),
+                        answer,
+                        TextColumns.truncate(detail, TextColumns.ERROR_MAX),
+                        leased.id(),
+                        leased.attempts())));
     }
 
     @Override
     public boolean end(Leased leased, Outcome end, String answer, String detail) {
-        return transactor.run(
+        return transactor.autocommit(
                 "end inquiry",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> isOne(session.prepare(InquirySql.END)
-                        .add(end.code())
-                        .add(answer)
-                        .add(TextColumns.truncate(detail, TextColumns.ERROR_MAX))
-                        .add(leased.id())
-                        .add(leased.attempts())
-                        .update()));
+                session -> isOne(session.update(
+                        InquirySql.END,
+                        end.code(),
+                        answer,
+                        TextColumns.truncate(detail, TextColumns.ERROR_MAX),
+                        leased.id(),
+                        leased.attempts())));
     }
 
     private static boolean isOne(int changed) {
@@ -126,32 +113,22 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     @Override
     public Optional<Scan> scan(Collection<String> eventTypes, Duration settle, Duration oldest, int rowsMax) {
-        return transactor.run("scan tasks", Transactor.Mode.TRANSACTION, session -> {
-            if (session.prepare(InquirySql.LEASE_CURSOR).update() != 1) {
+        return transactor.transaction("scan tasks", session -> {
+            if (session.update(InquirySql.LEASE_CURSOR) != 1) {
                 return Optional.empty();
             }
-            long from = number(session.prepare(InquirySql.READ_CURSOR));
+            long from = session.prepare(InquirySql.READ_CURSOR).number();
             long to;
             int seen;
-            try (ResultSet window = session.prepare(InquirySql.WINDOW)
-                    .add(from)
-                    .add(micros(oldest))
-                    .add(micros(settle))
-                    .add(rowsMax)
-                    .query()) {
+            try (Row window = session.prepare(InquirySql.WINDOW, from, micros(oldest), micros(settle), rowsMax)
+                    .rows()) {
                 window.next();
-                to = window.getLong(1);
-                seen = window.getInt(2);
+                to = window.getLong("last_id");
+                seen = window.getInt("total");
             }
             List<Candidate> found = seen == 0 ? List.of() : candidates(session, eventTypes, from, to);
             return Optional.of(new Scan(new ScanResult(seen, found), to));
         });
-    }
-
-    private static long number(Params query) throws SQLException {
-        try (ResultSet row = query.query()) {
-            return row.next() ? row.getLong(1) : 0;
-        }
     }
 
     private static List<Candidate> candidates(JdbcSession session, Collection<String> types, long from, long to)
@@ -159,88 +136,60 @@ public final class MySqlInquiryStore implements InquiryStore {
         List<String> all = new ArrayList<>(types);
         // An IN list cannot be empty. The caller filters out types that it did not request.
         all.add("");
-        int size = MultiRowSql.roundUp(all.size());
-        Params params =
-                session.prepare(InquirySql.CANDIDATES.exactly(size)).add(from).add(to);
-        for (int i = 0; i < size; i++) {
-            params.add(all.get(Math.min(i, all.size() - 1)));
-        }
         List<Candidate> found = new ArrayList<>();
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                found.add(candidate(rows));
-            }
-        }
+        Batches.forEach(session, InquirySql.CANDIDATES, all, row -> found.add(candidate(row)), from, to);
         return found;
     }
 
-    private static Candidate candidate(ResultSet row) throws SQLException {
-        byte[] overlong = row.getBytes(11);
-        long amount = row.getLong(8);
-        OptionalLong minor = row.wasNull() ? OptionalLong.empty() : OptionalLong.of(amount);
+    private static Candidate candidate(Row row) throws SQLException {
+
         return new Candidate(
-                new TaskId(row.getLong(1)),
-                LeasedRows.key(row, 2, "source", overlong),
-                row.getString(3),
-                LeasedRows.key(row, row.findColumn("event_id"), "event_id", overlong),
-                row.getString(4),
-                row.getString(5),
-                LeasedRows.key(row, 6, "biz_id", overlong),
-                LeasedRows.key(row, 7, "provider_txn_id", overlong),
-                minor,
-                row.getString(9),
-                row.getBoolean(10));
+                row.taskId("id"),
+                LongIds.text(row, "source"),
+                row.getString("endpoint"),
+                LongIds.text(row, "event_id"),
+                row.getString("event_type"),
+                row.getString("biz_type"),
+                LongIds.text(row, "biz_id"),
+                LongIds.text(row, "provider_txn_id"),
+                row.optionalLong("amount_minor"),
+                row.getString("currency"),
+                row.getBoolean("is_held"));
     }
 
     @Override
     public void advanceCursor(Scan walk) {
-        transactor.run(
-                "advance task cursor",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(InquirySql.ADVANCE_CURSOR)
-                        .add(walk.to())
-                        .update());
+        transactor.update("advance task cursor", InquirySql.ADVANCE_CURSOR, walk.to());
     }
 
     @Override
     public Set<String> known(String source, Collection<String> references) {
-        return transactor.run(
+        return transactor.read(
                 "known inquiries",
-                Transactor.Mode.READ,
-                session -> RelatedMovementQueries.knownKeys(session, InquirySql.KNOWN, source, references));
+                session -> AccountKeys.known(session, InquirySql.KNOWN, "reference", source, references));
     }
 
     @Override
     public long countOpen() {
-        return transactor.run(
-                "count inquiries", Transactor.Mode.READ, session -> number(session.prepare(InquirySql.COUNT_OPEN)));
+        return transactor.read(
+                "count inquiries",
+                session -> session.prepare(InquirySql.COUNT_OPEN).number());
     }
 
     @Override
     public List<View> list(Optional<String> source, boolean isOpenOnly, long beforeId, int limit) {
         byte[] of = source.map(IdColumns::column).orElse(new byte[0]);
-        return transactor.run("list inquiries", Transactor.Mode.READ, session -> {
-            List<View> found = new ArrayList<>();
-            try (ResultSet rows = session.prepare(InquirySql.LIST)
-                    .add(beforeId)
-                    .add(of)
-                    .add(of)
-                    .add(isOpenOnly ? 1 : 0)
-                    .add(limit)
-                    .query()) {
-                while (rows.next()) {
-                    found.add(new View(
-                            rows.getLong(1),
-                            inquiry(rows),
-                            rows.getInt(11),
-                            Params.instant(rows, 12),
-                            STATES[rows.getInt(13)],
-                            rows.getString(14),
-                            rows.getString(15)));
-                }
-            }
-            return found;
-        });
+        return transactor.read(
+                "list inquiries",
+                session -> session.prepare(InquirySql.LIST, beforeId, of, of, isOpenOnly, limit)
+                        .list(row -> new View(
+                                row.getLong("id"),
+                                inquiry(row),
+                                row.getInt("asked"),
+                                row.instant("next_ask_time"),
+                                STATES[row.getInt("status")],
+                                row.getString("answer"),
+                                row.getString("detail"))));
     }
 
     private static long micros(Duration duration) {

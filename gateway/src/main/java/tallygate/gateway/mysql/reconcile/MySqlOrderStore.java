@@ -1,21 +1,15 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BinaryOperator;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.OrderStore;
@@ -68,54 +62,40 @@ public final class MySqlOrderStore implements OrderStore {
 
     @Override
     public void save(String order, ShopOrder reported) {
-        transactor.run(
+        transactor.update(
                 "save order",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(SAVE)
-                        .add(IdColumns.column(order))
-                        .add(reported.state().code())
-                        .addOrNull(reported.closedAt().map(Params::text).orElse(null))
-                        .add(reported.due()
-                                .map(due -> OptionalLong.of(due.amountMinor()))
-                                .orElse(OptionalLong.empty()))
-                        .add(reported.due().map(ShopOrder.Due::currency).orElse(""))
-                        .addOrNull(reported.due()
-                                .flatMap(ShopOrder.Due::until)
-                                .map(Params::text)
-                                .orElse(null))
-                        .update());
+                SAVE,
+                IdColumns.column(order),
+                reported.state().code(),
+                reported.closedAt(),
+                reported.due().map(ShopOrder.Due::amountMinor),
+                reported.due().map(ShopOrder.Due::currency).orElse(""),
+                reported.due().flatMap(ShopOrder.Due::until));
     }
 
     @Override
     public Map<String, ShopOrder> find(Collection<String> orders) {
-        return transactor.run("find orders", Transactor.Mode.READ, session -> {
+        return transactor.read("find orders", session -> {
             Map<String, ShopOrder> found = new HashMap<>();
-            for (List<byte[]> part : RelatedMovementQueries.parts(orders)) {
-                Params params = session.prepare(FIND.exactly(part.size()));
-                for (byte[] order : part) {
-                    params.add(order);
-                }
-                try (ResultSet rows = params.query()) {
-                    while (rows.next()) {
-                        found.put(
-                                DiscrepancyRows.text(rows, 1),
-                                new ShopOrder(ShopOrder.State.values()[rows.getInt(2)], instant(rows, 3), due(rows)));
-                    }
-                }
-            }
+            Batches.forEach(
+                    session,
+                    FIND,
+                    IdColumns.columns(orders),
+                    row -> found.put(
+                            row.text("order_no"),
+                            new ShopOrder(
+                                    ShopOrder.State.values()[row.getInt("status")],
+                                    row.optionalInstant("closed_at"),
+                                    due(row))));
             return found;
         });
     }
 
-    private static Optional<ShopOrder.Due> due(ResultSet row) throws SQLException {
-        long amount = row.getLong(4);
+    private static Optional<ShopOrder.Due> due(Row row) throws SQLException {
+        long amount = row.getLong("amount_minor");
         return amount < 1
                 ? Optional.empty()
-                : Optional.of(new ShopOrder.Due(amount, row.getString(5), instant(row, 6)));
-    }
-
-    private static Optional<Instant> instant(ResultSet row, int column) throws SQLException {
-        return Optional.ofNullable(row.getObject(column, LocalDateTime.class)).map(at -> at.toInstant(ZoneOffset.UTC));
+                : Optional.of(new ShopOrder.Due(amount, row.getString("currency"), row.optionalInstant("pay_until")));
     }
 
     @Override

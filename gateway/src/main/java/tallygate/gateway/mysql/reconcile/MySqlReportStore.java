@@ -15,9 +15,11 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
@@ -28,10 +30,10 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Queries statement totals, payouts and discrepancies by period. */
 public final class MySqlReportStore implements ReportStore {
-    private static final String STALE_FILES = """
+    private static final String STALE_FILES = Codes.expand("""
         SELECT id FROM statement_file
-         WHERE source = ? AND bill_day BETWEEN ? AND ? AND status = 1 AND is_summed = 0 AND format NOT LIKE '%-fund'
-        """;
+         WHERE source = ? AND bill_day BETWEEN ? AND ? AND status = {file.imported} AND is_summed = 0 AND format NOT LIKE '%-fund'
+        """);
 
     private static final String GROUPS = FileTotals.COLUMNS + " WHERE source = ? AND bill_day BETWEEN ? AND ?";
     private static final MultiRowSql OF_PAYOUTS =
@@ -83,23 +85,18 @@ public final class MySqlReportStore implements ReportStore {
     }
 
     static Params bind(Params params, String source, Period period) throws SQLException {
-        return params.add(IdColumns.column(source))
-                .add(period.first().toString())
-                .add(period.last().toString());
+        return params.addAll(IdColumns.column(source), period.first(), period.last());
     }
 
-    private <T> List<T> list(String what, String sql, String source, Period period, DayCounts.RowMapper<T> mapper) {
-        return transactor.run(
-                what,
-                Transactor.Mode.READ,
-                session -> DayCounts.list(bind(session.prepare(sql), source, period), mapper));
+    private <T> List<T> list(String what, String sql, String source, Period period, Row.Mapper<T> mapper) {
+        return transactor.read(
+                what, session -> bind(session.prepare(sql), source, period).list(mapper));
     }
 
-    private <T> List<T> byPayouts(
-            MultiRowSql sql, String source, Collection<String> payouts, DayCounts.RowMapper<T> mapper) {
-        return transactor.run("payouts", Transactor.Mode.READ, session -> {
+    private <T> List<T> byPayouts(MultiRowSql sql, String source, Collection<String> payouts, Row.Mapper<T> mapper) {
+        return transactor.read("payouts", session -> {
             List<T> found = new ArrayList<>();
-            RelatedMovementQueries.forEachRow(session, sql, source, payouts, row -> found.add(mapper.map(row)));
+            AccountKeys.forEach(session, sql, source, payouts, row -> found.add(mapper.map(row)));
             return found;
         });
     }
@@ -107,7 +104,7 @@ public final class MySqlReportStore implements ReportStore {
     @Override
     public void refreshGroups(String source, Period period) {
         for (long file : list("changed statements", STALE_FILES, source, period, row -> row.getLong("id"))) {
-            transactor.run("sum statement", Transactor.Mode.TRANSACTION, session -> {
+            transactor.transaction("sum statement", session -> {
                 FileTotals.refresh(session, file);
                 return file;
             });
@@ -132,22 +129,17 @@ public final class MySqlReportStore implements ReportStore {
                 source,
                 payouts,
                 row -> new PayoutFacts(
-                        DiscrepancyRows.text(row, "payout"),
+                        row.text("payout"),
                         row.getString("currency"),
-                        DiscrepancyRows.optional(row, "bank_minor"),
-                        DiscrepancyRows.optional(row, "opening_minor"),
-                        DiscrepancyRows.optional(row, "closing_minor")));
+                        row.optionalLong("bank_minor"),
+                        row.optionalLong("opening_minor"),
+                        row.optionalLong("closing_minor")));
     }
 
     @Override
     public void enterBankAmount(String source, String payout, String currency, long minor, Actor actor) {
-        transactor.run("enter payout amount", Transactor.Mode.TRANSACTION, session -> {
-            session.prepare(ENTER)
-                    .add(IdColumns.column(source))
-                    .add(IdColumns.column(payout))
-                    .add(currency)
-                    .add(minor)
-                    .update();
+        transactor.transaction("enter payout amount", session -> {
+            session.update(ENTER, IdColumns.column(source), IdColumns.column(payout), currency, minor);
             AuditSql.write(
                     session,
                     actor,
@@ -161,10 +153,8 @@ public final class MySqlReportStore implements ReportStore {
     public void assignToWithdrawals(String source, Period period, int reachDays) {
         Period reach = period.widened(reachDays, reachDays);
         refreshGroups(source, reach);
-        transactor.run(
-                "assign rows to withdrawals",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> new Withdrawals(session, source).assign(period, reach));
+        transactor.autocommit(
+                "assign rows to withdrawals", session -> new Withdrawals(session, source).assign(period, reach));
     }
 
     @Override
@@ -188,17 +178,15 @@ public final class MySqlReportStore implements ReportStore {
 
     @Override
     public void dateDiscrepancies(String source, Function<Instant, LocalDate> dayOf) {
-        transactor.run("date discrepancies", Transactor.Mode.AUTOCOMMIT, session -> {
-            List<Map.Entry<Long, String>> undated = DayCounts.list(
-                    session.prepare(UNDATED).add(IdColumns.column(source)),
-                    row -> Map.entry(
+        transactor.autocommit("date discrepancies", session -> {
+            List<Map.Entry<Long, String>> undated = session.prepare(UNDATED, IdColumns.column(source))
+                    .list(row -> Map.entry(
                             row.getLong("id"),
                             Objects.requireNonNullElse(
                                     row.getString("named_day"),
-                                    dayOf.apply(Params.instant(row, row.findColumn("occurred_at")))
-                                            .toString())));
+                                    dayOf.apply(row.instant("occurred_at")).toString())));
             for (var one : undated) {
-                session.prepare(SET_DAY).add(one.getValue()).add(one.getKey()).update();
+                session.update(SET_DAY, one.getValue(), one.getKey());
             }
             return undated.size();
         });
@@ -211,24 +199,18 @@ public final class MySqlReportStore implements ReportStore {
                         OPEN_BY_DAY,
                         source,
                         period,
-                        row -> Map.entry(LocalDate.parse(row.getString("bill_day")), row.getLong("open_count")))
+                        row -> Map.entry(row.date("bill_day"), row.getLong("open_count")))
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     @Override
     public List<DiscrepancyRow> approvedDeliveries() {
-        return transactor.run(
-                "approved deliveries",
-                Transactor.Mode.READ,
-                session -> DiscrepancyRows.read(session.prepare(APPROVED)));
+        return transactor.list("approved deliveries", DiscrepancyRows::row, APPROVED);
     }
 
     @Override
     public void withdrawApproval(long discrepancy) {
-        transactor.run(
-                "withdraw approval",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(WITHDRAW).add(discrepancy).update());
+        transactor.update("withdraw approval", WITHDRAW, discrepancy);
     }
 }

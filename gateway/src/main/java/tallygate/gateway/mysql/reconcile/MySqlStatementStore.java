@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -54,26 +53,24 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public StoredFile beginImport(NewFile file) {
-        return transactor.run("begin statement", Transactor.Mode.TRANSACTION, session -> {
-            session.prepare(StatementSql.BEGIN)
-                    .add(IdColumns.column(file.source()))
-                    .add(file.format())
-                    .add(file.day().toString())
-                    .add(TextColumns.truncate(file.name(), 255))
-                    .add(file.sha256())
-                    .add(TextColumns.truncate(file.importedBy(), 128))
-                    .update();
-            return StatementRows.files(session.prepare(StatementSql.FILE)
-                            .add(IdColumns.column(file.source()))
-                            .add(file.sha256())
-                            .add(file.day().toString()))
+        return transactor.transaction("begin statement", session -> {
+            session.update(
+                    StatementSql.BEGIN,
+                    IdColumns.column(file.source()),
+                    file.format(),
+                    file.day(),
+                    TextColumns.truncate(file.name(), 255),
+                    file.sha256(),
+                    TextColumns.truncate(file.importedBy(), 128));
+            return session.prepare(StatementSql.FILE, IdColumns.column(file.source()), file.sha256(), file.day())
+                    .list(StatementRows::file)
                     .getFirst();
         });
     }
 
     @Override
     public void add(StoredFile file, String source, List<StatementRow> rows, Predicate<StatementRow> belongsToDay) {
-        transactor.run("add statement rows", Transactor.Mode.TRANSACTION, session -> {
+        transactor.transaction("add statement rows", session -> {
             long done = linesDone(session, file.id());
             List<StatementRow> ahead =
                     rows.stream().filter(row -> row.line() > done).toList();
@@ -81,15 +78,11 @@ public final class MySqlStatementStore implements StatementStore {
                 return false;
             }
             int fresh = file.isFund()
-                    ? insertFundRows(session, file, source, ahead)
+                    ? Batches.update(
+                            session, FundSql.ADD, ahead, (to, row) -> MySqlFundStore.bind(to, file, source, row))
                     : new StatementRowWriter(session, source, file).write(ahead, belongsToDay);
-            int changed = session.prepare(StatementSql.ADDED)
-                    .add(ahead.getLast().line())
-                    .add(fresh)
-                    .add(ahead.size() - fresh)
-                    .add(file.id())
-                    .add(done)
-                    .update();
+            int changed = session.update(
+                    StatementSql.ADDED, ahead.getLast().line(), fresh, ahead.size() - fresh, file.id(), done);
             if (changed != 1) {
                 throw new IllegalStateException(
                         changed + " rows of statement file " + file.id() + " changed under its lock, rolled back");
@@ -98,41 +91,24 @@ public final class MySqlStatementStore implements StatementStore {
         });
     }
 
-    private static int insertFundRows(JdbcSession session, StoredFile file, String source, List<StatementRow> rows)
-            throws SQLException {
-        int inserted = 0;
-        for (int from = 0; from < rows.size(); ) {
-            int size = MultiRowSql.roundDown(rows.size() - from);
-            Params params = session.prepare(FundSql.ADD.exactly(size));
-            for (StatementRow row : rows.subList(from, from + size)) {
-                MySqlFundStore.bind(params, file, source, row);
-            }
-            inserted += params.update();
-            from += size;
-        }
-        return inserted;
-    }
-
     @Override
     public void discard(StoredFile file) {
-        transactor.run("discard statement", Transactor.Mode.AUTOCOMMIT, session -> {
-            session.prepare(StatementSql.RESET_FILE).add(file.id()).update();
-            session.prepare(StatementSql.DELETE_TOTALS).add(file.id()).update();
+        transactor.autocommit("discard statement", session -> {
+            session.update(StatementSql.RESET_FILE, file.id());
+            session.update(StatementSql.DELETE_TOTALS, file.id());
             int deleted;
             do {
-                deleted = session.prepare(file.isFund() ? StatementSql.DELETE_FUND_ROWS : StatementSql.DELETE_ROWS)
-                        .add(file.id())
-                        .update();
+                deleted = session.update(
+                        file.isFund() ? StatementSql.DELETE_FUND_ROWS : StatementSql.DELETE_ROWS, file.id());
             } while (deleted > 0);
-            return session.prepare(StatementSql.MARK_REPLACED).add(file.id()).update();
+            return session.update(StatementSql.MARK_REPLACED, file.id());
         });
     }
 
     @Override
     public List<DayTotals.RowTotal> rowTotals(long file) {
-        return transactor.run(
+        return transactor.transaction(
                 "count statement rows",
-                Transactor.Mode.TRANSACTION,
                 session -> DayTotals.RowTotal.merged(FileTotals.of(session, file).stream()
                         .map(RowGroup::total)
                         .toList()));
@@ -159,24 +135,17 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     private static long linesDone(JdbcSession session, long file) throws SQLException {
-        try (ResultSet rows = session.prepare(StatementSql.LOCK_FILE).add(file).query()) {
-            if (!rows.next()) {
-                throw new IllegalStateException("statement file " + file + " is gone");
-            }
-            return rows.getLong(1);
-        }
+        return session.prepare(StatementSql.LOCK_FILE, file)
+                .first(row -> row.getLong("lines_done"))
+                .orElseThrow(() -> new IllegalStateException("statement file " + file + " is gone"));
     }
 
     @Override
     public void finishImport(Map<Long, Boolean> coversDayByFile) {
-        transactor.run("end statement", Transactor.Mode.TRANSACTION, session -> {
+        transactor.transaction("end statement", session -> {
             for (var file : new TreeMap<>(coversDayByFile).entrySet()) {
                 int covers = file.getValue() ? 1 : 0;
-                session.prepare(StatementSql.END)
-                        .add(covers)
-                        .add(file.getKey())
-                        .add(covers)
-                        .update();
+                session.update(StatementSql.END, covers, file.getKey(), covers);
             }
             return coversDayByFile.size();
         });
@@ -184,22 +153,22 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public List<StoredFile> files(String source, Period period) {
-        return transactor.run(
+        return transactor.list(
                 "statement files",
-                Transactor.Mode.READ,
-                session -> StatementRows.files(session.prepare(StatementSql.FILES)
-                        .add(IdColumns.column(source))
-                        .add(period.first().toString())
-                        .add(period.last().toString())));
+                StatementRows::file,
+                StatementSql.FILES,
+                IdColumns.column(source),
+                period.first(),
+                period.last());
     }
 
     @Override
     public List<StoredStatementRow> rowsNaming(String source, Collection<String> ids) {
-        return transactor.run("statement rows by id", Transactor.Mode.READ, session -> {
+        return transactor.read("statement rows by id", session -> {
             Set<StoredStatementRow> found = new TreeSet<>(Comparator.comparingLong(StoredStatementRow::file)
                     .thenComparingLong(stored -> stored.row().line()));
             for (MultiRowSql query : StatementSql.ROWS_NAMING) {
-                AccountKeys.forEach(session, query, source, ids, row -> found.add(StatementRows.stored(row.results())));
+                AccountKeys.forEach(session, query, source, ids, row -> found.add(StatementRows.stored(row)));
             }
             return List.copyOf(found);
         });
@@ -207,27 +176,25 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public void markChargeback(StoredStatementRow row) {
-        transactor.run(
+        transactor.update(
                 "mark chargeback",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(StatementSql.MARK_CHARGEBACK)
-                        .add(row.file())
-                        .add(row.row().line())
-                        .update());
+                StatementSql.MARK_CHARGEBACK,
+                row.file(),
+                row.row().line());
     }
 
     @Override
     public List<StoredStatementRow> rows(String source, LocalDate day, long afterFile, long afterLine, int limit) {
-        return transactor.run(
+        return transactor.list(
                 "statement rows",
-                Transactor.Mode.READ,
-                session -> StatementRows.read(session.prepare(StatementSql.ROWS)
-                        .add(IdColumns.column(source))
-                        .add(day.toString())
-                        .add(afterFile)
-                        .add(afterFile)
-                        .add(afterLine)
-                        .add(limit)));
+                StatementRows::stored,
+                StatementSql.ROWS,
+                IdColumns.column(source),
+                day,
+                afterFile,
+                afterFile,
+                afterLine,
+                limit);
     }
 
     @Override
@@ -246,10 +213,7 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows) {
-        return transactor.run(
-                "related statement rows",
-                Transactor.Mode.READ,
-                session -> RelatedMovementQueries.of(session, source, rows));
+        return transactor.read("related statement rows", session -> RelatedMovementQueries.of(session, source, rows));
     }
 
     @Override
@@ -257,17 +221,15 @@ public final class MySqlStatementStore implements StatementStore {
         if (results.isEmpty()) {
             return;
         }
-        transactor.run("save match results", Transactor.Mode.TRANSACTION, session -> {
+        transactor.transaction("save match results", session -> {
             for (List<RowResult> ofFile : results.stream()
                     .collect(Collectors.groupingBy(RowResult::file))
                     .values()) {
-                session.prepare(StatementSql.OUTDATE_TOTALS)
-                        .add(ofFile.getFirst().file())
-                        .update();
-                for (List<RowResult> batch : RelatedMovementQueries.padded(ofFile)) {
+                session.update(StatementSql.OUTDATE_TOTALS, ofFile.getFirst().file());
+                for (List<RowResult> batch : Batches.parts(ofFile)) {
                     Params params = session.prepare(StatementSql.SAVE_RESULTS.exactly(batch.size()));
                     for (RowResult row : batch) {
-                        params.add(row.line()).add(row.result());
+                        params.addAll(row.line(), row.result());
                     }
                     for (RowResult row : batch) {
                         params.addAll(row.line(), row.task());
@@ -279,9 +241,10 @@ public final class MySqlStatementStore implements StatementStore {
                         params.addAll(
                                 row.line(), row.booked().map(Money::currency).orElse(""));
                     }
-                    params.add(batch.getFirst().file())
-                            .add(batch.getFirst().line())
-                            .add(batch.getLast().line())
+                    params.addAll(
+                                    batch.getFirst().file(),
+                                    batch.getFirst().line(),
+                                    batch.getLast().line())
                             .update();
                 }
             }
@@ -308,16 +271,11 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public Set<LocalDate> removeMatchedFromPool(String source) {
-        return transactor.run("unpool tasks", Transactor.Mode.AUTOCOMMIT, session -> {
+        return transactor.autocommit("unpool tasks", session -> {
             Set<LocalDate> days = new TreeSet<>();
-            try (ResultSet rows = session.prepare(StatementSql.POOL_DAYS_MATCHED)
-                    .add(IdColumns.column(source))
-                    .query()) {
-                while (rows.next()) {
-                    days.add(LocalDate.parse(rows.getString("bill_day")));
-                }
-            }
-            session.prepare(StatementSql.UNPOOL).add(IdColumns.column(source)).update();
+            session.prepare(StatementSql.POOL_DAYS_MATCHED, IdColumns.column(source))
+                    .forEach(row -> days.add(row.date("bill_day")));
+            session.update(StatementSql.UNPOOL, IdColumns.column(source));
             return days;
         });
     }
@@ -387,43 +345,36 @@ public final class MySqlStatementStore implements StatementStore {
         files(source, date).stream()
                 .filter(file -> !file.isFund())
                 .forEach(file -> files.put(file, file.isImported() ? rowTotals(file.id()) : List.of()));
-        return transactor.run(
-                "count a day", Transactor.Mode.READ, session -> DayCounts.of(session, source, day, files));
+        return transactor.read("count a day", session -> DayCounts.of(session, source, day, files));
     }
 
     @Override
     public void saveCertificate(CompletenessCertificate certificate) {
-        transactor.run(
+        transactor.update(
                 "save certificate",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(CertificateSql.SAVE)
-                        .add(certificate.endpoint())
-                        .add(IdColumns.column(certificate.source()))
-                        .add(certificate.day().toString())
-                        .add(certificate.isComplete() ? 1 : 0)
-                        .add(certificate.json())
-                        .add(HexFormat.of().parseHex(certificate.digest()))
-                        .update());
+                CertificateSql.SAVE,
+                certificate.endpoint(),
+                IdColumns.column(certificate.source()),
+                certificate.day(),
+                certificate.isComplete(),
+                certificate.json(),
+                HexFormat.of().parseHex(certificate.digest()));
     }
 
     @Override
     public List<StoredCertificate> certificates(LocalDate day) {
-        return transactor.run(
-                "certificates",
-                Transactor.Mode.READ,
-                session -> DayCounts.list(
-                        session.prepare(CertificateSql.LAST).add(day.toString()), MySqlStatementStore::certificate));
+        return transactor.list("certificates", MySqlStatementStore::certificate, CertificateSql.LAST, day);
     }
 
-    static StoredCertificate certificate(ResultSet row) throws SQLException {
+    static StoredCertificate certificate(Row row) throws SQLException {
         return new StoredCertificate(
                 row.getString("endpoint"),
-                DiscrepancyRows.text(row, "source"),
-                LocalDate.parse(row.getString("bill_day")),
+                row.text("source"),
+                row.date("bill_day"),
                 row.getBoolean("is_complete"),
                 row.getString("body"),
                 row.getString("digest_hex"),
-                Params.instant(row, row.findColumn("made_at")),
-                Params.instant(row, row.findColumn("confirmed_at")));
+                row.instant("made_at"),
+                row.instant("confirmed_at"));
     }
 }

@@ -1,11 +1,9 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,10 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.RefundState;
@@ -29,7 +25,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /** Loads what the account's other statement rows say about a batch of rows. */
-public final class RelatedMovementQueries {
+final class RelatedMovementQueries {
     private record Payment(String transaction, String original, Instant time, long amount, String currency) {
         /** Partial captures share the id of their authorisation. */
         String id() {
@@ -73,48 +69,51 @@ public final class RelatedMovementQueries {
                 orders.add(row.ids().order());
             }
         }
-        forEachRow(
+        AccountKeys.forEach(
                 session,
                 StatementSql.SAME_MOVEMENT,
                 source,
                 ids,
                 row -> amountsByMovement
-                        .computeIfAbsent(row.getInt(2) + ":" + DiscrepancyRows.text(row, 1), _ -> new ArrayList<>())
+                        .computeIfAbsent(row.getInt("kind") + ":" + row.text("txn"), _ -> new ArrayList<>())
                         .add(new Listing(
-                                row.getLong(3),
-                                DiscrepancyRows.text(row, "refund_no"),
+                                row.getLong("gross_minor"),
+                                row.text("refund_no"),
                                 row.getLong("file_id"),
                                 row.getLong("line"))));
-        forEachRow(session, StatementSql.PAYMENTS, source, orders, row -> {
+        AccountKeys.forEach(session, StatementSql.PAYMENTS, source, orders, row -> {
             Payment payment = new Payment(
-                    DiscrepancyRows.text(row, 2),
-                    DiscrepancyRows.text(row, 3),
-                    Params.instant(row, 4),
-                    row.getLong(5),
-                    row.getString(6));
+                    row.text("txn"),
+                    row.text("original"),
+                    row.instant("occurred_at"),
+                    row.getLong("gross_minor"),
+                    row.getString("currency"));
             paymentsByOrder
-                    .computeIfAbsent(DiscrepancyRows.text(row, 1), _ -> new ArrayList<>())
+                    .computeIfAbsent(row.text("order_no"), _ -> new ArrayList<>())
                     .add(payment);
             Collections.addAll(ids, payment.transaction(), payment.original());
         });
-        forEachRow(session, StatementSql.BY_ORIGINAL, source, ids, this::addDependent);
+        AccountKeys.forEach(session, StatementSql.BY_ORIGINAL, source, ids, this::addDependent);
         Set<String> otherRefunds = dependents.values().stream()
                 .flatMap(List::stream)
                 .filter(row -> row.kind() == RowKind.REFUND && !ids.contains(row.transaction()))
                 .map(Dependent::transaction)
                 .collect(Collectors.toSet());
-        forEachRow(session, StatementSql.BY_ORIGINAL, source, otherRefunds, this::addDependent);
+        AccountKeys.forEach(session, StatementSql.BY_ORIGINAL, source, otherRefunds, this::addDependent);
         paymentsByOrder
                 .values()
                 .forEach(payments -> payments.removeIf(
                         payment -> isReversed(payment.transaction(), payment.original(), payment.amount())));
     }
 
-    private void addDependent(ResultSet row) throws SQLException {
+    private void addDependent(Row row) throws SQLException {
         dependents
-                .computeIfAbsent(DiscrepancyRows.text(row, 1), _ -> new ArrayList<>())
+                .computeIfAbsent(row.text("original"), _ -> new ArrayList<>())
                 .add(new Dependent(
-                        RowKind.of(row.getInt(2)), row.getLong(3), DiscrepancyRows.text(row, 4), row.getString(5)));
+                        RowKind.of(row.getInt("kind")),
+                        row.getLong("gross_minor"),
+                        row.text("txn"),
+                        row.getString("word")));
     }
 
     private RelatedMovements related(StoredStatementRow stored) {
@@ -199,63 +198,5 @@ public final class RelatedMovementQueries {
         return dependents.containsKey(original)
                 ? dependents(original, kind).mapToLong(Dependent::amount).sum()
                 : 0;
-    }
-
-    interface RowHandler {
-        void handle(ResultSet row) throws SQLException;
-    }
-
-    /** Runs a query that binds the account and a list of keys. The empty key is left out, because most rows have it. */
-    static void forEachRow(
-            JdbcSession session, MultiRowSql query, String source, Collection<String> keys, RowHandler handler)
-            throws SQLException {
-        for (List<byte[]> batch :
-                parts(keys.stream().filter(key -> !key.isEmpty()).toList())) {
-            Params params = session.prepare(query.exactly(batch.size())).add(IdColumns.column(source));
-            for (byte[] key : batch) {
-                params.add(key);
-            }
-            try (ResultSet rows = params.query()) {
-                while (rows.next()) {
-                    handler.handle(rows);
-                }
-            }
-        }
-    }
-
-    /** Returns those keys of the account that the query finds, in full even if they are stored as digests. */
-    static Set<String> knownKeys(JdbcSession session, MultiRowSql query, String source, Collection<String> keys)
-            throws SQLException {
-        Map<String, String> byColumn = new HashMap<>();
-        keys.forEach(key -> byColumn.put(IdColumns.text(key), key));
-        Set<String> known = new HashSet<>();
-        for (List<byte[]> part : parts(keys)) {
-            Params params = session.prepare(query.exactly(part.size())).add(IdColumns.column(source));
-            for (byte[] key : part) {
-                params.add(key);
-            }
-            try (ResultSet rows = params.query()) {
-                while (rows.next()) {
-                    String column = DiscrepancyRows.text(rows, 1);
-                    known.add(byColumn.getOrDefault(column, column));
-                }
-            }
-        }
-        return known;
-    }
-
-    public static List<List<byte[]>> parts(Collection<String> keys) {
-        return padded(keys.stream().map(IdColumns::column).toList());
-    }
-
-    /** Splits into batches of the sizes that {@link MultiRowSql} has, by repeating the last element. */
-    static <T> List<List<T>> padded(List<T> values) {
-        List<List<T>> batches = new ArrayList<>();
-        for (int from = 0; from < values.size(); from += MultiRowSql.MAX) {
-            List<T> batch = new ArrayList<>(values.subList(from, Math.min(values.size(), from + MultiRowSql.MAX)));
-            batch.addAll(Collections.nCopies(MultiRowSql.roundUp(batch.size()) - batch.size(), batch.getLast()));
-            batches.add(batch);
-        }
-        return batches;
     }
 }

@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,10 +16,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.BadStatementException;
@@ -116,33 +116,28 @@ final class StatementRowWriter {
             }
         }
         for (var ofFile : removed.entrySet()) {
-            session.prepare(StatementSql.OUTDATE_TOTALS).add(ofFile.getKey()).update();
-            for (List<Long> lines : RelatedMovementQueries.padded(ofFile.getValue())) {
-                Params params = session.prepare(DELETE.exactly(lines.size())).add(ofFile.getKey());
-                for (long line : lines) {
-                    params.add(line);
-                }
-                params.update();
-            }
+            session.update(StatementSql.OUTDATE_TOTALS, ofFile.getKey());
+            Batches.updateAll(session, DELETE, ofFile.getValue(), ofFile.getKey());
         }
+        int inserted = Batches.update(
+                session,
+                StatementSql.ADD,
+                added,
+                (to, known) -> StatementRows.bind(to, source, known.stored(), known.key()));
         // Rows that were only completed keep their own file.
-        return insert()
+        return inserted
                 - (int) added.stream()
                         .filter(known -> known.stored().file() != file.id())
                         .count();
     }
 
     private void load(List<StatementRow> rows) throws SQLException {
-        try (ResultSet files = session.prepare(SAME_UPLOAD).add(file.id()).query()) {
-            while (files.next()) {
-                sameUpload.add(files.getLong("id"));
-            }
-        }
+        session.prepare(SAME_UPLOAD, file.id()).forEach(files -> sameUpload.add(files.getLong("id")));
         Map<ByteBuffer, Known> found = new HashMap<>();
-        RelatedMovementQueries.RowHandler collect = row -> found.put(
+        Row.Handler collect = row -> found.put(
                 ByteBuffer.wrap(row.getBytes("row_key")),
                 new Known(StatementRows.stored(row), row.getBytes("row_key")));
-        RelatedMovementQueries.forEachRow(
+        AccountKeys.forEach(
                 session,
                 BY_TRANSACTION,
                 source,
@@ -152,17 +147,7 @@ final class StatementRowWriter {
                 .filter(row -> !row.details().movement().isEmpty())
                 .map(StatementRows::key)
                 .toList();
-        for (List<byte[]> batch : RelatedMovementQueries.padded(keys)) {
-            Params params = session.prepare(BY_KEY.exactly(batch.size())).add(IdColumns.column(source));
-            for (byte[] key : batch) {
-                params.add(key);
-            }
-            try (ResultSet stored = params.query()) {
-                while (stored.next()) {
-                    collect.handle(stored);
-                }
-            }
-        }
+        Batches.forEach(session, BY_KEY, keys, collect, IdColumns.column(source));
         found.values().forEach(this::index);
     }
 
@@ -235,19 +220,5 @@ final class StatementRowWriter {
         removed.computeIfAbsent(before.stored().file(), _ -> new ArrayList<>())
                 .add(before.stored().row().line());
         add(new Known(after, before.key()));
-    }
-
-    private int insert() throws SQLException {
-        int inserted = 0;
-        for (int from = 0; from < added.size(); ) {
-            int size = MultiRowSql.roundDown(added.size() - from);
-            Params params = session.prepare(StatementSql.ADD.exactly(size));
-            for (Known known : added.subList(from, from + size)) {
-                StatementRows.bind(params, source, known.stored(), known.key());
-            }
-            inserted += params.update();
-            from += size;
-        }
-        return inserted;
     }
 }

@@ -4,14 +4,12 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.StoredStatementRow;
@@ -20,7 +18,6 @@ import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
-import tallygate.gateway.task.TaskId;
 
 /** Binds and maps statement rows. */
 final class StatementRows {
@@ -29,33 +26,35 @@ final class StatementRows {
     static void bind(Params to, String source, StoredStatementRow stored, byte[] key) throws SQLException {
         StatementRow row = stored.row();
         RowIds ids = row.ids();
-        to.add(stored.file())
-                .add(row.line())
-                .add(IdColumns.column(source))
-                .add(stored.day().toString())
-                .add(key)
-                .add(row.kind().code())
-                .add(IdColumns.column(ids.transaction()))
-                .add(IdColumns.column(ids.original()))
-                .add(IdColumns.column(ids.order()))
-                .add(IdColumns.column(ids.refund()))
+        to.addAll(
+                        stored.file(),
+                        row.line(),
+                        IdColumns.column(source),
+                        stored.day(),
+                        key,
+                        row.kind().code(),
+                        IdColumns.column(ids.transaction()),
+                        IdColumns.column(ids.original()),
+                        IdColumns.column(ids.order()),
+                        IdColumns.column(ids.refund()))
                 .addBytes(String.join("\n", ids.effects()))
-                .add(row.grossMinor())
-                .add(row.currency())
-                .addOrNull(row.fee().amount().map(BigDecimal::toPlainString).orElse(null))
-                .add(row.fee().currency())
-                .add(TextColumns.truncate(row.status(), 64))
-                .add(row.occurredAt())
-                .addOrNull(row.settlement().net().map(BigDecimal::toPlainString).orElse(null))
-                .add(row.settlement().currency())
-                .add(IdColumns.column(row.settlement().payout()))
-                .add(row.details().refundedMinor())
-                .add(IdColumns.column(row.details().movement()))
-                .add(row.details().disputedMinor())
-                .add(row.details().isRecurring() ? 1 : 0)
-                .add(row.settlement().balanceMinor())
-                .add(stored.result())
-                .add(stored.task().stream().mapToLong(TaskId::value).findAny());
+                .addAll(
+                        row.grossMinor(),
+                        row.currency(),
+                        row.fee().amount().map(BigDecimal::toPlainString).orElse(null),
+                        row.fee().currency(),
+                        TextColumns.truncate(row.status(), 64),
+                        row.occurredAt(),
+                        row.settlement().net().map(BigDecimal::toPlainString).orElse(null),
+                        row.settlement().currency(),
+                        IdColumns.column(row.settlement().payout()),
+                        row.details().refundedMinor(),
+                        IdColumns.column(row.details().movement()),
+                        row.details().disputedMinor(),
+                        row.details().isRecurring(),
+                        row.settlement().balanceMinor(),
+                        stored.result(),
+                        stored.task());
     }
 
     /** Identifies a movement across files. The status is left out because it can change between exports. */
@@ -86,69 +85,51 @@ final class StatementRows {
                         .getBytes(StandardCharsets.UTF_8));
     }
 
-    static List<StoredStatementRow> read(Params params) throws SQLException {
-        List<StoredStatementRow> found = new ArrayList<>();
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                found.add(stored(rows));
-            }
-        }
-        return found;
-    }
-
-    static StoredStatementRow stored(ResultSet row) throws SQLException {
-        String effects = DiscrepancyRows.text(row, "effects");
+    static StoredStatementRow stored(Row row) throws SQLException {
+        String effects = row.text("effects");
         StatementRow read = new StatementRow(
                 row.getLong("line"),
                 RowKind.of(row.getInt("kind")),
                 new RowIds(
-                        DiscrepancyRows.text(row, "txn"),
-                        DiscrepancyRows.text(row, "original"),
-                        DiscrepancyRows.text(row, "order_no"),
-                        DiscrepancyRows.text(row, "refund_no"),
+                        row.text("txn"),
+                        row.text("original"),
+                        row.text("order_no"),
+                        row.text("refund_no"),
                         effects.isEmpty() ? List.of() : List.of(effects.split("\n"))),
                 row.getLong("gross_minor"),
                 row.getString("currency"),
-                new Fee(Optional.ofNullable(row.getBigDecimal("fee")), row.getString("fee_currency")),
+                new Fee(row.optionalDecimal("fee"), row.getString("fee_currency")),
                 row.getString("word"),
-                Params.instant(row, row.findColumn("occurred_at")),
+                row.instant("occurred_at"),
                 new Settlement(
-                        Optional.ofNullable(row.getBigDecimal("net")),
+                        row.optionalDecimal("net"),
                         row.getString("net_currency"),
-                        DiscrepancyRows.text(row, "payout"),
-                        DiscrepancyRows.optional(row, "balance_minor")),
+                        row.text("payout"),
+                        row.optionalLong("balance_minor")),
                 new StatementRow.Details(
-                        DiscrepancyRows.text(row, "movement"),
+                        row.text("movement"),
                         row.getLong("refunded_minor"),
                         row.getLong("disputed_minor"),
                         row.getBoolean("is_recurring")));
         return new StoredStatementRow(
                 row.getLong("file_id"),
-                LocalDate.parse(row.getString("bill_day")),
+                row.date("bill_day"),
                 read,
                 row.getString("verdict"),
-                DiscrepancyRows.optional(row, "task_id").stream()
-                        .mapToObj(TaskId::new)
-                        .findAny());
+                row.optionalTaskId("task_id"));
     }
 
-    static List<StoredFile> files(Params params) throws SQLException {
-        List<StoredFile> found = new ArrayList<>();
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                found.add(new StoredFile(
-                        rows.getLong(1),
-                        rows.getString(2),
-                        rows.getString(3),
-                        LocalDate.parse(rows.getString(4)),
-                        rows.getInt(5) == 1,
-                        rows.getLong(6),
-                        rows.getLong(7),
-                        rows.getLong(8),
-                        rows.getBoolean("covers_day"),
-                        DiscrepancyRows.instant(rows, rows.findColumn("ended_at"))));
-            }
-        }
-        return found;
+    static StoredFile file(Row row) throws SQLException {
+        return new StoredFile(
+                row.getLong("id"),
+                row.getString("format"),
+                row.getString("file_name"),
+                row.date("bill_day"),
+                row.getInt("status") == Codes.StatementFile.IMPORTED.ordinal(),
+                row.getLong("lines_done"),
+                row.getLong("rows_new"),
+                row.getLong("rows_known"),
+                row.getBoolean("covers_day"),
+                row.optionalInstant("ended_at"));
     }
 }

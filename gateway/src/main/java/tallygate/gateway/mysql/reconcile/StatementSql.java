@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.util.List;
 import java.util.stream.Stream;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.task.TaskStatus;
@@ -21,11 +22,12 @@ public final class StatementSql {
 
     static final String FILE = FILE_COLUMNS + " WHERE source = ? AND sha256 = ? AND bill_day = ?";
 
-    static final String FILES =
-            FILE_COLUMNS + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> 2 ORDER BY bill_day, id";
+    static final String FILES = Codes.expand(FILE_COLUMNS
+            + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> {file.replaced} ORDER BY bill_day, id");
 
     /** Serialises concurrent imports of one file. */
-    static final String LOCK_FILE = "SELECT lines_done FROM statement_file WHERE id = ? AND status <> 2 FOR UPDATE";
+    static final String LOCK_FILE =
+            Codes.expand("SELECT lines_done FROM statement_file WHERE id = ? AND status <> {file.replaced} FOR UPDATE");
 
     static final String ADDED = """
         UPDATE statement_file
@@ -34,10 +36,10 @@ public final class StatementSql {
         """;
 
     /** A repeated import can show that the file covers its day after all, for example once the day has ended. */
-    static final String END = """
-        UPDATE statement_file SET covers_day = ?, status = 1, ended_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND (status = 0 OR status = 1 AND covers_day < ?)
-        """;
+    static final String END = Codes.expand("""
+        UPDATE statement_file SET covers_day = ?, status = {file.imported}, ended_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND (status = {file.importing} OR status = {file.imported} AND covers_day < ?)
+        """);
 
     static final String OUTDATE_TOTALS = "UPDATE statement_file SET is_summed = 0 WHERE id = ?";
 
@@ -76,15 +78,15 @@ public final class StatementSql {
             "SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id >= ? AND id < ? AND source = ? AND status IN (%d, %d) AND wait_reason <> %d LIMIT 1"
                     .formatted(TaskStatus.PENDING.code(), TaskStatus.PROCESSING.code(), WaitReason.HELD.code());
 
-    public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of("""
+    public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of(Codes.expand("""
         SELECT txn, kind, gross_minor, refund_no, file_id, line FROM statement_row FORCE INDEX (k_txn)
-         WHERE source = ? AND kind IN (0, 1) AND txn IN ((…))
-        """, "?");
+         WHERE source = ? AND kind IN ({row.pay}, {row.refund}) AND txn IN ((…))
+        """), "?");
 
-    public static final MultiRowSql PAYMENTS = MultiRowSql.of("""
+    public static final MultiRowSql PAYMENTS = MultiRowSql.of(Codes.expand("""
         SELECT order_no, txn, original, occurred_at, gross_minor, currency FROM statement_row FORCE INDEX (k_order)
-         WHERE source = ? AND kind = 0 AND order_no IN ((…))
-        """, "?");
+         WHERE source = ? AND kind = {row.pay} AND order_no IN ((…))
+        """), "?");
 
     /** Most rows have no original, so with fresh statistics the optimizer takes this index for useless and scans the account. */
     public static final MultiRowSql BY_ORIGINAL = MultiRowSql.of("""
@@ -94,9 +96,9 @@ public final class StatementSql {
         """, "?");
 
     /** While its rows are being removed, a file counts as an unfinished import. */
-    static final String RESET_FILE =
-            "UPDATE statement_file SET status = 0, is_summed = 0, lines_done = 0, rows_new = 0, rows_known = 0 WHERE"
-                    + " id = ?";
+    static final String RESET_FILE = Codes.expand(
+            "UPDATE statement_file SET status = {file.importing}, is_summed = 0, lines_done = 0, rows_new = 0,"
+                    + " rows_known = 0 WHERE id = ?");
 
     static final String DELETE_ROWS = "DELETE FROM statement_row WHERE file_id = ? ORDER BY line LIMIT 2000";
     static final String DELETE_TOTALS = "DELETE FROM statement_total WHERE file_id = ?";
@@ -104,8 +106,9 @@ public final class StatementSql {
     static final String DELETE_FUND_ROWS = "DELETE FROM fund_row WHERE file_id = ? ORDER BY line LIMIT 2000";
 
     /** Status 2 is replaced. The digest is changed so that the same bytes can be imported again. */
-    static final String MARK_REPLACED =
-            "UPDATE statement_file SET status = 2, sha256 = UNHEX(SHA2(CONCAT(sha256, id), 256)) WHERE id = ?";
+    static final String MARK_REPLACED = Codes.expand(
+            "UPDATE statement_file SET status = {file.replaced}, sha256 = UNHEX(SHA2(CONCAT(sha256, id), 256)) WHERE"
+                    + " id = ?");
 
     static final MultiRowSql MATCHES_OF = MultiRowSql.of("""
         SELECT file_id, line, verdict, task_id
@@ -139,16 +142,16 @@ public final class StatementSql {
         """;
 
     /** Earlier versions stored no effect, so theirs comes from the task. */
-    static final String POOLED = """
+    static final String POOLED = Codes.expand("""
         SELECT p.task_id, p.effect, t.effect_key, t.overlong, p.bill_day,
                (SELECT COUNT(DISTINCT f.bill_day) FROM statement_file f
-                 WHERE f.source = p.source AND f.status = 1 AND f.covers_day = 1 AND f.bill_day >= p.bill_day
+                 WHERE f.source = p.source AND f.status = {file.imported} AND f.covers_day = 1 AND f.bill_day >= p.bill_day
                    AND f.format NOT LIKE '%-fund') AS statements
           FROM statement_pool p LEFT JOIN async_task t ON t.id = p.task_id
          WHERE p.source = ?
          ORDER BY p.bill_day, p.task_id
          LIMIT ?
-        """;
+        """);
 
     private StatementSql() {}
 }

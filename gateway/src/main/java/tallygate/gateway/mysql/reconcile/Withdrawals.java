@@ -52,14 +52,11 @@ final class Withdrawals {
     /** @return the number of withdrawals within reach */
     int assign(Period period, Period reach) throws SQLException {
         List<StoredStatementRow> withdrawals = new ArrayList<>();
-        for (long file : DayCounts.list(
-                MySqlReportStore.bind(session.prepare(FILES_WITH_WITHDRAWALS), source, reach),
-                row -> row.getLong("file_id"))) {
+        for (long file : MySqlReportStore.bind(session.prepare(FILES_WITH_WITHDRAWALS), source, reach)
+                .list(row -> row.getLong("file_id"))) {
             for (DayCounts.Range range : DayCounts.rowRanges(session, file)) {
-                withdrawals.addAll(StatementRows.read(session.prepare(WITHDRAWALS)
-                        .add(file)
-                        .add(range.after())
-                        .add(range.last())));
+                withdrawals.addAll(session.prepare(WITHDRAWALS, file, range.after(), range.last())
+                        .list(StatementRows::stored));
             }
         }
         withdrawals.sort(Comparator.comparing(stored -> stored.row().occurredAt()));
@@ -81,38 +78,35 @@ final class Withdrawals {
         byte[] payout = IdColumns.column(withdrawal.ids().transaction());
         Instant after = before.map(StatementRow::occurredAt).orElse(Instant.EPOCH);
         List<StatementRow> earliest = new ArrayList<>(List.of(withdrawal));
-        for (StatementStore.StoredFile file :
-                StatementRows.files(MySqlReportStore.bind(session.prepare(StatementSql.FILES), source, days))) {
+        for (StatementStore.StoredFile file : MySqlReportStore.bind(session.prepare(StatementSql.FILES), source, days)
+                .list(StatementRows::file)) {
             for (DayCounts.Range range : DayCounts.rowRanges(session, file.id())) {
-                if (between(session.prepare(ASSIGN).add(payout), file.id(), range, withdrawal, after)
+                if (between(session.prepare(ASSIGN, payout), file.id(), range, withdrawal, after)
                                 .update()
                         > 0) {
-                    session.prepare(StatementSql.OUTDATE_TOTALS).add(file.id()).update();
+                    session.update(StatementSql.OUTDATE_TOTALS, file.id());
                 }
                 if (before.isEmpty()) {
-                    StatementRows.read(between(session.prepare(EARLIEST), file.id(), range, withdrawal, after))
+                    between(session.prepare(EARLIEST), file.id(), range, withdrawal, after)
+                            .list(StatementRows::stored)
                             .forEach(stored -> earliest.add(stored.row()));
                 }
             }
         }
-        session.prepare(SAVE_BALANCES)
-                .add(IdColumns.column(source))
-                .add(payout)
-                .add(currency)
-                .add(before.isPresent() ? before.get().settlement().balanceMinor() : opening(earliest, currency))
-                .add(withdrawal.settlement().balanceMinor())
-                .update();
+        session.update(
+                SAVE_BALANCES,
+                IdColumns.column(source),
+                payout,
+                currency,
+                before.isPresent() ? before.get().settlement().balanceMinor() : opening(earliest, currency),
+                withdrawal.settlement().balanceMinor());
     }
 
     private static Params between(
             Params params, long file, DayCounts.Range range, StatementRow withdrawal, Instant after)
             throws SQLException {
-        return params.add(file)
-                .add(range.after())
-                .add(range.last())
-                .add(withdrawal.settlement().currency())
-                .add(after)
-                .add(withdrawal.occurredAt());
+        return params.addAll(
+                file, range.after(), range.last(), withdrawal.settlement().currency(), after, withdrawal.occurredAt());
     }
 
     /** Rows of one second are in no fixed order, so the first is the one that continues no other. */

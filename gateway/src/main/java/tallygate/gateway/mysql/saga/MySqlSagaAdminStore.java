@@ -1,9 +1,6 @@
 package tallygate.gateway.mysql.saga;
 
-import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.provider.read.JsonReader;
@@ -36,18 +33,16 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     @Override
     public Optional<Row> find(SagaId id) {
-        return transactor.run(
+        return transactor.read(
                 "find saga",
-                Transactor.Mode.READ,
-                session -> rows(session.prepare(SagaAdminSql.FIND).add(id.value())).stream()
+                session -> rows(session.prepare(SagaAdminSql.FIND, id.value())).stream()
                         .findFirst());
     }
 
     @Override
     public List<Row> list(Optional<SagaStatus> status, Optional<String> bizId, long before, int limit) {
-        return transactor.run("list sagas", Transactor.Mode.READ, session -> {
-            Params params =
-                    session.prepare(SagaAdminSql.list(status, bizId)).add(before == 0 ? Long.MAX_VALUE : before);
+        return transactor.read("list sagas", session -> {
+            Params params = session.prepare(SagaAdminSql.list(status, bizId), before == 0 ? Long.MAX_VALUE : before);
             if (status.isPresent()) {
                 params.add(status.get().code());
             }
@@ -56,109 +51,82 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     }
 
     private static List<Row> rows(Params params) throws SQLException {
-        List<Row> found = new ArrayList<>();
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                SagaStatus status = SagaStatus.of(rows.getInt(6));
-                found.add(new Row(
-                        rows.getLong(1),
-                        new SagaId(rows.getString(2)),
-                        rows.getString(3),
-                        rows.getInt(4),
-                        new String(rows.getBytes(5), StandardCharsets.UTF_8),
-                        status,
-                        rows.getInt(7),
-                        rows.getInt(8) == 1,
-                        status.isFinal(),
-                        rows.getString(9),
-                        Params.instant(rows, 10),
-                        Params.instant(rows, 11)));
-            }
-        }
-        return found;
-    }
+        return params.list(row -> {
+            SagaStatus status = SagaStatus.of(row.getInt("status"));
 
-    @Override
-    public List<Line> timeline(SagaId id) {
-        return transactor.run("saga timeline", Transactor.Mode.READ, session -> {
-            List<Line> lines = new ArrayList<>();
-            Params params = session.prepare(SagaAdminSql.TIMELINE)
-                    .add(id.value())
-                    .add(id.value())
-                    .add(id.value())
-                    .add(id.value());
-            try (ResultSet rows = params.query()) {
-                while (rows.next()) {
-                    lines.add(new Line(
-                            Params.instant(rows, 1),
-                            rows.getString(2),
-                            rows.getString(3),
-                            rows.getString(4),
-                            rows.getInt(5),
-                            rows.getString(6),
-                            rows.getString(7),
-                            rows.getString(8),
-                            Masking.text(rows.getString(9))));
-                }
-            }
-            return lines;
+            return new Row(
+                    row.getLong("id"),
+                    new SagaId(row.getString("saga_id")),
+                    row.getString("saga_type"),
+                    row.getInt("version"),
+                    row.text("biz_id"),
+                    status,
+                    row.getInt("current_step"),
+                    row.getBoolean("held"),
+                    status.isFinal(),
+                    row.getString("last_error"),
+                    row.instant("created_at"),
+                    row.instant("updated_at"));
         });
     }
 
     @Override
+    public List<Line> timeline(SagaId id) {
+        return transactor.read(
+                "saga timeline",
+                session -> session.prepare(SagaAdminSql.TIMELINE, id.value(), id.value(), id.value(), id.value())
+                        .list(row -> new Line(
+                                row.instant("created_at"),
+                                row.getString("kind"),
+                                row.getString("request_id"),
+                                row.getString("step_name"),
+                                row.getInt("number"),
+                                row.getString("outcome"),
+                                row.getString("detail"),
+                                row.getString("actor"),
+                                Masking.text(row.getString("response")))));
+    }
+
+    @Override
     public List<Letter> deadLetters(boolean onlyOpen, int limit) {
-        return transactor.run("dead letters", Transactor.Mode.READ, session -> deadLetters(session, onlyOpen, limit));
+        return transactor.read("dead letters", session -> deadLetters(session, onlyOpen, limit));
     }
 
     private static List<Letter> deadLetters(JdbcSession session, boolean onlyOpen, int limit) throws SQLException {
-        List<Letter> letters = new ArrayList<>();
-        Params params =
-                session.prepare(SagaAdminSql.DEAD_LETTERS).add(onlyOpen ? 1 : 0).add(limit);
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                letters.add(new Letter(
-                        rows.getLong(1),
-                        new SagaId(rows.getString(2)),
-                        rows.getString(3),
-                        rows.getString(4),
-                        rows.getInt(5),
-                        rows.getString(6),
-                        rows.getInt(7) == 0,
-                        rows.getString(8),
-                        rows.getString(9),
-                        Params.instant(rows, 10),
-                        new String(rows.getBytes(11), StandardCharsets.UTF_8)));
-            }
-        }
-        return letters;
+        return session.prepare(SagaAdminSql.DEAD_LETTERS, onlyOpen, limit)
+                .list(row -> new Letter(
+                        row.getLong("id"),
+                        new SagaId(row.getString("saga_id")),
+                        row.getString("request_id"),
+                        row.getString("step_name"),
+                        row.getInt("tries"),
+                        row.getString("last_error"),
+                        row.getInt("status") == 0,
+                        row.getString("owner"),
+                        row.getString("resolution"),
+                        row.instant("created_at"),
+                        row.text("biz_id")));
     }
 
     @Override
     public Open open(int limit) {
-        return transactor.run(
+        return transactor.read(
                 "open sagas",
-                Transactor.Mode.READ,
-                session -> new Open(
-                        deadLetters(session, true, limit),
-                        rows(session.prepare(SagaAdminSql.HELD).add(limit))));
+                session ->
+                        new Open(deadLetters(session, true, limit), rows(session.prepare(SagaAdminSql.HELD, limit))));
     }
 
     /** The saga's row under its lock. */
     private record LockedSaga(long row, SagaStatus status, boolean isHeld) {}
 
     private static Optional<LockedSaga> lock(JdbcSession session, String saga) throws SQLException {
-        try (ResultSet rows = session.prepare(SagaAdminSql.LOCKED).add(saga).query()) {
-            return rows.next()
-                    ? Optional.of(new LockedSaga(rows.getLong(1), SagaStatus.of(rows.getInt(2)), rows.getInt(3) == 1))
-                    : Optional.empty();
-        }
+        return session.prepare(SagaAdminSql.LOCKED, saga)
+                .first(row ->
+                        new LockedSaga(row.getLong("id"), SagaStatus.of(row.getInt("status")), row.getBoolean("held")));
     }
 
     private static Optional<String> sagaOf(JdbcSession session, String requestId) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(SagaAdminSql.SAGA_OF).add(requestId).query()) {
-            return rows.next() ? Optional.of(rows.getString(1)) : Optional.empty();
-        }
+        return session.prepare(SagaAdminSql.SAGA_OF, requestId).first(row -> row.getString("saga_id"));
     }
 
     /** Applies an operator's action to one request and returns the number of changed rows. */
@@ -168,7 +136,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     }
 
     private ActionResult decide(String requestId, Actor actor, String action, String reason, Change change) {
-        return transactor.run(action, Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction(action, session -> {
             Optional<String> saga = sagaOf(session, requestId);
             Optional<LockedSaga> locked = saga.isPresent() ? lock(session, saga.get()) : Optional.empty();
             if (saga.isEmpty() || locked.isEmpty()) {
@@ -178,16 +146,13 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             if (!isWaiting || change.make(session) != 1) {
                 return ActionResult.STALE;
             }
-            session.prepare(SagaAdminSql.RESOLVE)
-                    .add(actor.name())
-                    .add(TextColumns.truncate(action + ": " + reason, 1000))
-                    .add(requestId)
-                    .update();
+            session.update(
+                    SagaAdminSql.RESOLVE, actor.name(), TextColumns.truncate(action + ": " + reason, 1000), requestId);
             SagaStatus to = locked.get().status() == SagaStatus.COMPENSATION_FAILED
                     ? SagaStatus.COMPENSATING
                     : locked.get().status();
             resume(session, locked.get(), to);
-            audit(
+            AuditSql.write(
                     session,
                     actor,
                     new AuditSql.Entry(
@@ -197,28 +162,16 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     }
 
     private static void resume(JdbcSession session, LockedSaga locked, SagaStatus to) throws SQLException {
-        int changed = session.prepare(SagaAdminSql.RESUME)
-                .add(to.code())
-                .add(locked.row())
-                .add(locked.status().code())
-                .update();
+        int changed = session.update(
+                SagaAdminSql.RESUME, to.code(), locked.row(), locked.status().code());
         if (changed != 1) {
             throw new IllegalStateException(changed + " rows of saga row " + locked.row() + " changed under its lock");
         }
     }
 
-    private static void audit(JdbcSession session, Actor actor, AuditSql.Entry entry) throws SQLException {
-        AuditSql.write(session, actor, entry);
-    }
-
     @Override
     public ActionResult retry(String requestId, Actor actor, String reason) {
-        return decide(
-                requestId,
-                actor,
-                "saga-retry",
-                reason,
-                session -> session.prepare(SagaAdminSql.RETRY).add(requestId).update());
+        return decide(requestId, actor, "saga-retry", reason, session -> session.update(SagaAdminSql.RETRY, requestId));
     }
 
     @Override
@@ -229,16 +182,16 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 actor,
                 "saga-skip",
                 reason,
-                session -> session.prepare(SagaAdminSql.SKIP)
-                        .add(to.code())
-                        .add(TextColumns.truncate("skipped by " + actor.name() + ": " + reason, TextColumns.ERROR_MAX))
-                        .add(requestId)
-                        .update());
+                session -> session.update(
+                        SagaAdminSql.SKIP,
+                        to.code(),
+                        TextColumns.truncate("skipped by " + actor.name() + ": " + reason, TextColumns.ERROR_MAX),
+                        requestId));
     }
 
     @Override
     public ActionResult compensate(SagaId id, Actor actor, String reason) {
-        return transactor.run("saga-compensate", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("saga-compensate", session -> {
             Optional<LockedSaga> locked = lock(session, id.value());
             if (locked.isEmpty()) {
                 return ActionResult.MISSING;
@@ -251,7 +204,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 return ActionResult.STALE;
             }
             resume(session, locked.get(), SagaStatus.COMPENSATING);
-            audit(
+            AuditSql.write(
                     session,
                     actor,
                     new AuditSql.Entry("saga-compensate", "saga", id.value(), "RUNNING", "COMPENSATING", reason));
@@ -261,7 +214,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     @Override
     public ActionResult settle(SagaId id, Actor actor, String reason) {
-        return transactor.run("saga-settle", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("saga-settle", session -> {
             Optional<LockedSaga> locked = lock(session, id.value());
             if (locked.isEmpty()) {
                 return ActionResult.MISSING;
@@ -269,49 +222,38 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             if (locked.get().status() != SagaStatus.COMPENSATION_FAILED) {
                 return ActionResult.STALE;
             }
-            try (ResultSet rows = session.prepare(SagaAdminSql.PENDING_APPROVAL)
-                    .add(id.value())
-                    .query()) {
+            try (var rows =
+                    session.prepare(SagaAdminSql.PENDING_APPROVAL, id.value()).rows()) {
                 if (rows.next()) {
-                    return requiresApproval && rows.getString(2).equals(actor.name())
+                    return requiresApproval && rows.getString("asked_by").equals(actor.name())
                             ? ActionResult.SAME_PERSON
-                            : approve(session, locked.get(), id, rows.getLong(1), actor, reason);
+                            : approve(session, locked.get(), id, rows.getLong("id"), actor, reason);
                 }
             }
-            session.prepare(SagaAdminSql.REQUEST_APPROVAL)
-                    .add(id.value())
-                    .add(actor.name())
-                    .add(reason)
-                    .update();
-            audit(
+            session.update(SagaAdminSql.REQUEST_APPROVAL, id.value(), actor.name(), reason);
+            AuditSql.write(
                     session,
                     actor,
                     new AuditSql.Entry("saga-settle-asked", "saga", id.value(), "COMPENSATION_FAILED", "", reason));
             if (requiresApproval) {
                 return ActionResult.ASKED;
             }
-            try (ResultSet request = session.prepare(SagaAdminSql.PENDING_APPROVAL)
-                    .add(id.value())
-                    .query()) {
-                request.next();
-                return approve(session, locked.get(), id, request.getLong(1), actor, reason);
-            }
+            long request =
+                    session.prepare(SagaAdminSql.PENDING_APPROVAL, id.value()).one(row -> row.getLong("id"));
+            return approve(session, locked.get(), id, request, actor, reason);
         });
     }
 
     private static ActionResult approve(
             JdbcSession session, LockedSaga locked, SagaId id, long retryAfter, Actor actor, String reason)
             throws SQLException {
-        session.prepare(SagaAdminSql.APPROVE).add(actor.name()).add(retryAfter).update();
-        if (session.prepare(SagaAdminSql.SETTLE).add(locked.row()).update() != 1) {
+        session.update(SagaAdminSql.APPROVE, actor.name(), retryAfter);
+        if (session.update(SagaAdminSql.SETTLE, locked.row()) != 1) {
             throw new IllegalStateException("saga row " + locked.row() + " changed under its lock");
         }
-        session.prepare(SagaAdminSql.RESOLVE_ALL)
-                .add(actor.name())
-                .add(TextColumns.truncate("settled: " + reason, 1000))
-                .add(id.value())
-                .update();
-        audit(
+        session.update(
+                SagaAdminSql.RESOLVE_ALL, actor.name(), TextColumns.truncate("settled: " + reason, 1000), id.value());
+        AuditSql.write(
                 session,
                 actor,
                 new AuditSql.Entry("saga-settle", "saga", id.value(), "COMPENSATION_FAILED", "COMPENSATED", reason));
@@ -320,7 +262,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     @Override
     public ActionResult rerun(SagaId id, Actor actor, String reason) {
-        return transactor.run("saga-rerun", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("saga-rerun", session -> {
             Optional<LockedSaga> locked = lock(session, id.value());
             if (locked.isEmpty()) {
                 return ActionResult.MISSING;
@@ -337,41 +279,36 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             }
             boolean takesLock = newest.get().lock() != SagaDefinition.Lock.NONE
                     && !saga.bizId().isEmpty();
-            session.prepare(SagaAdminSql.RERUN)
-                    .add(rerun)
-                    .add(newest.get().version())
-                    .addOrNull(takesLock ? MySqlSagaStore.lockKey(saga.bizId()) : null)
-                    .add(row)
-                    .update();
-            session.prepare(SagaAdminSql.CLOSE_REVIEW).add(row).update();
-            audit(session, actor, new AuditSql.Entry("saga-rerun", "saga", id.value(), "COMPENSATED", rerun, reason));
+            session.update(
+                    SagaAdminSql.RERUN,
+                    rerun,
+                    newest.get().version(),
+                    takesLock ? MySqlSagaStore.lockKey(saga.bizId()) : null,
+                    row);
+            session.update(SagaAdminSql.CLOSE_REVIEW, row);
+            AuditSql.write(
+                    session, actor, new AuditSql.Entry("saga-rerun", "saga", id.value(), "COMPENSATED", rerun, reason));
             return ActionResult.MADE;
         });
     }
 
     private static Optional<SagaDefinition> newestDefinition(JdbcSession session, String type) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(SagaAdminSql.NEWEST_VERSION).add(type).query()) {
-            rows.next();
-            return MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(type, rows.getInt(1)));
-        }
+        int version = (int) session.prepare(SagaAdminSql.NEWEST_VERSION, type).number();
+        return MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(type, version));
     }
 
     @Override
     public ActionResult acceptRollback(SagaId id, Actor actor, String reason) {
-        return transactor.run("saga-accept-rollback", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("saga-accept-rollback", session -> {
             Optional<LockedSaga> locked = lock(session, id.value());
             if (locked.isEmpty()) {
                 return ActionResult.MISSING;
             }
             if (locked.get().status() != SagaStatus.COMPENSATED
-                    || session.prepare(SagaAdminSql.CLOSE_REVIEW)
-                                    .add(locked.get().row())
-                                    .update()
-                            != 1) {
+                    || session.update(SagaAdminSql.CLOSE_REVIEW, locked.get().row()) != 1) {
                 return ActionResult.STALE;
             }
-            audit(
+            AuditSql.write(
                     session,
                     actor,
                     new AuditSql.Entry(
@@ -382,28 +319,23 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     @Override
     public List<Row> unreviewedRollbacks(int limit) {
-        return transactor.run(
-                "unreviewed rollbacks",
-                Transactor.Mode.READ,
-                session -> rows(session.prepare(SagaAdminSql.UNREVIEWED).add(limit)));
+        return transactor.read(
+                "unreviewed rollbacks", session -> rows(session.prepare(SagaAdminSql.UNREVIEWED, limit)));
     }
 
     @Override
     public boolean awaitsReview(SagaId id) {
-        return transactor.run(
+        return transactor.read(
                 "find rollback review",
-                Transactor.Mode.READ,
-                session -> !rows(session.prepare(SagaAdminSql.AWAITS_REVIEW).add(id.value()))
+                session -> !rows(session.prepare(SagaAdminSql.AWAITS_REVIEW, id.value()))
                         .isEmpty());
     }
 
     @Override
     public boolean wasStartedWith(SagaId id, String bizId, JsonValue payload) {
-        return transactor.run("compare saga input", Transactor.Mode.READ, session -> {
-            try (ResultSet rows = session.prepare(SagaAdminSql.PAYLOAD)
-                    .add(id.value())
-                    .add(IdColumns.column(bizId))
-                    .query()) {
+        return transactor.read("compare saga input", session -> {
+            try (var rows = session.prepare(SagaAdminSql.PAYLOAD, id.value(), IdColumns.column(bizId))
+                    .rows()) {
                 if (!rows.next()) {
                     return false;
                 }

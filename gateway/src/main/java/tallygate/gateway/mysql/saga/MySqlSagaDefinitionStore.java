@@ -1,13 +1,14 @@
 package tallygate.gateway.mysql.saga;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.DefinitionText;
 import tallygate.gateway.saga.NewSaga;
@@ -29,15 +30,15 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
          WHERE saga_type = ? AND version = ?
         """;
 
-    private static final String REPLACE = """
+    private static final String REPLACE = Codes.expand("""
         UPDATE saga_definition
            SET digest = ?, body = ?
          WHERE saga_type = ? AND version = ?
            AND NOT EXISTS (SELECT 1 FROM saga_instance
                             WHERE saga_instance.saga_type = saga_definition.saga_type
                               AND saga_instance.version = saga_definition.version
-                              AND saga_instance.status IN (0, 1, 3, 5))
-        """;
+                              AND saga_instance.status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed}))
+        """);
 
     private static final String TABLE_EXISTS = """
         SELECT COUNT(*)
@@ -45,11 +46,11 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
          WHERE table_schema = DATABASE() AND table_name = 'saga_definition'
         """;
 
-    private static final String OPEN = """
+    private static final String OPEN = Codes.expand("""
         SELECT COUNT(*)
           FROM saga_definition d JOIN saga_instance i ON i.saga_type = d.saga_type AND i.version = d.version
-         WHERE d.saga_type = ? AND d.version = ? AND d.digest <> ? AND i.status IN (0, 1, 3, 5)
-        """;
+         WHERE d.saga_type = ? AND d.version = ? AND d.digest <> ? AND i.status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed})
+        """);
 
     private static final String ALL = """
         SELECT saga_type, version, body
@@ -65,23 +66,12 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
     @Override
     public boolean save(SagaDefinition definition) {
         String body = DefinitionText.write(definition);
-        return transactor.run("save saga definition", Transactor.Mode.TRANSACTION, session -> {
-            session.prepare(INSERT)
-                    .add(definition.name())
-                    .add(definition.version())
-                    .add(digest(body))
-                    .add(body)
-                    .update();
+        return transactor.transaction("save saga definition", session -> {
+            session.update(INSERT, definition.name(), definition.version(), digest(body), body);
             if (isStored(session, definition, body)) {
                 return true;
             }
-            return session.prepare(REPLACE)
-                            .add(digest(body))
-                            .add(body)
-                            .add(definition.name())
-                            .add(definition.version())
-                            .update()
-                    == 1;
+            return session.update(REPLACE, digest(body), body, definition.name(), definition.version()) == 1;
         });
     }
 
@@ -90,32 +80,21 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
     }
 
     private static boolean isStored(JdbcSession session, SagaDefinition definition, String body) throws SQLException {
-        try (ResultSet rows = session.prepare(BODY)
-                .add(definition.name())
-                .add(definition.version())
-                .query()) {
-            return rows.next() && rows.getString(1).equals(body);
+        try (Row rows =
+                session.prepare(BODY, definition.name(), definition.version()).rows()) {
+            return rows.next() && rows.getString("body").equals(body);
         }
     }
 
     @Override
     public long countOpenWithDifferentBody(SagaDefinition definition) {
         String body = DefinitionText.write(definition);
-        return transactor.run("compare saga definition", Transactor.Mode.READ, session -> {
-            try (ResultSet rows = session.prepare(TABLE_EXISTS).query()) {
-                rows.next();
-                if (rows.getLong(1) == 0) {
-                    return 0L;
-                }
+        return transactor.read("compare saga definition", session -> {
+            if (session.prepare(TABLE_EXISTS).number() == 0) {
+                return 0L;
             }
-            try (ResultSet rows = session.prepare(OPEN)
-                    .add(definition.name())
-                    .add(definition.version())
-                    .add(digest(body))
-                    .query()) {
-                rows.next();
-                return rows.getLong(1);
-            }
+            return session.prepare(OPEN, definition.name(), definition.version(), digest(body))
+                    .number();
         });
     }
 
@@ -125,23 +104,18 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
     }
 
     static Optional<SagaDefinition> of(JdbcSession session, NewSaga.Kind kind) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(BODY).add(kind.type()).add(kind.version()).query()) {
-            return rows.next() ? Optional.of(DefinitionText.read(rows.getString(1))) : Optional.empty();
-        }
+        return session.prepare(BODY, kind.type(), kind.version())
+                .first(row -> DefinitionText.read(row.getString("body")));
     }
 
     @Override
     public Map<NewSaga.Kind, SagaDefinition> all() {
-        return transactor.run("read saga definitions", Transactor.Mode.READ, session -> {
+        return transactor.read("read saga definitions", session -> {
             Map<NewSaga.Kind, SagaDefinition> all = new HashMap<>();
-            try (ResultSet rows = session.prepare(ALL).query()) {
-                while (rows.next()) {
-                    all.put(
-                            new NewSaga.Kind(rows.getString(1), rows.getInt(2)),
-                            DefinitionText.read(rows.getString(3)));
-                }
-            }
+            session.prepare(ALL)
+                    .forEach(row -> all.put(
+                            new NewSaga.Kind(row.getString("saga_type"), row.getInt("version")),
+                            DefinitionText.read(row.getString("body"))));
             return all;
         });
     }

@@ -1,13 +1,12 @@
 package tallygate.gateway.mysql.saga;
 
-import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaMonitorStore;
@@ -19,22 +18,22 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
 
     private static final String OVERDUE = """
-        SELECT saga_type, version, COUNT(*),
-               TIMESTAMPDIFF(MICROSECOND, MIN(next_retry_time), UTC_TIMESTAMP(3))
+        SELECT saga_type, version, COUNT(*) AS total,
+               TIMESTAMPDIFF(MICROSECOND, MIN(next_retry_time), UTC_TIMESTAMP(3)) AS overdue_micros
           FROM saga_instance
          WHERE status = ? AND held = 0 AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
          GROUP BY saga_type, version
         """;
 
-    private static final String STALLED = """
-        SELECT s.saga_type, l.step_name, s.status, COUNT(*), MAX(s.biz_id), COALESCE(MAX(l.last_error), '')
+    private static final String STALLED = Codes.expand("""
+        SELECT s.saga_type, l.step_name, s.status, COUNT(*) AS total, MAX(s.biz_id) AS sample_order, COALESCE(MAX(l.last_error), '') AS sample_error
         FROM saga_instance s FORCE INDEX (k_due)
         STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
-        WHERE s.status IN (1, 3) AND s.held = 0 AND l.action_status IN (0, 5)
-          AND (l.request_id LIKE '%:c:%') = (s.status = 3) AND (l.last_error <> '' OR l.tries > 1)
+        WHERE s.status IN ({saga.running}, {saga.compensating}) AND s.held = 0 AND l.action_status IN ({step.sent}, {step.unknown})
+          AND (l.request_id LIKE '%:c:%') = (s.status = {saga.compensating}) AND (l.last_error <> '' OR l.tries > 1)
           AND l.created_at <= UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         GROUP BY s.saga_type, l.step_name, s.status
-        """;
+        """);
 
     /** Creates the duty with an expired lease. */
     private static final String CREATE_DUTY = """
@@ -61,20 +60,14 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
 
     @Override
     public List<Overdue> overdue(Duration since) {
-        return transactor.run("overdue sagas", Transactor.Mode.READ, session -> {
+        return transactor.read("overdue sagas", session -> {
             List<Overdue> overdue = new ArrayList<>();
-            for (int status : new int[] {0, 1, 3}) {
-                try (ResultSet rows = session.prepare(OVERDUE)
-                        .add(status)
-                        .add(since.toMillis() * 1000)
-                        .query()) {
-                    while (rows.next()) {
-                        overdue.add(new Overdue(
-                                new NewSaga.Kind(rows.getString(1), rows.getInt(2)),
-                                rows.getLong(3),
-                                Duration.ofMillis(rows.getLong(4) / 1000)));
-                    }
-                }
+            for (SagaStatus status : List.of(SagaStatus.CREATED, SagaStatus.RUNNING, SagaStatus.COMPENSATING)) {
+                session.prepare(OVERDUE, status.code(), since.toMillis() * 1000)
+                        .forEach(row -> overdue.add(new Overdue(
+                                new NewSaga.Kind(row.getString("saga_type"), row.getInt("version")),
+                                row.getLong("total"),
+                                Duration.ofMillis(row.getLong("overdue_micros") / 1000))));
             }
             return overdue;
         });
@@ -82,44 +75,32 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
 
     @Override
     public boolean tryLease(String duty, long owner, Duration lease) {
-        return transactor.run("lease duty", Transactor.Mode.TRANSACTION, session -> {
-            session.prepare(CREATE_DUTY).add(duty).update();
-            return session.prepare(LEASE_DUTY)
-                            .add(owner)
-                            .add(lease.toMillis() * 1000)
-                            .add(duty)
-                            .add(owner)
-                            .update()
-                    == 1;
+        return transactor.transaction("lease duty", session -> {
+            session.update(CREATE_DUTY, duty);
+            return session.update(LEASE_DUTY, owner, lease.toMillis() * 1000, duty, owner) == 1;
         });
     }
 
     @Override
     public boolean tryClaimRun(String duty, Instant moment) {
         String text = TEXT.format(moment);
-        return transactor.run("claim scheduled run", Transactor.Mode.TRANSACTION, session -> {
-            session.prepare(CREATE_DUTY).add(duty).update();
-            return session.prepare(CLAIM_RUN).add(text).add(duty).add(text).update() == 1;
+        return transactor.transaction("claim scheduled run", session -> {
+            session.update(CREATE_DUTY, duty);
+            return session.update(CLAIM_RUN, text, duty, text) == 1;
         });
     }
 
     @Override
     public List<Stalled> stalled(Duration minAge) {
-        return transactor.run("stalled sagas", Transactor.Mode.READ, session -> {
-            List<Stalled> stalled = new ArrayList<>();
-            try (ResultSet rows =
-                    session.prepare(STALLED).add(minAge.toMillis() * 1000).query()) {
-                while (rows.next()) {
-                    stalled.add(new Stalled(
-                            rows.getString(1),
-                            rows.getString(2),
-                            rows.getInt(3) == SagaStatus.COMPENSATING.code(),
-                            rows.getLong(4),
-                            new String(rows.getBytes(5), StandardCharsets.UTF_8),
-                            rows.getString(6)));
-                }
-            }
-            return stalled;
-        });
+        return transactor.read(
+                "stalled sagas",
+                session -> session.prepare(STALLED, minAge.toMillis() * 1000)
+                        .list(row -> new Stalled(
+                                row.getString("saga_type"),
+                                row.getString("step_name"),
+                                row.getInt("status") == SagaStatus.COMPENSATING.code(),
+                                row.getLong("total"),
+                                row.text("sample_order"),
+                                row.getString("sample_error"))));
     }
 }

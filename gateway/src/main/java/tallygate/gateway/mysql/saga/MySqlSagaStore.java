@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.saga;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +40,7 @@ public final class MySqlSagaStore implements SagaStore {
     @Override
     public StartResult start(NewSaga saga, Optional<Lease> task) {
         try {
-            return transactor.run("start saga", Transactor.Mode.TRANSACTION, session -> start(session, saga, task));
+            return transactor.transaction("start saga", session -> start(session, saga, task));
         } catch (RolledBack e) {
             return e.started();
         }
@@ -79,30 +78,27 @@ public final class MySqlSagaStore implements SagaStore {
     }
 
     private static Optional<StartResult> known(JdbcSession session, NewSaga saga) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(SagaSql.FIND).add(saga.id().value()).query()) {
-            return rows.next()
-                    ? Optional.of(new StartResult.Known(saga.id(), SagaStatus.of(rows.getInt(2))))
-                    : Optional.empty();
-        }
+        return session.prepare(SagaSql.FIND, saga.id().value())
+                .first(row -> new StartResult.Known(saga.id(), SagaStatus.of(row.getInt("status"))));
     }
 
     private static StartResult create(JdbcSession session, NewSaga saga, Optional<Lease> task) throws SQLException {
         boolean isHeld = saga.holder().isPresent();
         Params params = session.prepareForKey(SagaSql.CREATE)
-                .add(saga.id().value())
-                .add(saga.kind().type())
-                .add(saga.kind().version())
-                .add(task.map(lease -> OptionalLong.of(lease.id().value())).orElse(OptionalLong.empty()))
-                .add(IdColumns.column(saga.bizId()))
-                .add(saga.payload())
-                .addOrNull(saga.takesLock() ? lockKey(saga.bizId()) : null)
-                .add(saga.holder().map(NewSaga.Holder::owner).orElse(0L))
-                .add(isHeld ? 1 : 0)
-                .add(isHeld ? 1 : 0)
-                .add(saga.holder()
-                        .map(holder -> holder.lease().toMillis() * 1000)
-                        .orElse(0L));
+                .addAll(
+                        saga.id().value(),
+                        saga.kind().type(),
+                        saga.kind().version(),
+                        task.map(lease -> OptionalLong.of(lease.id().value())).orElse(OptionalLong.empty()),
+                        IdColumns.column(saga.bizId()),
+                        saga.payload(),
+                        saga.takesLock() ? lockKey(saga.bizId()) : null,
+                        saga.holder().map(NewSaga.Holder::owner).orElse(0L),
+                        isHeld,
+                        isHeld,
+                        saga.holder()
+                                .map(holder -> holder.lease().toMillis() * 1000)
+                                .orElse(0L));
         try {
             params.update();
         } catch (SQLException e) {
@@ -117,10 +113,7 @@ public final class MySqlSagaStore implements SagaStore {
     }
 
     private static boolean completeTask(JdbcSession session, Lease task) throws SQLException {
-        int changed = session.prepare(SagaSql.END_TASK)
-                .add(task.id().value())
-                .add(task.epoch())
-                .update();
+        int changed = session.update(SagaSql.END_TASK, task.id().value(), task.epoch());
         if (changed > 1) {
             throw new IllegalStateException(changed + " rows share the id of task " + task.id());
         }
@@ -133,10 +126,7 @@ public final class MySqlSagaStore implements SagaStore {
     }
 
     private static Optional<SagaId> findBlocker(JdbcSession session, byte[] lock, long ownRow) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(SagaSql.OLDEST_OF_LOCK).add(lock).add(ownRow).query()) {
-            return rows.next() ? Optional.of(new SagaId(rows.getString(2))) : Optional.empty();
-        }
+        return session.prepare(SagaSql.OLDEST_OF_LOCK, lock, ownRow).first(row -> new SagaId(row.getString("saga_id")));
     }
 
     @Override
@@ -144,16 +134,12 @@ public final class MySqlSagaStore implements SagaStore {
         if (!isAnyDue()) {
             return List.of();
         }
-        return transactor.run("claim sagas", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("claim sagas", session -> {
             List<SagaSnapshot> claimed = new ArrayList<>();
             for (SagaStatus status : CLAIMABLE) {
                 for (NewSaga.Kind kind : known) {
                     for (long row : due(session, kind, status, limit - claimed.size())) {
-                        session.prepare(SagaSql.LEASE)
-                                .add(owner)
-                                .add(lease.toMillis() * 1000)
-                                .add(row)
-                                .update();
+                        session.update(SagaSql.LEASE, owner, lease.toMillis() * 1000, row);
                         claimed.add(SagaRows.snapshot(session, row));
                     }
                 }
@@ -164,13 +150,10 @@ public final class MySqlSagaStore implements SagaStore {
 
     /** Keeps empty polls, which are the majority, to one statement per status. */
     private boolean isAnyDue() {
-        return transactor.run("poll sagas", Transactor.Mode.READ, session -> {
+        return transactor.read("poll sagas", session -> {
             for (SagaStatus status : CLAIMABLE) {
-                try (ResultSet rows =
-                        session.prepare(SagaSql.ANY_DUE).add(status.code()).query()) {
-                    if (rows.next()) {
-                        return true;
-                    }
+                if (session.prepare(SagaSql.ANY_DUE, status.code()).exists()) {
+                    return true;
                 }
             }
             return false;
@@ -183,16 +166,8 @@ public final class MySqlSagaStore implements SagaStore {
         if (limit <= 0) {
             return due;
         }
-        Params params = session.prepare(SagaSql.CLAIM)
-                .add(kind.type())
-                .add(kind.version())
-                .add(status.code())
-                .add(limit);
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                due.add(rows.getLong(1));
-            }
-        }
+        Params params = session.prepare(SagaSql.CLAIM, kind.type(), kind.version(), status.code(), limit);
+        params.forEach(row -> due.add(row.getLong("id")));
         return due;
     }
 
@@ -203,14 +178,10 @@ public final class MySqlSagaStore implements SagaStore {
 
     @Override
     public Optional<SagaSnapshot> reread(SagaLease lease) {
-        return transactor.run("read saga", Transactor.Mode.READ, session -> {
+        return transactor.read("read saga", session -> {
             boolean isHeld;
-            try (ResultSet rows = session.prepare(SagaSql.IS_HELD)
-                    .add(lease.row())
-                    .add(lease.epoch())
-                    .query()) {
-                isHeld = rows.next();
-            }
+            isHeld =
+                    session.prepare(SagaSql.IS_HELD, lease.row(), lease.epoch()).exists();
             return isHeld
                     ? Optional.of(SagaRows.snapshot(session, lease.row()))
                             .filter(saga -> saga.lease().equals(lease))
@@ -220,9 +191,7 @@ public final class MySqlSagaStore implements SagaStore {
 
     @Override
     public DeliveryResult deliver(String requestId, int sequence, Reply result) {
-        return transactor.run(
-                "store step result",
-                Transactor.Mode.TRANSACTION,
-                session -> SagaResult.store(session, requestId, sequence, result));
+        return transactor.transaction(
+                "store step result", session -> SagaResult.store(session, requestId, sequence, result));
     }
 }

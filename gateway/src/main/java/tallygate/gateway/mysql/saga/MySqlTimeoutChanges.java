@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.saga;
 
-import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,32 +29,29 @@ public final class MySqlTimeoutChanges implements MeasuredTimeouts.ChangeLog {
 
     @Override
     public void append(MeasuredTimeouts.Change change) {
-        transactor.run(
+        transactor.transaction(
                 "save timeout",
-                Transactor.Mode.TRANSACTION,
-                session -> session.prepare(INSERT)
-                        .add(change.series().saga())
-                        .add(change.series().step())
-                        .add(change.series().direction().ordinal())
-                        .add(change.p99().toMillis())
-                        .add(change.samples())
-                        .add(change.before().toMillis())
-                        .add(change.after().toMillis())
-                        .update());
+                session -> session.update(
+                        INSERT,
+                        change.series().saga(),
+                        change.series().step(),
+                        change.series().direction().ordinal(),
+                        change.p99().toMillis(),
+                        change.samples(),
+                        change.before().toMillis(),
+                        change.after().toMillis()));
     }
 
     @Override
     public Map<MeasuredTimeouts.Series, Duration> current() {
-        return transactor.run("read timeouts", Transactor.Mode.READ, session -> {
+        return transactor.read("read timeouts", session -> {
             Map<MeasuredTimeouts.Series, Duration> inForce = new HashMap<>();
-            try (ResultSet rows = session.prepare(CURRENT).query()) {
-                while (rows.next()) {
-                    Direction direction = rows.getInt(3) == 0 ? Direction.FORWARD : Direction.COMPENSATION;
-                    inForce.put(
-                            new MeasuredTimeouts.Series(rows.getString(1), rows.getString(2), direction),
-                            Duration.ofMillis(rows.getLong(4)));
-                }
-            }
+            session.prepare(CURRENT).forEach(row -> {
+                Direction direction = row.getInt("direction") == 0 ? Direction.FORWARD : Direction.COMPENSATION;
+                inForce.put(
+                        new MeasuredTimeouts.Series(row.getString("saga_type"), row.getString("step_name"), direction),
+                        Duration.ofMillis(row.getLong("timeout_millis")));
+            });
             return inForce;
         });
     }

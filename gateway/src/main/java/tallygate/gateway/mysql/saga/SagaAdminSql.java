@@ -1,12 +1,13 @@
 package tallygate.gateway.mysql.saga;
 
 import java.util.Optional;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.saga.SagaStatus;
 
 /** SQL for saga administration. */
 final class SagaAdminSql {
     private static final String ROW = """
-        SELECT id, saga_id, saga_type, version, biz_id, status, current_step, held, COALESCE(last_error, ''), created_at,
+        SELECT id, saga_id, saga_type, version, biz_id, status, current_step, held, COALESCE(last_error, '') AS last_error, created_at,
                updated_at
           FROM saga_instance
         """;
@@ -37,23 +38,23 @@ final class SagaAdminSql {
          WHERE request_id = ?
         """;
 
-    static final String DEAD_LETTERS = """
+    static final String DEAD_LETTERS = Codes.expand("""
         SELECT id, saga_id, request_id, step_name, tries, last_error, status, owner, resolution, created_at,
-                   COALESCE((SELECT s.biz_id FROM saga_instance s WHERE s.saga_id = d.saga_id), '')
+                   COALESCE((SELECT s.biz_id FROM saga_instance s WHERE s.saga_id = d.saga_id), '') AS biz_id
             FROM compensation_dead_letter d
-         WHERE status = 0 OR ? = 0
+         WHERE status = {letter.open} OR ? = 0
          ORDER BY status, id
          LIMIT ?
-        """;
+        """);
 
-    static final String TIMELINE = """
-        SELECT created_at, 'sent', request_id, step_name, 1, '', '', '', ''
+    static final String TIMELINE = Codes.expand("""
+        SELECT created_at, 'sent' AS kind, request_id, step_name, 1 AS number, '' AS outcome, '' AS detail, '' AS actor, '' AS response
           FROM saga_log
          WHERE saga_id = ?
          UNION ALL
         SELECT updated_at,
-               CASE action_status WHEN 0 THEN 'waits' WHEN 1 THEN 'done' WHEN 2 THEN 'failed' WHEN 3 THEN 'compensated'
-                                  WHEN 4 THEN 'compensation-failed' ELSE 'unknown' END,
+               CASE action_status WHEN {step.sent} THEN 'waits' WHEN {step.done} THEN 'done' WHEN {step.failed} THEN 'failed' WHEN {step.compensated} THEN 'compensated'
+                                  WHEN {step.compensation_failed} THEN 'compensation-failed' ELSE 'unknown' END,
                request_id, step_name, tries, '', COALESCE(last_error, ''), '', CONVERT(COALESCE(response, '') USING utf8mb4)
           FROM saga_log
          WHERE saga_id = ?
@@ -67,21 +68,21 @@ final class SagaAdminSql {
          WHERE object_type = 'saga' AND object_id = ?
          ORDER BY 1
          LIMIT 2000
-        """;
+        """);
 
     /** Restarts the retry schedule. Misses stay below tries, which records that the request may have run. */
-    static final String RETRY = """
+    static final String RETRY = Codes.expand("""
         UPDATE saga_log
-           SET action_status = 5, tries = 0, misses = -1, asks = 1, next_try_time = UTC_TIMESTAMP(3),
+           SET action_status = {step.unknown}, tries = 0, misses = -1, asks = 1, next_try_time = UTC_TIMESTAMP(3),
                updated_at = UTC_TIMESTAMP(3)
-         WHERE request_id = ? AND action_status IN (0, 2, 4, 5)
-        """;
+         WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
+        """);
 
-    static final String SKIP = """
+    static final String SKIP = Codes.expand("""
         UPDATE saga_log
            SET action_status = ?, response = '{"skipped":true}', last_error = ?, updated_at = UTC_TIMESTAMP(3)
-         WHERE request_id = ? AND action_status IN (0, 2, 4, 5)
-        """;
+         WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
+        """);
 
     /** The new epoch fences the previous owner. */
     static final String RESUME = """
@@ -91,24 +92,24 @@ final class SagaAdminSql {
          WHERE id = ? AND status = ?
         """;
 
-    static final String SETTLE = """
+    static final String SETTLE = Codes.expand("""
         UPDATE saga_instance
-           SET status = 4, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, held_lock = NULL,
+           SET status = {saga.compensated}, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, held_lock = NULL,
                ended_at = UTC_TIMESTAMP(3), moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = 5
-        """;
+         WHERE id = ? AND status = {saga.compensation_failed}
+        """);
 
-    static final String RESOLVE = """
+    static final String RESOLVE = Codes.expand("""
         UPDATE compensation_dead_letter
-           SET status = 1, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE request_id = ? AND status = 0
-        """;
+           SET status = {letter.resolved}, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE request_id = ? AND status = {letter.open}
+        """);
 
-    static final String RESOLVE_ALL = """
+    static final String RESOLVE_ALL = Codes.expand("""
         UPDATE compensation_dead_letter
-           SET status = 1, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE saga_id = ? AND status = 0
-        """;
+           SET status = {letter.resolved}, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE saga_id = ? AND status = {letter.open}
+        """);
 
     static final String PENDING_APPROVAL = """
         SELECT id, asked_by
@@ -118,10 +119,10 @@ final class SagaAdminSql {
          LIMIT 1
         """;
 
-    static final String REQUEST_APPROVAL = """
+    static final String REQUEST_APPROVAL = Codes.expand("""
         INSERT INTO saga_approval (saga_id, outcome, asked_by, reason)
-        VALUES (?, 4, ?, ?)
-        """;
+        VALUES (?, {saga.compensated}, ?, ?)
+        """);
 
     static final String APPROVE = """
         UPDATE saga_approval

@@ -1,12 +1,12 @@
 package tallygate.gateway.mysql.saga;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaStore.DeliveryResult;
@@ -29,7 +29,7 @@ final class SagaResult {
         if (settle(session, requestId, request, sequence, result) == 0) {
             return new DeliveryResult.AlreadySettled();
         }
-        session.prepare(SagaSql.WAKE).add(request.row()).update();
+        session.update(SagaSql.WAKE, request.row());
         SagaTransition.note(
                 session,
                 request.row(),
@@ -44,18 +44,24 @@ final class SagaResult {
     private static Optional<Found> find(JdbcSession session, String requestId) throws SQLException {
         long row;
         NewSaga.Kind kind;
-        try (ResultSet rows = session.prepare(SagaSql.OF_REQUEST).add(requestId).query()) {
+        try (Row rows = session.prepare(SagaSql.OF_REQUEST, requestId).rows()) {
             if (!rows.next()) {
                 return Optional.empty();
             }
-            row = rows.getLong(1);
-            kind = new NewSaga.Kind(rows.getString(2), rows.getInt(3));
+            row = rows.getLong("id");
+            kind = new NewSaga.Kind(rows.getString("saga_type"), rows.getInt("version"));
         }
-        try (ResultSet rows = session.prepare(SagaSql.REQUEST).add(requestId).query()) {
+        try (Row rows = session.prepare(SagaSql.REQUEST, requestId).rows()) {
             rows.next();
-            Duration waited = Duration.ofNanos(Math.max(0, rows.getLong(4)) * 1_000);
-            return Optional.of(
-                    new Found(row, kind, rows.getInt(1), rows.getInt(2), rows.getInt(3), waited, rows.getInt(5)));
+            Duration waited = Duration.ofNanos(Math.max(0, rows.getLong("waited_micros")) * 1_000);
+            return Optional.of(new Found(
+                    row,
+                    kind,
+                    rows.getInt("step_seq"),
+                    rows.getInt("tries"),
+                    rows.getInt("mark"),
+                    waited,
+                    rows.getInt("misses")));
         }
     }
 
@@ -100,12 +106,12 @@ final class SagaResult {
             String error,
             Duration retryDelay)
             throws SQLException {
-        return session.prepare(SagaSql.DELIVER)
-                .add(status.code())
-                .add(response.getBytes(StandardCharsets.UTF_8))
-                .add(TextColumns.truncate(error, TextColumns.ERROR_MAX))
-                .add(retryDelay.toMillis() * 1000)
-                .add(requestId)
-                .update();
+        return session.update(
+                SagaSql.DELIVER,
+                status.code(),
+                response.getBytes(StandardCharsets.UTF_8),
+                TextColumns.truncate(error, TextColumns.ERROR_MAX),
+                retryDelay.toMillis() * 1000,
+                requestId);
     }
 }

@@ -1,13 +1,13 @@
 package tallygate.gateway.mysql.saga;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaId;
@@ -23,20 +23,20 @@ final class SagaRows {
 
     /** The saga with all of its requests, seen under its lease. */
     static SagaSnapshot snapshot(JdbcSession session, long row) throws SQLException {
-        try (ResultSet rows = session.prepare(SagaSql.READ).add(row).query()) {
+        try (Row rows = session.prepare(SagaSql.READ, row).rows()) {
             rows.next();
-            SagaId id = new SagaId(rows.getString(3));
+            SagaId id = new SagaId(rows.getString("saga_id"));
             return new SagaSnapshot(
-                    new SagaLease(rows.getLong(1), rows.getInt(2)),
+                    new SagaLease(rows.getLong("id"), rows.getInt("lease_epoch")),
                     id,
-                    rows.getString(4),
-                    rows.getInt(5),
-                    new String(rows.getBytes(6), StandardCharsets.UTF_8),
-                    SagaStatus.of(rows.getInt(7)),
-                    rows.getBytes(8),
-                    micros(rows.getLong(9)),
-                    rows.getInt(10),
-                    rows.getInt(11),
+                    rows.getString("saga_type"),
+                    rows.getInt("version"),
+                    rows.text("biz_id"),
+                    SagaStatus.of(rows.getInt("status")),
+                    rows.getBytes("payload"),
+                    micros(rows.getLong("age_micros")),
+                    rows.getInt("crashes"),
+                    rows.getInt("marks"),
                     entries(session, id));
         }
     }
@@ -59,30 +59,28 @@ final class SagaRows {
 
     private static Map<String, SagaLogEntry> entries(JdbcSession session, SagaId id) throws SQLException {
         Map<String, SagaLogEntry> entries = new LinkedHashMap<>();
-        try (ResultSet rows = session.prepare(SagaSql.ENTRIES).add(id.value()).query()) {
-            while (rows.next()) {
-                SagaLogEntry entry = entry(rows);
-                entries.put(entry.requestId(), entry);
-            }
-        }
+        session.prepare(SagaSql.ENTRIES, id.value()).forEach(row -> {
+            SagaLogEntry entry = entry(row);
+            entries.put(entry.requestId(), entry);
+        });
         return entries;
     }
 
-    static SagaLogEntry entry(ResultSet rows) throws SQLException {
-        String request = rows.getString(1);
+    static SagaLogEntry entry(Row rows) throws SQLException {
+        String request = rows.getString("request_id");
         return new SagaLogEntry(
                 request,
-                rows.getInt(2),
+                rows.getInt("step_seq"),
                 request.contains(":c:") ? Direction.COMPENSATION : Direction.FORWARD,
-                StepStatus.of(rows.getInt(3)),
-                rows.getInt(4),
-                rows.getInt(5),
-                rows.getInt(6),
-                rows.getInt(7),
-                micros(rows.getLong(8)),
-                rows.getString(9),
-                new String(rows.getBytes(10), StandardCharsets.UTF_8),
-                rows.getString(11));
+                StepStatus.of(rows.getInt("action_status")),
+                rows.getInt("tries"),
+                rows.getInt("misses"),
+                rows.getInt("asks"),
+                rows.getInt("mark"),
+                micros(rows.getLong("due_micros")),
+                rows.getString("status_url"),
+                rows.text("response"),
+                rows.getString("last_error"));
     }
 
     private static Duration micros(long micros) {

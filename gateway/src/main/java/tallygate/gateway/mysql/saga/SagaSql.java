@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.saga;
 
+import tallygate.gateway.mysql.jdbc.Codes;
+
 /** Statements on the saga tables. Scans go along k_kind_due in its order; the instance's row is locked before its requests'. */
 public final class SagaSql {
     static final String FIND = """
@@ -8,27 +10,27 @@ public final class SagaSql {
          WHERE saga_id = ?
         """;
 
-    static final String CREATE = """
+    static final String CREATE = Codes.expand("""
         INSERT INTO saga_instance (saga_id, saga_type, version, task_id, biz_id, status, payload, lock_key, lease_owner,
                                    lease_epoch, attempts, next_retry_time)
-        VALUES (?, ?, ?, ?, ?, 0, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)
-        """;
+        VALUES (?, ?, ?, ?, ?, {saga.created}, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)
+        """);
 
-    static final String END_TASK = """
+    static final String END_TASK = Codes.expand("""
         UPDATE async_task
-           SET status = 2, lease_owner = 0, crashes = 0, last_outcome = 0, next_retry_time = UTC_TIMESTAMP(3),
+           SET status = {task.success}, lease_owner = 0, crashes = 0, last_outcome = {outcome.none}, next_retry_time = UTC_TIMESTAMP(3),
                updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = 1 AND lease_epoch = ?
-        """;
+         WHERE id = ? AND status = {task.processing} AND lease_epoch = ?
+        """);
 
     /** The holder of the business id's lock, or else the oldest saga waiting for it. */
-    static final String OLDEST_OF_LOCK = """
+    static final String OLDEST_OF_LOCK = Codes.expand("""
         SELECT id, saga_id
           FROM saga_instance
-         WHERE lock_key = ? AND (held_lock IS NOT NULL OR status = 0) AND id <> ?
+         WHERE lock_key = ? AND (held_lock IS NOT NULL OR status = {saga.created}) AND id <> ?
          ORDER BY held_lock IS NULL, id
          LIMIT 1
-        """;
+        """);
 
     static final String ANY_DUE = """
         SELECT saga_type, version, status
@@ -55,7 +57,7 @@ public final class SagaSql {
 
     static final String READ = """
         SELECT id, lease_epoch, saga_id, saga_type, version, biz_id, status, payload,
-               TIMESTAMPDIFF(MICROSECOND, created_at, UTC_TIMESTAMP(3)), crashes, marks
+               TIMESTAMPDIFF(MICROSECOND, created_at, UTC_TIMESTAMP(3)) AS age_micros, crashes, marks
           FROM saga_instance
          WHERE id = ?
         """;
@@ -68,26 +70,26 @@ public final class SagaSql {
 
     static final String ENTRIES = """
         SELECT request_id, step_seq, action_status, tries, misses, asks, mark,
-               TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(3), next_try_time), status_url, COALESCE(response, ''),
-               COALESCE(last_error, '')
+               TIMESTAMPDIFF(MICROSECOND, UTC_TIMESTAMP(3), next_try_time) AS due_micros, status_url, COALESCE(response, '') AS response,
+               COALESCE(last_error, '') AS last_error
           FROM saga_log
          WHERE saga_id = ?
          ORDER BY mark
         """;
 
     /** Fails with a duplicate key when another saga has the lock. */
-    static final String TAKE_LOCK = """
+    static final String TAKE_LOCK = Codes.expand("""
         UPDATE saga_instance
            SET held_lock = lock_key
-         WHERE id = ? AND lease_epoch = ? AND status = 0 AND held_lock IS NULL AND lock_key IS NOT NULL
-        """;
+         WHERE id = ? AND lease_epoch = ? AND status = {saga.created} AND held_lock IS NULL AND lock_key IS NOT NULL
+        """);
 
-    static final String WAIT_FOR_LOCK = """
+    static final String WAIT_FOR_LOCK = Codes.expand("""
         UPDATE saga_instance
            SET next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, lease_owner = 0, crashes = 0,
                attempts = attempts - 1, moves = moves + 1
-         WHERE id = ? AND lease_epoch = ? AND status = 0
-        """;
+         WHERE id = ? AND lease_epoch = ? AND status = {saga.created}
+        """);
 
     /** Updates the saga. The row count shows whether the lease is still valid. */
     static final String TRANSITION = """
@@ -100,13 +102,13 @@ public final class SagaSql {
          WHERE id = ? AND lease_epoch = ? AND status = ?
         """;
 
-    static final String WAKE_NEXT = """
+    static final String WAKE_NEXT = Codes.expand("""
         UPDATE saga_instance
            SET next_retry_time = UTC_TIMESTAMP(3)
-         WHERE lock_key = ? AND status = 0 AND lease_owner = 0
+         WHERE lock_key = ? AND status = {saga.created} AND lease_owner = 0
          ORDER BY id
          LIMIT 1
-        """;
+        """);
 
     static final String LOCK_KEY = """
         SELECT lock_key
@@ -130,14 +132,14 @@ public final class SagaSql {
          WHERE request_id = ? AND action_status = ? AND tries = ? AND misses = ? AND asks = ?
         """;
 
-    static final String DEAD_LETTER = """
+    static final String DEAD_LETTER = Codes.expand("""
         INSERT INTO compensation_dead_letter (saga_id, step_seq, step_name, request_id, tries, last_error)
         SELECT saga_id, ?, ?, ?, ?, ?
           FROM saga_instance
          WHERE id = ?
             ON DUPLICATE KEY UPDATE tries = compensation_dead_letter.tries + VALUES(tries),
-               last_error = VALUES(last_error), status = 0, updated_at = UTC_TIMESTAMP(3), resolved_at = NULL
-        """;
+               last_error = VALUES(last_error), status = {letter.open}, updated_at = UTC_TIMESTAMP(3), resolved_at = NULL
+        """);
 
     static final String NOTE = """
         INSERT INTO saga_note (kind, number, outcome, detail, took_millis, request_id, saga_id)
@@ -154,25 +156,25 @@ public final class SagaSql {
         """;
 
     static final String REQUEST = """
-        SELECT step_seq, tries, mark, TIMESTAMPDIFF(MICROSECOND, updated_at, UTC_TIMESTAMP(3)), misses
+        SELECT step_seq, tries, mark, TIMESTAMPDIFF(MICROSECOND, updated_at, UTC_TIMESTAMP(3)) AS waited_micros, misses
           FROM saga_log
          WHERE request_id = ?
         """;
 
-    static final String DELIVER = """
+    static final String DELIVER = Codes.expand("""
         UPDATE saga_log
            SET action_status = ?, response = ?, last_error = ?,
                next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND,
                updated_at = UTC_TIMESTAMP(3)
-         WHERE request_id = ? AND action_status IN (0, 5)
-        """;
+         WHERE request_id = ? AND action_status IN ({step.sent}, {step.unknown})
+        """);
 
-    static final String WAKE = """
+    static final String WAKE = Codes.expand("""
         UPDATE saga_instance
            SET next_retry_time = IF(lease_owner = 0, UTC_TIMESTAMP(3), next_retry_time),
                nudged = IF(lease_owner = 0, 0, 1)
-         WHERE id = ? AND status IN (1, 3)
-        """;
+         WHERE id = ? AND status IN ({saga.running}, {saga.compensating})
+        """);
 
     static final String OPEN_REVIEW = "INSERT INTO saga_rollback_review (saga_row) VALUES (?)";
 

@@ -1,12 +1,12 @@
 package tallygate.gateway.mysql.saga;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.SagaLogEntry;
@@ -32,10 +32,8 @@ final class SagaTransition {
 
     static TransitionResult apply(Transactor transactor, Transition transition) {
         try {
-            return transactor.run(
-                    "saga transition",
-                    Transactor.Mode.TRANSACTION,
-                    session -> new SagaTransition(session, transition).write());
+            return transactor.transaction(
+                    "saga transition", session -> new SagaTransition(session, transition).write());
         } catch (NothingWritten e) {
             return e.why;
         }
@@ -85,18 +83,14 @@ final class SagaTransition {
         if (key == null) {
             return true;
         }
-        try (ResultSet rows =
-                session.prepare(SagaSql.OLDEST_OF_LOCK).add(key).add(row()).query()) {
+        try (Row rows = session.prepare(SagaSql.OLDEST_OF_LOCK, key, row()).rows()) {
             // The holder has priority, then the oldest waiter. Younger waiters do not block.
-            if (rows.next() && rows.getLong(1) < row()) {
+            if (rows.next() && rows.getLong("id") < row()) {
                 return false;
             }
         }
         try {
-            session.prepare(SagaSql.TAKE_LOCK)
-                    .add(row())
-                    .add(transition.lease().epoch())
-                    .update();
+            session.update(SagaSql.TAKE_LOCK, row(), transition.lease().epoch());
             return true;
         } catch (SQLException e) {
             if (e.getErrorCode() == DUPLICATE_KEY) {
@@ -107,17 +101,17 @@ final class SagaTransition {
     }
 
     private byte @Nullable [] lockKey() throws SQLException {
-        try (ResultSet rows = session.prepare(SagaSql.LOCK_KEY).add(row()).query()) {
-            return rows.next() ? rows.getBytes(1) : null;
+        try (Row rows = session.prepare(SagaSql.LOCK_KEY, row()).rows()) {
+            return rows.next() ? rows.getBytes("lock_key") : null;
         }
     }
 
     private TransitionResult waitForLock() throws SQLException {
-        int changed = session.prepare(SagaSql.WAIT_FOR_LOCK)
-                .add(LOCK_PAUSE.toMillis() * 1000)
-                .add(row())
-                .add(transition.lease().epoch())
-                .update();
+        int changed = session.update(
+                SagaSql.WAIT_FOR_LOCK,
+                LOCK_PAUSE.toMillis() * 1000,
+                row(),
+                transition.lease().epoch());
         return changed == 1 ? TransitionResult.LOCKED : TransitionResult.LOST;
     }
 
@@ -129,24 +123,23 @@ final class SagaTransition {
         boolean isReleased = transition.leaseAction() instanceof Transition.LeaseAction.Release;
         boolean isKept = transition.leaseAction() instanceof Transition.LeaseAction.Keep;
         boolean isHeld = transition.leaseAction() instanceof Transition.LeaseAction.Hold;
-        return session.prepare(SagaSql.TRANSITION)
-                .add(isReleased ? 1 : 0)
-                .add(pause().toMillis() * 1000)
-                .add(transition.to().code())
-                .add(transition.step())
-                .add(mark)
-                .add(isHeld ? 1 : 0)
-                .add(isKept ? 0 : 1)
-                .add(transition.to().isFinal() ? 1 : 0)
-                .add(transition.to().isEnded() ? 1 : 0)
-                .addOrNull(
-                        transition.details().why().isEmpty()
-                                ? null
-                                : TextColumns.truncate(transition.details().why(), TextColumns.ERROR_MAX))
-                .add(row())
-                .add(transition.lease().epoch())
-                .add(transition.from().code())
-                .update();
+        return session.update(
+                SagaSql.TRANSITION,
+                isReleased,
+                pause().toMillis() * 1000,
+                transition.to().code(),
+                transition.step(),
+                mark,
+                isHeld,
+                isKept ? 0 : 1,
+                transition.to().isFinal(),
+                transition.to().isEnded(),
+                transition.details().why().isEmpty()
+                        ? null
+                        : TextColumns.truncate(transition.details().why(), TextColumns.ERROR_MAX),
+                row(),
+                transition.lease().epoch(),
+                transition.from().code());
     }
 
     private Duration pause() {
@@ -165,11 +158,12 @@ final class SagaTransition {
         SagaLogEntry before = write.before().get();
         Params params = session.prepare(SagaSql.UPDATE_ENTRY);
         values(params, write.after());
-        int changed = params.add(before.requestId())
-                .add(before.status().code())
-                .add(before.attempts())
-                .add(before.misses())
-                .add(before.queries())
+        int changed = params.addAll(
+                        before.requestId(),
+                        before.status().code(),
+                        before.attempts(),
+                        before.misses(),
+                        before.queries())
                 .update();
         if (changed == 0) {
             throw new NothingWritten(TransitionResult.STALE);
@@ -180,10 +174,7 @@ final class SagaTransition {
         Params params = session.prepare(SagaSql.INSERT_ENTRY);
         values(params, write.after());
         try {
-            params.add(write.after().requestId())
-                    .add(write.after().seq())
-                    .add(write.stepName())
-                    .add(row())
+            params.addAll(write.after().requestId(), write.after().seq(), write.stepName(), row())
                     .update();
         } catch (SQLException e) {
             if (e.getErrorCode() == DUPLICATE_KEY) {
@@ -195,30 +186,31 @@ final class SagaTransition {
 
     private static void values(Params params, SagaLogEntry entry) throws SQLException {
         Duration due = entry.due().isNegative() ? Duration.ZERO : entry.due();
-        params.add(entry.status().code())
-                .add(entry.attempts())
-                .add(entry.misses())
-                .add(entry.queries())
-                .add(entry.sequence())
-                .add(due.toMillis() * 1000)
-                .add(entry.statusUrl())
-                .add(entry.response().getBytes(StandardCharsets.UTF_8))
-                .add(TextColumns.truncate(entry.error(), TextColumns.ERROR_MAX));
+        params.addAll(
+                entry.status().code(),
+                entry.attempts(),
+                entry.misses(),
+                entry.queries(),
+                entry.sequence(),
+                due.toMillis() * 1000,
+                entry.statusUrl(),
+                entry.response().getBytes(StandardCharsets.UTF_8),
+                TextColumns.truncate(entry.error(), TextColumns.ERROR_MAX));
     }
 
     private void writeDetails() throws SQLException {
         if (transition.details().isAbandoned()) {
-            session.prepare(SagaSql.OPEN_REVIEW).add(row()).update();
+            session.update(SagaSql.OPEN_REVIEW, row());
         }
         for (Transition.DeadLetter letter : transition.details().deadLetters()) {
-            session.prepare(SagaSql.DEAD_LETTER)
-                    .add(letter.seq())
-                    .add(letter.stepName())
-                    .add(letter.requestId())
-                    .add(letter.tries())
-                    .add(TextColumns.truncate(letter.error(), TextColumns.ERROR_MAX))
-                    .add(row())
-                    .update();
+            session.update(
+                    SagaSql.DEAD_LETTER,
+                    letter.seq(),
+                    letter.stepName(),
+                    letter.requestId(),
+                    letter.tries(),
+                    TextColumns.truncate(letter.error(), TextColumns.ERROR_MAX),
+                    row());
         }
         for (Transition.Note note : transition.details().notes()) {
             note(session, row(), note);
@@ -233,21 +225,21 @@ final class SagaTransition {
     }
 
     static void note(JdbcSession session, long row, Transition.Note note) throws SQLException {
-        session.prepare(SagaSql.NOTE)
-                .add(note.kind())
-                .add(note.number())
-                .add(note.outcome())
-                .add(TextColumns.truncate(note.detail(), 1000))
-                .add(note.took().toMillis())
-                .add(note.requestId())
-                .add(row)
-                .update();
+        session.update(
+                SagaSql.NOTE,
+                note.kind(),
+                note.number(),
+                note.outcome(),
+                TextColumns.truncate(note.detail(), 1000),
+                note.took().toMillis(),
+                note.requestId(),
+                row);
     }
 
     private void wakeNext() throws SQLException {
         byte[] key = lockKey();
         if (key != null) {
-            session.prepare(SagaSql.WAKE_NEXT).add(key).update();
+            session.update(SagaSql.WAKE_NEXT, key);
         }
     }
 }

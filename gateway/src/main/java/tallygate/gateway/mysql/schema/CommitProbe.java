@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.schema;
 
 import java.security.SecureRandom;
-import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -61,11 +60,8 @@ public final class CommitProbe {
     private boolean becomesVisible(String table, String name) {
         for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
             boolean isVisible = reader.run("commit probe", Transactor.Mode.READ, session -> {
-                try (ResultSet row = session.prepare("SELECT 1 FROM " + table + " WHERE name = ?")
-                        .add(name)
-                        .query()) {
-                    return row.next();
-                }
+                return session.prepare("SELECT 1 FROM " + table + " WHERE name = ?", name)
+                        .exists();
             });
             if (isVisible) {
                 return true;
@@ -76,14 +72,10 @@ public final class CommitProbe {
     }
 
     private void write(Transactor.Mode mode, String sql, String name) {
-        writer.run(
-                "commit probe", mode, session -> session.prepare(sql).add(name).update());
+        writer.run("commit probe", mode, session -> session.update(sql, name));
     }
 
     private void execute(String sql) {
-        writer.run(
-                "commit probe",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(sql).update());
+        writer.run("commit probe", Transactor.Mode.AUTOCOMMIT, session -> session.update(sql));
     }
 }

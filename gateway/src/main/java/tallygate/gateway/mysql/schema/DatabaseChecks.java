@@ -174,7 +174,7 @@ public final class DatabaseChecks {
     /** Some drivers and servers cut the fraction, some round it into the next day. */
     private Finding milliseconds() throws SQLException {
         String query = "SELECT CAST(? AS DATETIME(3)), CAST(? AS DATETIME(3)) + INTERVAL 1000 MICROSECOND";
-        try (ResultSet rows = session.prepare(query).add(MILLIS).add(MILLIS).query()) {
+        try (ResultSet rows = session.prepare(query, MILLIS, MILLIS).query()) {
             rows.next();
             Instant back = Params.instant(rows, 1);
             Instant later = Params.instant(rows, 2);

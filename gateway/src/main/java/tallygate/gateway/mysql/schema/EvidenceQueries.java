@@ -1,18 +1,16 @@
 package tallygate.gateway.mysql.schema;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import tallygate.config.text.Language;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.node.NodeSql;
 
 /** Gathers {@link Evidence} in one session. */
@@ -32,11 +30,11 @@ public final class EvidenceQueries {
          ORDER BY t.id
         """;
 
-    private static final String LETTERS = """
-        SELECT COUNT(*), COALESCE(TIMESTAMPDIFF(SECOND, MIN(created_at), UTC_TIMESTAMP(3)), 0)
+    private static final String LETTERS = Codes.expand("""
+        SELECT COUNT(*) AS total, COALESCE(TIMESTAMPDIFF(SECOND, MIN(created_at), UTC_TIMESTAMP(3)), 0) AS oldest_seconds
           FROM compensation_dead_letter
-         WHERE status = 0
-        """;
+         WHERE status = {letter.open}
+        """);
 
     private static final String GUARDS = """
         SELECT table_schema
@@ -59,54 +57,37 @@ public final class EvidenceQueries {
     }
 
     private Instant now() throws SQLException {
-        try (ResultSet row = session.prepare(NodeSql.NOW).query()) {
-            row.next();
-            return Params.instant(row, 1);
-        }
+        return session.prepare(NodeSql.NOW).one(row -> row.instant("now"));
     }
 
     private Map<String, String> indexes() throws SQLException {
         Map<String, String> found = new TreeMap<>();
-        try (ResultSet rows = session.prepare(INDEXES).query()) {
-            while (rows.next()) {
-                String name = rows.getString(1).toLowerCase(Locale.ROOT) + "." + rows.getString(2);
-                String column = rows.getString(4).toLowerCase(Locale.ROOT);
-                String first = rows.getInt(3) == 0 ? "unique " : "";
-                found.merge(name, first + column, (before, _) -> before + "," + column);
-            }
-        }
+        session.prepare(INDEXES).forEach(row -> {
+            String name = row.getString("table_name").toLowerCase(Locale.ROOT) + "." + row.getString("index_name");
+            String column = row.getString("column_name").toLowerCase(Locale.ROOT);
+            String first = row.getInt("non_unique") == 0 ? "unique " : "";
+            found.merge(name, first + column, (before, _) -> before + "," + column);
+        });
         return found;
     }
 
     private List<Evidence.StepTimeout> timeouts() throws SQLException {
-        List<Evidence.StepTimeout> timeouts = new ArrayList<>();
-        try (ResultSet rows = session.prepare(TIMEOUTS).query()) {
-            while (rows.next()) {
-                timeouts.add(new Evidence.StepTimeout(
-                        rows.getString(1),
-                        rows.getString(2),
-                        rows.getInt(3) == 0,
-                        Duration.ofMillis(rows.getLong(4)),
-                        Duration.ofMillis(rows.getLong(5))));
-            }
-        }
-        return timeouts;
+        return session.prepare(TIMEOUTS)
+                .list(row -> new Evidence.StepTimeout(
+                        row.getString("saga_type"),
+                        row.getString("step_name"),
+                        row.getInt("direction") == 0,
+                        Duration.ofMillis(row.getLong("p99_millis")),
+                        Duration.ofMillis(row.getLong("timeout_millis"))));
     }
 
     private Evidence.Letters letters() throws SQLException {
-        try (ResultSet row = session.prepare(LETTERS).query()) {
-            row.next();
-            return new Evidence.Letters(row.getLong(1), Duration.ofSeconds(row.getLong(2)));
-        }
+        return session.prepare(LETTERS)
+                .one(row ->
+                        new Evidence.Letters(row.getLong("total"), Duration.ofSeconds(row.getLong("oldest_seconds"))));
     }
 
     private List<String> guards() throws SQLException {
-        List<String> guards = new ArrayList<>();
-        try (ResultSet rows = session.prepare(GUARDS).query()) {
-            while (rows.next()) {
-                guards.add(rows.getString(1));
-            }
-        }
-        return guards;
+        return session.prepare(GUARDS).list(row -> row.getString("table_schema"));
     }
 }

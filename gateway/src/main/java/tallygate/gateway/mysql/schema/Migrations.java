@@ -175,7 +175,7 @@ public final class Migrations {
     }
 
     private void applyScript(MigrationScript script) throws SQLException {
-        session.prepare(BEGIN).add(script.version()).update();
+        session.update(BEGIN, script.version());
         for (OptionalInt next = nextStatement(script); next.isPresent(); next = nextStatement(script)) {
             int index = next.getAsInt();
             if (index >= script.statements().size()) {
@@ -188,15 +188,13 @@ public final class Migrations {
                 pause();
             }
         }
-        session.prepare(END).add(script.version()).update();
+        session.update(END, script.version());
     }
 
     /** Empty once any node has completed the script. */
     private OptionalInt nextStatement(MigrationScript script) throws SQLException {
-        try (ResultSet row = session.prepare(PROGRESS)
-                .add(script.version())
-                .add(script.version())
-                .query()) {
+        try (ResultSet row =
+                session.prepare(PROGRESS, script.version(), script.version()).query()) {
             return row.next() ? OptionalInt.of(row.getInt(1)) : OptionalInt.empty();
         }
     }
@@ -264,26 +262,16 @@ public final class Migrations {
     private void recordCompletion(MigrationScript script, int index) throws SQLException {
         session.begin();
         if (updateProgress(ADVANCE, script, index)) {
-            session.prepare(FORGET_FAILURES).update();
-            session.prepare(RECORD)
-                    .add(script.version())
-                    .add(script.description())
-                    .add(script.fileName())
-                    .add(script.checksum())
-                    .update();
-            session.prepare(END).add(script.version()).update();
+            session.update(FORGET_FAILURES);
+            session.update(RECORD, script.version(), script.description(), script.fileName(), script.checksum());
+            session.update(END, script.version());
         }
         session.commit();
         session.end();
     }
 
     private boolean updateProgress(String sql, MigrationScript script, int index) throws SQLException {
-        return session.prepare(sql)
-                        .add(script.version())
-                        .add(script.version())
-                        .add(index)
-                        .update()
-                == 1;
+        return session.update(sql, script.version(), script.version(), index) == 1;
     }
 
     private static void pause() throws SQLException {

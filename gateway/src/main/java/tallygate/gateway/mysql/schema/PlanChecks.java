@@ -124,7 +124,7 @@ public final class PlanChecks {
     }
 
     private Map<String, Long> sizes() throws SQLException {
-        session.prepare(FRESH_SIZES).update();
+        session.update(FRESH_SIZES);
         Map<String, Long> sizes = new HashMap<>();
         try (ResultSet rows = session.prepare(SIZES).query()) {
             while (rows.next()) {

@@ -1,17 +1,15 @@
 package tallygate.gateway.mysql.schema;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.node.NodeSql;
-import tallygate.gateway.mysql.reconcile.DiscrepancyRows;
 
 /** Gathers {@link Restored} in one session. It walks the whole unique index of the tasks. */
 public final class RestoredQueries {
@@ -29,7 +27,8 @@ public final class RestoredQueries {
 
     private static final String TASKS = "SELECT COUNT(*) FROM async_task WHERE status = ?";
 
-    private static final String SAGAS = "SELECT COUNT(*) FROM saga_instance WHERE status IN (0, 1, 3)";
+    private static final String SAGAS = Codes.expand(
+            "SELECT COUNT(*) FROM saga_instance WHERE status IN ({saga.created}, {saga.running}, {saga.compensating})");
 
     private static final List<String> NUMBERED =
             List.of("audit_log", "discrepancy", "rejected_callback", "callback_conflict", "compensation_dead_letter");
@@ -43,55 +42,41 @@ public final class RestoredQueries {
     public Restored run() throws SQLException {
         Map<String, Long> highest = new TreeMap<>();
         for (String table : NUMBERED) {
-            highest.put(table, number("SELECT COALESCE(MAX(id), 0) FROM " + table));
+            highest.put(
+                    table,
+                    session.prepare("SELECT COALESCE(MAX(id), 0) FROM " + table).number());
         }
         return new Restored(
-                now(), ends(), chain(), new Restored.Unfinished(tasks(0), tasks(1), number(SAGAS)), highest);
+                now(),
+                ends(),
+                chain(),
+                new Restored.Unfinished(
+                        tasks(0), tasks(1), session.prepare(SAGAS).number()),
+                highest);
     }
 
     private Instant now() throws SQLException {
-        try (ResultSet row = session.prepare(NodeSql.NOW).query()) {
-            row.next();
-            return Params.instant(row, 1);
-        }
+        return session.prepare(NodeSql.NOW).one(row -> row.instant("now"));
     }
 
     private List<Restored.End> ends() throws SQLException {
-        List<Restored.End> ends = new ArrayList<>();
-        try (ResultSet rows = session.prepare(ENDS).query()) {
-            while (rows.next()) {
-                Optional<Instant> listed =
-                        rows.getString(5) == null ? Optional.empty() : Optional.of(Params.instant(rows, 5));
-                ends.add(new Restored.End(
-                        DiscrepancyRows.text(rows, 1),
-                        DiscrepancyRows.text(rows, 2),
-                        Params.instant(rows, 3),
-                        rows.getLong(4),
-                        listed));
-            }
-        }
-        return ends;
+        return session.prepare(ENDS).list(row -> {
+            Optional<Instant> listed = row.optionalInstant("confirmed_until");
+
+            return new Restored.End(
+                    row.text("source"), row.text("event_id"), row.instant("created_at"), row.getLong("tasks"), listed);
+        });
     }
 
     private Restored.Chain chain() throws SQLException {
-        try (ResultSet row = session.prepare(CHAIN).query()) {
+        try (Row row = session.prepare(CHAIN).rows()) {
             return row.next()
-                    ? new Restored.Chain(row.getLong(1), Optional.of(Params.instant(row, 2)))
+                    ? new Restored.Chain(row.getLong("chain_seq"), Optional.of(row.instant("at")))
                     : new Restored.Chain(0, Optional.empty());
         }
     }
 
     private long tasks(int status) throws SQLException {
-        try (ResultSet row = session.prepare(TASKS).add(status).query()) {
-            row.next();
-            return row.getLong(1);
-        }
-    }
-
-    private long number(String query) throws SQLException {
-        try (ResultSet row = session.prepare(query).query()) {
-            row.next();
-            return row.getLong(1);
-        }
+        return session.prepare(TASKS, status).number();
     }
 }

@@ -56,7 +56,7 @@ record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksum
     static Set<String> columnsAndIndexes(JdbcSession session, String table) throws SQLException {
         Set<String> names = new HashSet<>();
         for (String query : List.of(COLUMNS, INDEXES)) {
-            try (ResultSet rows = session.prepare(query).add(table).query()) {
+            try (ResultSet rows = session.prepare(query, table).query()) {
                 while (rows.next()) {
                     names.add(rows.getString(1));
                 }

@@ -1,8 +1,6 @@
 package tallygate.gateway.mysql.task;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +37,7 @@ public final class LaneIds {
             return lane;
         }
         for (int i = 0; i < MAX_ATTEMPTS; i++) {
-            int found = transactor.run("lane", Transactor.Mode.READ, session -> findOrAdd(session, route));
+            int found = transactor.read("lane", session -> findOrAdd(session, route));
             if (found > 0) {
                 known.put(route, found);
                 return found;
@@ -53,23 +51,18 @@ public final class LaneIds {
     private static int findOrAdd(JdbcSession session, String route) throws SQLException {
         int found = find(session, route);
         if (found == 0) {
-            session.prepare(ADD).add(next(session)).add(route).update();
+            session.update(ADD, next(session), route);
             found = find(session, route);
         }
         return found;
     }
 
     private static int next(JdbcSession session) throws SQLException {
-        try (ResultSet rows = session.prepare(NEXT).query()) {
-            rows.next();
-            return rows.getInt(1);
-        }
+        return (int) session.prepare(NEXT).number();
     }
 
     private static int find(JdbcSession session, String route) throws SQLException {
-        try (ResultSet rows = session.prepare(FIND).add(route).query()) {
-            return rows.next() ? rows.getInt(1) : 0;
-        }
+        return session.prepare(FIND, route).first(row -> row.getInt("lane")).orElse(0);
     }
 
     /** A lane and its route. */
@@ -81,19 +74,12 @@ public final class LaneIds {
         if (lane != null) {
             return lane;
         }
-        boolean hasCapacity =
-                transactor.run("lane", Transactor.Mode.READ, session -> next(session) <= MAX_UNCONFIGURED);
+        boolean hasCapacity = transactor.read("lane", session -> next(session) <= MAX_UNCONFIGURED);
         return hasCapacity ? of(route) : OTHER;
     }
 
     /** All lanes except lane 0, which holds unassigned tasks. */
     public static List<Lane> all(JdbcSession session) throws SQLException {
-        List<Lane> lanes = new ArrayList<>();
-        try (ResultSet rows = session.prepare(ALL).query()) {
-            while (rows.next()) {
-                lanes.add(new Lane(rows.getInt(1), rows.getString(2)));
-            }
-        }
-        return lanes;
+        return session.prepare(ALL).list(row -> new Lane(row.getInt("lane"), row.getString("route")));
     }
 }

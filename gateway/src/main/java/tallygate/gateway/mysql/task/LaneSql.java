@@ -9,7 +9,7 @@ final class LaneSql {
         """;
 
     static final String LOCK_STATE = """
-        SELECT paused_at IS NOT NULL, ordered, (SELECT COUNT(*) FROM handler_pause h WHERE h.lane = l.lane)
+        SELECT paused_at IS NOT NULL AS is_paused, ordered, (SELECT COUNT(*) FROM handler_pause h WHERE h.lane = l.lane) AS paused_versions
           FROM lane l
          WHERE lane = ?
            FOR UPDATE

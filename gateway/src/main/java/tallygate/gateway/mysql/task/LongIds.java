@@ -1,9 +1,11 @@
 package tallygate.gateway.mysql.task;
 
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.Row;
 
 /** Keeps the full text of ids that are stored as digests, as {@code column=text} lines. Empty for most tasks. */
 public final class LongIds {
@@ -54,6 +56,11 @@ public final class LongIds {
 
     public byte @Nullable [] bytes() {
         return lines.isEmpty() ? null : lines.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The full text of an id column, from a row that also has {@code overlong}. */
+    public static String text(Row row, String column) throws SQLException {
+        return text(column, row.text(column), row.getBytes("overlong"));
     }
 
     /** The full text of a column, or what the column holds when there is none. */

@@ -1,11 +1,9 @@
 package tallygate.gateway.mysql.task;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +12,11 @@ import java.util.TreeMap;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.EffectKeys;
@@ -109,21 +109,15 @@ public final class MySqlBackoffStore implements BackoffStore {
 
     @Override
     public int retryNow(String route, Actor actor, String reason) {
-        Instant began = transactor.run(
+        Instant began = transactor.read(
                 "database time",
-                Transactor.Mode.READ,
-                session -> time(session.prepare("SELECT UTC_TIMESTAMP(3)")).orElseThrow());
+                session -> session.prepare("SELECT UTC_TIMESTAMP(3) AS now").one(row -> row.instant("now")));
         int total = 0;
         for (boolean hasMore = true; hasMore; ) {
-            List<Long> ids = transactor.run(
-                    "tasks in backoff",
-                    Transactor.Mode.READ,
-                    session -> ids(session.prepare(BACKOFF_IDS)
-                            .add(route)
-                            .add(Params.text(began))
-                            .add(CHUNK)));
-            total += transactor.run("retry now", Transactor.Mode.TRANSACTION, session -> {
-                int changed = makeDue(session, ids);
+            List<Long> ids =
+                    transactor.list("tasks in backoff", row -> row.getLong("id"), BACKOFF_IDS, route, began, CHUNK);
+            total += transactor.transaction("retry now", session -> {
+                int changed = Batches.updateAll(session, MAKE_DUE, ids);
                 if (changed > 0) {
                     AuditSql.write(
                             session,
@@ -139,16 +133,13 @@ public final class MySqlBackoffStore implements BackoffStore {
 
     @Override
     public Optional<Instant> lastSuccess(String route) {
-        return transactor.run(
-                "last success",
-                Transactor.Mode.READ,
-                session -> time(session.prepare(LAST_SUCCESS).add(route)));
+        return transactor.read("last success", session -> time(session.prepare(LAST_SUCCESS, route)));
     }
 
     @Override
     public Optional<Outage> endedOutage(String route) {
-        return transactor.run("ended outage", Transactor.Mode.READ, session -> {
-            Optional<Instant> lastSuccess = time(session.prepare(LAST_SUCCESS).add(route));
+        return transactor.read("ended outage", session -> {
+            Optional<Instant> lastSuccess = time(session.prepare(LAST_SUCCESS, route));
             List<Failure> failures = lastSuccess.isEmpty() ? List.of() : failures(session, route, lastSuccess.get());
             if (failures.isEmpty()) {
                 return Optional.empty();
@@ -159,8 +150,8 @@ public final class MySqlBackoffStore implements BackoffStore {
                 String at = Params.text(sample.at());
                 var period = new Outage(
                         route,
-                        time(session.prepare(SUCCESS_BEFORE).add(route).add(at)).orElse(Instant.EPOCH),
-                        time(session.prepare(SUCCESS_AFTER).add(route).add(at)).orElse(sample.at()));
+                        time(session.prepare(SUCCESS_BEFORE, route, at)).orElse(Instant.EPOCH),
+                        time(session.prepare(SUCCESS_AFTER, route, at)).orElse(sample.at()));
                 if (isOutage(period, failures) && !followers(session, period, 1).isEmpty()) {
                     return Optional.of(period);
                 }
@@ -180,59 +171,30 @@ public final class MySqlBackoffStore implements BackoffStore {
     }
 
     private static List<Failure> failures(JdbcSession session, String route, Instant before) throws SQLException {
-        List<Failure> failures = new ArrayList<>();
-        try (ResultSet rows =
-                session.prepare(FAILURES).add(route).add(Params.text(before)).query()) {
-            while (rows.next()) {
-                failures.add(
-                        new Failure(Params.instant(rows, rows.findColumn("updated_at")), rows.getInt("retry_count")));
-            }
-        }
-        return failures;
+        return session.prepare(FAILURES, route, before)
+                .list(row -> new Failure(row.instant("updated_at"), row.getInt("retry_count")));
     }
 
     @Override
     public int followUp(Outage outage, int limit) {
-        return transactor.run(
+        return transactor.transaction(
                 "follow up",
-                Transactor.Mode.TRANSACTION,
-                session -> makeDue(session, followers(session, outage, Math.min(limit, CHUNK))));
+                session -> Batches.updateAll(session, MAKE_DUE, followers(session, outage, Math.min(limit, CHUNK))));
     }
 
     private static List<Long> followers(JdbcSession session, Outage outage, int limit) throws SQLException {
         String after = Params.text(outage.after());
         String until = Params.text(outage.until());
-        return ids(session.prepare(FOLLOWERS)
-                .add(outage.route())
-                .add(after)
-                .add(until)
-                .add(after)
-                .add(limit));
-    }
-
-    private static int makeDue(JdbcSession session, List<Long> ids) throws SQLException {
-        int changed = 0;
-        for (int from = 0; from < ids.size(); from += MultiRowSql.MAX) {
-            long[] part = MultiRowSql.padded(ids.stream()
-                    .skip(from)
-                    .limit(MultiRowSql.MAX)
-                    .mapToLong(id -> id)
-                    .toArray());
-            Params update = session.prepare(MAKE_DUE.exactly(part.length));
-            for (long id : part) {
-                update.add(id);
-            }
-            changed += update.update();
-        }
-        return changed;
+        return session.prepare(FOLLOWERS, outage.route(), after, until, after, limit)
+                .list(row -> row.getLong("id"));
     }
 
     @Override
     public Waiting waiting(String route) {
-        return transactor.run("waiting amounts", Transactor.Mode.READ, session -> {
+        return transactor.read("waiting amounts", session -> {
             Map<String, Amount> sums = new TreeMap<>();
             int tasks = 0;
-            try (ResultSet rows = session.prepare(AMOUNTS).add(route).query()) {
+            try (Row rows = session.prepare(AMOUNTS, route).rows()) {
                 for (; rows.next(); tasks++) {
                     int sign = sign(rows);
                     long minor = rows.getLong("amount_minor");
@@ -253,11 +215,9 @@ public final class MySqlBackoffStore implements BackoffStore {
     }
 
     /** Zero for siblings, held tasks and events that move no money. */
-    private static int sign(ResultSet task) throws SQLException {
+    private static int sign(Row task) throws SQLException {
         byte[] key = task.getBytes("effect_key");
-        if (key == null
-                || task.getObject("effect_of") != null
-                || task.getInt("wait_reason") == WaitReason.HELD.code()) {
+        if (key == null || task.has("effect_of") || task.getInt("wait_reason") == WaitReason.HELD.code()) {
             return 0;
         }
         return EffectKeys.kind(new String(key, StandardCharsets.UTF_8))
@@ -265,19 +225,7 @@ public final class MySqlBackoffStore implements BackoffStore {
                 .orElse(0);
     }
 
-    private static List<Long> ids(Params query) throws SQLException {
-        List<Long> ids = new ArrayList<>();
-        try (ResultSet rows = query.query()) {
-            while (rows.next()) {
-                ids.add(rows.getLong("id"));
-            }
-        }
-        return ids;
-    }
-
     private static Optional<Instant> time(Params query) throws SQLException {
-        try (ResultSet row = query.query()) {
-            return row.next() ? Optional.of(Params.instant(row, 1)) : Optional.empty();
-        }
+        return query.first(row -> row.instant("next_retry_time"));
     }
 }

@@ -1,8 +1,6 @@
 package tallygate.gateway.mysql.task;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +8,6 @@ import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.LaneStore;
@@ -27,36 +24,34 @@ public final class MySqlLaneStore implements LaneStore {
 
     @Override
     public List<LaneRow> lanes() {
-        return transactor.run("lanes", Transactor.Mode.READ, session -> {
+        return transactor.read("lanes", session -> {
             Map<Integer, Map<String, Pause>> versions = versions(session);
-            List<LaneRow> all = new ArrayList<>();
-            try (ResultSet rows = session.prepare(LaneSql.ALL).query()) {
-                while (rows.next()) {
-                    Optional<Pause> pause = rows.getString(3) == null
-                            ? Optional.empty()
-                            : Optional.of(new Pause(Params.instant(rows, 3), rows.getString(4), rows.getString(5)));
-                    all.add(new LaneRow(
-                            rows.getInt(1),
-                            rows.getString(2),
-                            pause,
-                            rows.getBoolean(6),
-                            versions.getOrDefault(rows.getInt(1), Map.of())));
-                }
-            }
-            return all;
+            return session.prepare(LaneSql.ALL).list(row -> {
+                Optional<Pause> pause = row.getString("paused_at") == null
+                        ? Optional.empty()
+                        : Optional.of(new Pause(
+                                row.instant("paused_at"), row.getString("paused_by"), row.getString("paused_why")));
+
+                return new LaneRow(
+                        row.getInt("lane"),
+                        row.getString("route"),
+                        pause,
+                        row.getBoolean("ordered"),
+                        versions.getOrDefault(row.getInt("lane"), Map.of()));
+            });
         });
     }
 
     private static Map<Integer, Map<String, Pause>> versions(JdbcSession session) throws SQLException {
         Map<Integer, Map<String, Pause>> all = new HashMap<>();
-        try (ResultSet rows = session.prepare(LaneSql.VERSIONS).query()) {
-            while (rows.next()) {
-                all.computeIfAbsent(rows.getInt(1), _ -> new HashMap<>())
+        session.prepare(LaneSql.VERSIONS)
+                .forEach(row -> all.computeIfAbsent(row.getInt("lane"), _ -> new HashMap<>())
                         .put(
-                                rows.getString(2),
-                                new Pause(Params.instant(rows, 3), rows.getString(4), rows.getString(5)));
-            }
-        }
+                                row.getString("version"),
+                                new Pause(
+                                        row.instant("paused_at"),
+                                        row.getString("paused_by"),
+                                        row.getString("paused_why"))));
         return all;
     }
 
@@ -67,11 +62,7 @@ public final class MySqlLaneStore implements LaneStore {
                 actor,
                 "lane-pause",
                 why,
-                (session, lane) -> session.prepare(LaneSql.PAUSE)
-                        .add(actor.name())
-                        .add(TextColumns.truncate(why, 1000))
-                        .add(lane)
-                        .update());
+                (session, lane) -> session.update(LaneSql.PAUSE, actor.name(), TextColumns.truncate(why, 1000), lane));
     }
 
     @Override
@@ -81,12 +72,8 @@ public final class MySqlLaneStore implements LaneStore {
                 actor,
                 "handler-pause",
                 "version " + version + ": " + why,
-                (session, lane) -> session.prepare(LaneSql.PAUSE_VERSION)
-                        .add(lane)
-                        .add(version)
-                        .add(actor.name())
-                        .add(TextColumns.truncate(why, 1000))
-                        .update());
+                (session, lane) -> session.update(
+                        LaneSql.PAUSE_VERSION, lane, version, actor.name(), TextColumns.truncate(why, 1000)));
     }
 
     @Override
@@ -97,26 +84,14 @@ public final class MySqlLaneStore implements LaneStore {
                 "lane-resume",
                 why,
                 (session, lane) -> Math.min(
-                        1,
-                        session.prepare(LaneSql.RESUME).add(lane).update()
-                                + session.prepare(LaneSql.RESUME_VERSIONS)
-                                        .add(lane)
-                                        .update()));
+                        1, session.update(LaneSql.RESUME, lane) + session.update(LaneSql.RESUME_VERSIONS, lane)));
     }
 
     @Override
     public boolean order(String route, boolean isOrdered, Actor actor, String why) {
         int flag = isOrdered ? 1 : 0;
         return change(
-                route,
-                actor,
-                "lane-order",
-                why,
-                (session, lane) -> session.prepare(LaneSql.ORDER)
-                        .add(flag)
-                        .add(lane)
-                        .add(flag)
-                        .update());
+                route, actor, "lane-order", why, (session, lane) -> session.update(LaneSql.ORDER, flag, lane, flag));
     }
 
     @FunctionalInterface
@@ -126,7 +101,7 @@ public final class MySqlLaneStore implements LaneStore {
 
     private boolean change(String route, Actor actor, String action, String why, Statement statement) {
         int lane = lanes.of(route);
-        return transactor.run(action, Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction(action, session -> {
             String before = lockAndDescribe(session, lane);
             int changed = statement.update(session, lane);
             if (changed > 1) {
@@ -143,11 +118,9 @@ public final class MySqlLaneStore implements LaneStore {
     }
 
     private static String lockAndDescribe(JdbcSession session, int lane) throws SQLException {
-        try (ResultSet rows = session.prepare(LaneSql.LOCK_STATE).add(lane).query()) {
-            return rows.next()
-                    ? "paused=" + rows.getBoolean(1) + " ordered=" + rows.getBoolean(2) + " versions-paused="
-                            + rows.getInt(3)
-                    : "";
-        }
+        return session.prepare(LaneSql.LOCK_STATE, lane)
+                .first(row -> "paused=" + row.getBoolean("is_paused") + " ordered=" + row.getBoolean("ordered")
+                        + " versions-paused=" + row.getInt("paused_versions"))
+                .orElse("");
     }
 }

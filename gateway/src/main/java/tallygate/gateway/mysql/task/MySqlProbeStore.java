@@ -1,14 +1,13 @@
 package tallygate.gateway.mysql.task;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.ProbeStore;
@@ -30,22 +29,17 @@ public final class MySqlProbeStore implements ProbeStore {
         if (limit < 1 || limit > MultiRowSql.MAX) {
             throw new IllegalArgumentException("1..256 probes are taken at a time, asked for " + limit);
         }
-        return transactor.run("take probes", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("take probes", session -> {
             List<Taken> taken = due(session, route, limit);
             if (taken.isEmpty()) {
                 return List.of();
             }
-            long[] ids = MultiRowSql.padded(
-                    taken.stream().mapToLong(probe -> probe.task().value()).toArray());
-            Params params = session.prepare(ProbeSql.CLAIM.exactly(ids.length)).add(again.toMillis() * 1000);
-            for (long id : ids) {
-                params.add(id);
-            }
-            params.update();
+            Batches.updateAll(
+                    session, ProbeSql.CLAIM, taken.stream().map(Taken::task).toList(), again.toMillis() * 1000);
             List<Probe> probes = new ArrayList<>();
             for (Taken probe : taken) {
                 for (TaskRow task : TaskRows.read(
-                        session.prepare(AdminSql.FIND).add(probe.task().value()))) {
+                        session.prepare(AdminSql.FIND, probe.task().value()))) {
                     probes.add(new Probe(task, probe.cause(), probe.asked(), probe.reopened()));
                 }
             }
@@ -54,14 +48,12 @@ public final class MySqlProbeStore implements ProbeStore {
     }
 
     private static List<Taken> due(JdbcSession session, String route, int limit) throws SQLException {
-        List<Taken> due = new ArrayList<>();
-        try (ResultSet rows =
-                session.prepare(ProbeSql.DUE).add(route).add(limit).query()) {
-            while (rows.next()) {
-                due.add(new Taken(new TaskId(rows.getLong(1)), cause(rows.getInt(2)), rows.getInt(3), rows.getInt(4)));
-            }
-        }
-        return due;
+        return session.prepare(ProbeSql.DUE, route, limit)
+                .list(row -> new Taken(
+                        row.taskId("task_id"),
+                        cause(row.getInt("cause")),
+                        row.getInt("asked"),
+                        row.getInt("reopened")));
     }
 
     private static Cause cause(int code) {
@@ -70,46 +62,38 @@ public final class MySqlProbeStore implements ProbeStore {
 
     @Override
     public void postpone(TaskId task, Duration delay) {
-        transactor.run(
-                "probe later",
-                Transactor.Mode.AUTOCOMMIT,
-                session -> session.prepare(ProbeSql.POSTPONE)
-                        .add(delay.toMillis() * 1000)
-                        .add(task.value())
-                        .update());
+        transactor.update("probe later", ProbeSql.POSTPONE, delay.toMillis() * 1000, task);
     }
 
     @Override
     public void settle(TaskId task, Answer answer, String detail, boolean isReopened) {
-        transactor.run("settle probe", Transactor.Mode.TRANSACTION, session -> {
-            boolean isForgotten = answer == Answer.APPLIED
-                    && session.prepare(ProbeSql.DELETE).add(task.value()).update() == 1;
+        transactor.transaction("settle probe", session -> {
+            boolean isForgotten = answer == Answer.APPLIED && session.update(ProbeSql.DELETE, task) == 1;
             return isForgotten
                     ? 1
-                    : session.prepare(ProbeSql.SETTLE)
-                            .add(answer.code())
-                            .add(TextColumns.truncate(detail, TextColumns.ERROR_MAX))
-                            .add(isReopened ? 1 : 0)
-                            .add(task.value())
-                            .update();
+                    : session.update(
+                            ProbeSql.SETTLE,
+                            answer.code(),
+                            TextColumns.truncate(detail, TextColumns.ERROR_MAX),
+                            isReopened,
+                            task);
         });
     }
 
     @Override
     public boolean isProbing(TaskId task) {
-        return transactor.run("is probed", Transactor.Mode.READ, session -> ProbeScheduler.isPending(session, task));
+        return transactor.read("is probed", session -> ProbeScheduler.isPending(session, task));
     }
 
     @Override
     public Optional<Known> find(TaskId task) {
-        return transactor.run("find probe", Transactor.Mode.READ, session -> {
-            try (ResultSet rows =
-                    session.prepare(ProbeSql.FIND).add(task.value()).query()) {
-                return rows.next()
-                        ? Optional.of(new Known(
-                                cause(rows.getInt(1)), Answer.of(rows.getInt(2)), rows.getInt(3), rows.getString(4)))
-                        : Optional.empty();
-            }
-        });
+        return transactor.read(
+                "find probe",
+                session -> session.prepare(ProbeSql.FIND, task)
+                        .first(row -> new Known(
+                                cause(row.getInt("cause")),
+                                Answer.of(row.getInt("answer")),
+                                row.getInt("asked"),
+                                row.getString("detail"))));
     }
 }

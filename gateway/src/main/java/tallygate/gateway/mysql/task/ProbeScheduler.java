@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.task;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -32,21 +31,18 @@ public final class ProbeScheduler {
                 long delay = transition instanceof TaskTransition.Done done
                         ? done.probeAfter().toMillis() * 1000
                         : 0;
-                session.prepare(ProbeSql.SCHEDULE)
-                        .add(isDone ? DONE : FAILED)
-                        .add(delay)
-                        .add(transition.lease().id().value())
-                        .add(transition.target().code())
-                        .update();
+                session.update(
+                        ProbeSql.SCHEDULE,
+                        isDone ? DONE : FAILED,
+                        delay,
+                        transition.lease().id().value(),
+                        transition.target().code());
             }
         }
     }
 
     /** The task's row lock prevents new probes. One that finishes concurrently only causes a harmless refusal. */
     public static boolean isPending(JdbcSession session, TaskId task) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(ProbeSql.IS_OPEN).add(task.value()).query()) {
-            return rows.next();
-        }
+        return session.prepare(ProbeSql.IS_OPEN, task).exists();
     }
 }

@@ -1,49 +1,50 @@
 package tallygate.gateway.mysql.task;
 
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
 /** Statements on {@code task_probe}. */
 public final class ProbeSql {
-    static final String SCHEDULE = """
+    static final String SCHEDULE = Codes.expand("""
         INSERT INTO task_probe (task_id, route, cause, due_at)
         SELECT id, route, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
           FROM async_task
          WHERE id = ? AND status = ?
-            ON DUPLICATE KEY UPDATE cause = VALUES(cause), due_at = VALUES(due_at), asked = 0, answer = 0, detail = '',
+            ON DUPLICATE KEY UPDATE cause = VALUES(cause), due_at = VALUES(due_at), asked = 0, answer = {answer.open}, detail = '',
                answered_at = NULL
-        """;
+        """);
 
-    public static final String DUE = """
+    public static final String DUE = Codes.expand("""
         SELECT task_id, cause, asked, reopened
           FROM task_probe
-         WHERE route = ? AND answer = 0 AND due_at <= UTC_TIMESTAMP(3)
+         WHERE route = ? AND answer = {answer.open} AND due_at <= UTC_TIMESTAMP(3)
          ORDER BY due_at
          LIMIT ?
            FOR UPDATE SKIP LOCKED
-        """;
+        """);
 
-    static final MultiRowSql CLAIM = MultiRowSql.of("""
+    static final MultiRowSql CLAIM = MultiRowSql.of(Codes.expand("""
         UPDATE task_probe
            SET due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, asked = asked + 1
-         WHERE answer = 0 AND task_id IN ((…))
-        """, "?");
+         WHERE answer = {answer.open} AND task_id IN ((…))
+        """), "?");
 
-    static final String POSTPONE = """
+    static final String POSTPONE = Codes.expand("""
         UPDATE task_probe
            SET due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
-         WHERE task_id = ? AND answer = 0
-        """;
+         WHERE task_id = ? AND answer = {answer.open}
+        """);
 
-    static final String DELETE = """
+    static final String DELETE = Codes.expand("""
         DELETE FROM task_probe
-         WHERE task_id = ? AND answer = 0 AND cause = 0
-        """;
+         WHERE task_id = ? AND answer = {answer.open} AND cause = {cause.done}
+        """);
 
-    static final String SETTLE = """
+    static final String SETTLE = Codes.expand("""
         UPDATE task_probe
            SET answer = ?, detail = ?, reopened = reopened + ?, answered_at = UTC_TIMESTAMP(3)
-         WHERE task_id = ? AND answer = 0
-        """;
+         WHERE task_id = ? AND answer = {answer.open}
+        """);
 
     static final String FIND = """
         SELECT cause, answer, asked, detail
@@ -52,11 +53,11 @@ public final class ProbeSql {
         """;
 
     /** A probe overdue by an hour has no route running it, so it no longer blocks operators. */
-    static final String IS_OPEN = """
+    static final String IS_OPEN = Codes.expand("""
         SELECT 1
           FROM task_probe
-         WHERE task_id = ? AND cause = 1 AND answer = 0 AND due_at > UTC_TIMESTAMP(3) - INTERVAL 1 HOUR
-        """;
+         WHERE task_id = ? AND cause = {cause.failed} AND answer = {answer.open} AND due_at > UTC_TIMESTAMP(3) - INTERVAL 1 HOUR
+        """);
 
     private ProbeSql() {}
 }

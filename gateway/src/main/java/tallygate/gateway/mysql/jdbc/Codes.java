@@ -1,0 +1,113 @@
+package tallygate.gateway.mysql.jdbc;
+
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.BulkJob;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.saga.SagaStatus;
+import tallygate.gateway.saga.StepStatus;
+import tallygate.gateway.task.LastOutcome;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.ProbeStore;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
+
+/**
+ * Names the numbers that columns hold. SQL writes {@code status = {task.failed}}, and the database gets {@code status = 3}: a
+ * literal, unlike a parameter, lets it plan the statement once. The enums here are for columns without a type elsewhere; their
+ * ordinals are stored.
+ */
+public final class Codes {
+    /** {@code bulk_item.state}. */
+    public enum BulkItem {
+        WAITING,
+        SENT,
+        DONE,
+        FAILED,
+        SKIPPED
+    }
+
+    /** {@code statement_file.status}. */
+    public enum StatementFile {
+        IMPORTING,
+        IMPORTED,
+        REPLACED
+    }
+
+    private enum Fetch {
+        WANTED,
+        IMPORTED,
+        NONE,
+        GIVEN_UP
+    }
+
+    private enum Inquiry {
+        OPEN,
+        ANSWERED,
+        GIVEN_UP
+    }
+
+    private enum Revocation {
+        RUNNING,
+        DONE
+    }
+
+    private enum DeadLetter {
+        OPEN,
+        RESOLVED
+    }
+
+    private static final Pattern NAME = Pattern.compile("\\{([a-z]+\\.[a-z_]+)}");
+    private static final Map<String, Integer> CODES = new HashMap<>();
+
+    static {
+        add("task", TaskStatus.values(), TaskStatus::code);
+        add("wait", WaitReason.values(), WaitReason::code);
+        add("outcome", LastOutcome.values(), LastOutcome::code);
+        add("flag", PaymentInfo.Flag.values(), PaymentInfo.Flag::bit);
+        add("cause", ProbeStore.Cause.values(), ProbeStore.Cause::code);
+        add("answer", ProbeStore.Answer.values(), ProbeStore.Answer::code);
+        add("saga", SagaStatus.values(), SagaStatus::code);
+        add("step", StepStatus.values(), StepStatus::code);
+        add("letter", DeadLetter.values(), Enum::ordinal);
+        add("discrepancy", DiscrepancyStatus.values(), DiscrepancyStatus::code);
+        add("delivery", DiscrepancyFinding.Delivery.values(), Enum::ordinal);
+        add("approval", Approval.State.values(), Enum::ordinal);
+        add("job", BulkJob.State.values(), Enum::ordinal);
+        add("item", BulkItem.values(), Enum::ordinal);
+        add("revocation", Revocation.values(), Enum::ordinal);
+        add("file", StatementFile.values(), Enum::ordinal);
+        add("row", RowKind.values(), RowKind::code);
+        add("fetch", Fetch.values(), Enum::ordinal);
+        add("inquiry", Inquiry.values(), Enum::ordinal);
+    }
+
+    private Codes() {}
+
+    private static <E extends Enum<E>> void add(String group, E[] values, ToIntFunction<E> code) {
+        for (E value : values) {
+            CODES.put(group + "." + value.name().toLowerCase(Locale.ROOT), code.applyAsInt(value));
+        }
+    }
+
+    /**
+     * Replaces each {@code {group.name}} by its number.
+     *
+     * @throws IllegalArgumentException for an unknown name
+     */
+    public static String expand(String sql) {
+        return NAME.matcher(sql).replaceAll(name -> {
+            Integer code = CODES.get(name.group(1));
+            if (code == null) {
+                throw new IllegalArgumentException("unknown code " + name.group());
+            }
+            return code.toString();
+        });
+    }
+}
