@@ -296,7 +296,7 @@ public final class AdminModule {
                         views,
                         stores.discrepancies(),
                         stores.statements(),
-                        () -> reconciliation.config().statements().keySet())
+                        () -> configuration.get().config().statements().keySet())
                 .routes());
         routes.addAll(new DiscrepancyPages(views, stores.discrepancies()).routes());
         routes.addAll(new StatementPages(views, stores.statements(), () -> facts().accounts()).routes());
@@ -311,7 +311,7 @@ public final class AdminModule {
         var submissions = new TaskSubmissionService(
                 stores.shopIntake(ids),
                 ids,
-                () -> reconciliation.config().routes().keySet());
+                () -> configuration.get().config().routes().keySet());
         routes.addAll(new ShopApi(submissions, results, stores.arrivals()).routes());
         routes.addAll(new LanesApi(stores.lanes(), stores.nodes(), stores.probes(), stores.backoff()).routes());
         LocalStatementService statements = new LocalStatementService(reconciliation, stores, ids, runtime);
@@ -387,6 +387,6 @@ public final class AdminModule {
 
     private OrderLedger orderLedger() {
         return PaymentModule.orders(
-                new ConfiguredBookingContext(reconciliation::config, reconciliation::bound), stores, ids);
+                ConfiguredBookingContext.of(() -> configuration.get().config(), bindings), stores, ids);
     }
 }

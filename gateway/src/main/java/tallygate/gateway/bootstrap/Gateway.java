@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap;
 
+import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +79,9 @@ public final class Gateway {
     private final CertificateModule certificates;
     private final HandlerTools tools;
     private final SagaModule sagas;
-    private final ReconciliationFactory reconciliation =
-            new ReconciliationFactory(() -> configuration().config(), this::bindings);
+    private final Supplier<GatewayConfig> currentConfig = () -> configuration().config();
+private final ReconciliationFactory reconciliation = new ReconciliationFactory(currentConfig, this::bindings);
+private final ConfiguredBookingContext bookingContext = ConfiguredBookingContext.of(currentConfig, this::bindings);
     private volatile Loading.Loaded loaded;
     private volatile EndpointBindings bindings;
     private volatile @Nullable HttpListener listener;
@@ -177,7 +179,7 @@ public final class Gateway {
         started.start();
         var booking = new BookingJobs(
                 stores,
-                new ConfiguredBookingContext(reconciliation::config, reconciliation::bound),
+                bookingContext,
                 node::newId,
                 new Booker.Delivery(
                         started.handOver(),
@@ -188,7 +190,7 @@ public final class Gateway {
         booking.start();
         handOver.open(booking);
 
-        var jobs = new MaintenanceJobs(stores, reconciliation, node::newId, runtime);
+        var jobs = new MaintenanceJobs(stores, currentConfig, reconciliation, node::newId, runtime);
         maintenance = jobs;
         alerts.open(stores, lease.incarnation());
         jobs.start(lease.incarnation());
@@ -308,9 +310,7 @@ public final class Gateway {
                                 intake::endpoint,
                                 stores.discrepancies(),
                                 runtime),
-                        config,
-                        reconciliation,
-                        stores,
+                        config, bookingContext, stores,
                         node::newId,
                         runtime),
                 config.endpoints(),

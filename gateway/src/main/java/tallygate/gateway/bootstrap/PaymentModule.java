@@ -32,15 +32,14 @@ public final class PaymentModule {
     /** The same routes, with each task completed from its payment before the handler gets it. */
     static List<WorkRoute> prepared(
             List<WorkRoute> routes,
-            GatewayConfig config,
-            ReconciliationFactory accounts,
+            GatewayConfig config, ConfiguredBookingContext context,
             MySqlStores stores,
             Supplier<TaskId> newIds,
             RuntimeContext runtime) {
         var preparer = new DeliveryPreparer(
-                stores.payments(new ConfiguredBookingContext(accounts::config, accounts::bound), newIds),
+                stores.payments(context, newIds),
                 stores.admin(),
-                new ProviderAmounts(accounts::bound, ReconciliationFactory.tools(runtime)),
+                new ProviderAmounts(context.providers(), runtime.queryTools()),
                 stores.discrepancies(),
                 runtime.alerts());
         PaymentSelection selection = SelectionFactory.selection(() -> config, stores);
@@ -81,8 +80,8 @@ public final class PaymentModule {
     }
 
     public static Backfill backfill(
-            ReconciliationFactory accounts, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
+            ReconciliationFactory factory, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
         return new Backfill(
-                accounts.gapCheck(stores, newIds, runtime), accounts::lists, stores.admin(), runtime.clock());
+                factory.gapCheck(stores, newIds, runtime), factory::lists, stores.admin(), runtime.clock());
     }
 }

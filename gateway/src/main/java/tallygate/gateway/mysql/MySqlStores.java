@@ -326,7 +326,7 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public StatementStore statements() {
-        return new MySqlStatementStore(pool, ledger());
+        return new MySqlStatementStore(pool);
     }
 
     public DiscrepancyStore discrepancies() {

@@ -1,5 +1,6 @@
 package tallygate.gateway.runtime;
 
+import tallygate.callback.provider.QueryTools;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.Optional;
@@ -54,7 +55,12 @@ public record RuntimeContext(
                 clientDefaults);
     }
 
-    public RuntimeContext with(Alerts others) {
+    /** For calls to providers' APIs. */
+public QueryTools queryTools() {
+return new QueryTools(outbound(), clock, random);
+}
+
+public RuntimeContext with(Alerts others) {
         return new RuntimeContext(clock, nanos, random, meters, others, spans, clientDefaults);
     }
 

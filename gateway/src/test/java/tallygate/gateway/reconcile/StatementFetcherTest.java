@@ -103,8 +103,8 @@ class StatementFetcherTest {
                 });
     }
 
-    private ReconciliationFactory accounts() {
-        Loading.Loaded loaded =
+    private GatewayConfig config() {
+Loading.Loaded loaded =
                 (Loading.Loaded) GatewayConfig.parse("""
                     mode: development
                     data-dir: "%s"
@@ -118,13 +118,16 @@ class StatementFetcherTest {
                     routes: { orders: { handler: { kind: http, url: "http://127.0.0.1:9/x" } } }
                     statements: { shop: { format: stripe, fetch: "on", fetch-days: 1 } }
                     """.formatted(folder, stripe.url()), folder, Map.of());
-        return new ReconciliationFactory(
-                loaded.config(), EndpointBindings.of(loaded.config().endpoints(), Providers.builtIn()));
+        return loaded.config();
+}
+
+private ReconciliationFactory accounts() {
+return new ReconciliationFactory(config(), EndpointBindings.of(config().endpoints(), Providers.builtIn()));
     }
 
     private boolean round() throws Exception {
         ReconciliationFactory accounts = accounts();
-        StatementFeedFactory feeds = new StatementFeedFactory(accounts);
+        StatementFeedFactory feeds = accounts.feeds();
         TaskIds ids = new TaskIds(14, 0, Clock.systemUTC());
         StatementFetcher fetcher =
                 feeds.fetcher(stores, accounts.reconciliation(stores, ids::next, related()), related());
@@ -201,7 +204,7 @@ class StatementFetcherTest {
         assertThat(seen().attempts()).isEqualTo(1);
         now = Instant.parse("2026-05-03T14:01:00Z");
         alerts.clear();
-        new StatementFolderJob(accounts(), stores, new TaskIds(14, 0, Clock.systemUTC())::next, related()).round();
+        new StatementFolderJob(this::config, accounts(), stores, new TaskIds(14, 0, Clock.systemUTC())::next, related()).round();
         assertThat(alerts)
                 .singleElement()
                 .satisfies(alert -> assertThat(alert)

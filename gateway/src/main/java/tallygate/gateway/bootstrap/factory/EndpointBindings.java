@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap.factory;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -35,7 +36,12 @@ public record EndpointBindings(
         problems = Map.copyOf(problems);
     }
 
-    /** Binds every endpoint and reports everything that is wrong with their keys at once. */
+    /** Empty for an unknown endpoint, and for one with problems. */
+public Optional<BoundProvider> provider(String endpoint) {
+return Optional.ofNullable(bound.get(endpoint));
+}
+
+/** Binds every endpoint and reports everything that is wrong with their keys at once. */
     public static EndpointBindings of(Collection<EndpointConfig> endpoints, Providers providers) {
         Map<String, BoundProvider> bound = new LinkedHashMap<>();
         Map<String, List<Problem>> problems = new LinkedHashMap<>();

@@ -31,7 +31,7 @@ import tallygate.gateway.task.TaskId;
 public final class LocalStatementService implements StatementService {
     private static final Duration UPLOAD_LIFETIME = Duration.ofDays(1);
 
-    private final ReconciliationFactory accounts;
+    private final ReconciliationFactory factory;
     private final MySqlStores stores;
     private final StatementImport importer;
     private final Reconciliation reconciliation;
@@ -40,20 +40,19 @@ public final class LocalStatementService implements StatementService {
     private final Map<String, StatementImport.Request> previews = new ConcurrentHashMap<>();
 
     public LocalStatementService(
-            ReconciliationFactory accounts, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        this.accounts = accounts;
+            ReconciliationFactory factory, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
+        this.factory = factory;
         this.stores = stores;
         this.jobs = new StatementJobs(runtime.random());
         this.clock = runtime.clock();
-        this.importer = accounts.importer(stores, runtime.clock());
-        this.reconciliation = accounts.reconciliation("reconcile-api", stores, newIds, runtime);
+        this.importer = factory.importer(stores, runtime.clock());
+        this.reconciliation = factory.reconciliation("reconcile-api", stores, newIds, runtime);
     }
 
     @Override
     public Set<String> accounts() {
         Set<String> names = new TreeSet<>();
-        accounts.config().statements().keySet().stream()
-                .filter(name -> accounts.account(name).isPresent())
+        factory.accountNames().stream()
                 .forEach(names::add);
         return names;
     }
@@ -61,11 +60,11 @@ public final class LocalStatementService implements StatementService {
     @Override
     public Optional<StatementJob> upload(String name, Upload upload, Step step, InputStream content)
             throws IOException {
-        Optional<Account> account = accounts.account(name);
+        Optional<Account> account = factory.account(name);
         if (account.isEmpty()) {
             return Optional.empty();
         }
-        Path folder = Files.createDirectories(accounts.uploadFolder());
+        Path folder = Files.createDirectories(factory.uploadFolder());
         deleteAbandonedUploads(folder);
         Path file = Files.createTempFile(folder, "upload", ".part");
         try {
@@ -117,7 +116,7 @@ public final class LocalStatementService implements StatementService {
     @Override
     public Optional<StatementJob> confirm(String previewId, Optional<Period> period, String importedBy) {
         return job(previewId)
-                .flatMap(preview -> accounts.account(preview.account()))
+                .flatMap(preview -> factory.account(preview.account()))
                 .flatMap(account -> Optional.ofNullable(previews.remove(previewId))
                         .map(file -> start(
                                 account,
@@ -133,7 +132,7 @@ public final class LocalStatementService implements StatementService {
 
     @Override
     public Optional<Account> account(String name) {
-        return accounts.account(name);
+        return factory.account(name);
     }
 
     @Override
@@ -143,7 +142,7 @@ public final class LocalStatementService implements StatementService {
 
     @Override
     public Optional<StatementJob> run(String name, Period period, boolean isDry) {
-        return accounts.account(name)
+        return factory.account(name)
                 .map(account -> jobs.start(
                         name,
                         Optional.of(period),
@@ -152,7 +151,7 @@ public final class LocalStatementService implements StatementService {
 
     @Override
     public boolean fetch(String name, LocalDate day) {
-        boolean isFetchable = new StatementFeedFactory(accounts)
+        boolean isFetchable = factory.feeds()
                 .feed(name)
                 .filter(feed -> feed.source().isByDay())
                 .isPresent();

@@ -60,7 +60,7 @@ public final class ReconciliationFactory {
         this.bindings = bindings;
     }
 
-    public GatewayConfig config() {
+    private GatewayConfig config() {
         return config.get();
     }
 
@@ -74,7 +74,16 @@ public final class ReconciliationFactory {
         return statement == null || targets.isEmpty() ? Optional.empty() : Optional.of(account(statement, targets));
     }
 
-    public StatementImport importer(MySqlStores stores, InstantSource clock) {
+    /** The accounts that have both statement settings and an endpoint. */
+List<String> accountNames() {
+return config().statements().keySet().stream().filter(name -> account(name).isPresent()).toList();
+}
+
+public StatementFeedFactory feeds() {
+return new StatementFeedFactory(config, bindings, this);
+}
+
+public StatementImport importer(MySqlStores stores, InstantSource clock) {
         return new StatementImport(
                 stores.statements(), new StatementReader(StatementLimits.standard(), uploadFolder()), clock);
     }
@@ -114,7 +123,7 @@ public final class ReconciliationFactory {
                 this::schedule,
                 event -> {
                     if (event.eventType().equals(InquiryProcessor.REPORT_TYPE)) {
-                        new StatementFeedFactory(this).enqueue(stores, event);
+                        feeds().enqueue(stores, event);
                     } else if (!event.isHeld()) {
                         companionCheck(stores).check(event.id());
                     }
@@ -122,12 +131,12 @@ public final class ReconciliationFactory {
     }
 
     public CompanionEventCheck companionCheck(MySqlStores stores) {
-        return new CompanionEventCheck(this::bound, stores.admin(), stores.ledger(), stores.discrepancies());
+        return new CompanionEventCheck(endpoint -> bindings.get().provider(endpoint), stores.admin(), stores.ledger(), stores.discrepancies());
     }
 
     private Recovery recovery(String writer, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
         return new Recovery(
-                stores.intake(writer, newIds, bookingContext()),
+                stores.intake(writer, newIds, ConfiguredBookingContext.of(config, bindings)),
                 newIds,
                 config().dedup().memory(),
                 runtime.clock(),
@@ -143,7 +152,7 @@ public final class ReconciliationFactory {
     public Map<String, Account.Target> lists() {
         Map<String, Account.Target> lists = new LinkedHashMap<>();
         for (EndpointConfig endpoint : config().endpoints()) {
-            if (bound(endpoint.name()).flatMap(BoundProvider::eventList).isPresent()) {
+            if (bindings.get().provider(endpoint.name()).flatMap(BoundProvider::eventList).isPresent()) {
                 lists.putIfAbsent(endpoint.account(), target(endpoint));
             }
         }
@@ -160,7 +169,7 @@ public final class ReconciliationFactory {
     }
 
     private ProviderClients providerClients(RuntimeContext runtime) {
-        return new ProviderClientAdapter(bindings, this::endpoint, tools(runtime));
+        return new ProviderClientAdapter(bindings, this::endpoint, runtime.queryTools());
     }
 
     private Optional<Account.Target> endpoint(String name) {
@@ -170,13 +179,9 @@ public final class ReconciliationFactory {
                 .findFirst();
     }
 
-    public static QueryTools tools(RuntimeContext runtime) {
-        return new QueryTools(runtime.outbound(), runtime.clock(), runtime.random());
-    }
 
-    public Optional<BoundProvider> bound(String endpoint) {
-        return Optional.ofNullable(bindings.get().bound().get(endpoint));
-    }
+
+
 
     private Account.Target target(EndpointConfig endpoint) {
         return new Account.Target(endpoint.name(), endpoint.provider(), EndpointFactory.routing(config(), endpoint));
@@ -280,7 +285,5 @@ public final class ReconciliationFactory {
                 .toList();
     }
 
-    private ConfiguredBookingContext bookingContext() {
-        return new ConfiguredBookingContext(this::config, this::bound);
-    }
+
 }

@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap.factory;
 
+import tallygate.config.GatewayConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -21,15 +22,19 @@ import tallygate.gateway.task.TaskIds;
 
 /** Builds statement downloads from the configuration. */
 public final class StatementFeedFactory {
-    private final ReconciliationFactory accounts;
+    private final Supplier<GatewayConfig> config;
+private final Supplier<EndpointBindings> bindings;
+private final ReconciliationFactory factory;
 
-    public StatementFeedFactory(ReconciliationFactory accounts) {
-        this.accounts = accounts;
-    }
+StatementFeedFactory(Supplier<GatewayConfig> config, Supplier<EndpointBindings> bindings, ReconciliationFactory factory) {
+this.config = config;
+this.bindings = bindings;
+this.factory = factory;
+}
 
     public List<StatementFetcher.Feed> feeds() {
         List<StatementFetcher.Feed> feeds = new ArrayList<>();
-        for (StatementConfig statement : accounts.config().statements().values()) {
+        for (StatementConfig statement : config.get().statements().values()) {
             if (statement.fetch().isOn()) {
                 feed(statement.account()).ifPresent(feeds::add);
             }
@@ -39,7 +44,7 @@ public final class StatementFeedFactory {
 
     /** Accounts with {@code fetch: on} for which nothing can be downloaded. */
     public List<String> unfetchableAccounts() {
-        return accounts.config().statements().values().stream()
+        return config.get().statements().values().stream()
                 .filter(statement -> statement.fetch().isOn())
                 .map(StatementConfig::account)
                 .filter(account -> feed(account).isEmpty())
@@ -48,13 +53,13 @@ public final class StatementFeedFactory {
 
     /** Empty if no endpoint of the account has credentials for downloads. */
     Optional<StatementFetcher.Feed> feed(String name) {
-        Optional<Account> account = accounts.account(name);
+        Optional<Account> account = factory.account(name);
         Optional<StatementSource> source = account.stream()
                 .flatMap(found -> found.endpoints().stream())
-                .flatMap(target -> accounts.bound(target.endpoint()).stream())
+                .flatMap(target -> bindings.get().provider(target.endpoint()).stream())
                 .flatMap(provider -> provider.statementSource().stream())
                 .findFirst();
-        StatementConfig statement = accounts.config().statements().get(name);
+        StatementConfig statement = config.get().statements().get(name);
         if (account.isEmpty() || source.isEmpty() || statement == null) {
             return Optional.empty();
         }
@@ -67,11 +72,11 @@ public final class StatementFeedFactory {
         return new StatementFetcher(new StatementFetcher.Parts(
                 stores.fetches(),
                 stores.statements(),
-                accounts.importer(stores, runtime.clock()),
+                factory.importer(stores, runtime.clock()),
                 reconciliation,
-                ReconciliationFactory.tools(runtime),
+                runtime.queryTools(),
                 runtime.alerts(),
-                accounts.config().dataDir().resolve("statements")));
+                config.get().dataDir().resolve("statements")));
     }
 
     /** Downloads, imports and reconciles one day. Empty if the account cannot download daily statements. */
@@ -85,7 +90,7 @@ public final class StatementFeedFactory {
         }
         FetchStore.Item item = new FetchStore.Item(account, day, "");
         stores.fetches().enqueueNow(item);
-        fetcher(stores, accounts.reconciliation(stores, newIds, runtime), runtime)
+        fetcher(stores, factory.reconciliation(stores, newIds, runtime), runtime)
                 .fetchDue(List.of(feed.get()));
         return stores.fetches().find(item);
     }
@@ -99,7 +104,7 @@ public final class StatementFeedFactory {
         return feed.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        StatementFetcher.download(feed.get(), day, kind, into, ReconciliationFactory.tools(runtime)));
+                        StatementFetcher.download(feed.get(), day, kind, into, runtime.queryTools()));
     }
 
     /** Schedules the download of a batch report, filed under the day of its notification. */

@@ -1,5 +1,7 @@
 package tallygate.gateway.bootstrap.jobs;
 
+import tallygate.config.GatewayConfig;
+import java.util.function.Supplier;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -28,18 +30,20 @@ final class GapCheckJob {
     private final GapCheck gaps;
     private final GapStore marks;
     private final Alerts alerts;
-    private final ReconciliationFactory accounts;
+    private final Supplier<GatewayConfig> config;
+private final Supplier<Map<String, Account.Target>> eventLists;
     private final Counter recovered;
     private final AtomicLong failovers = new AtomicLong();
 
     /** By account, the failovers that a complete comparison has covered. */
     private final Map<String, Long> coveredFailovers = new HashMap<>();
 
-    GapCheckJob(GapCheck gaps, GapStore marks, ReconciliationFactory accounts, Alerts alerts, MeterRegistry meters) {
+    GapCheckJob(GapCheck gaps, GapStore marks, Supplier<GatewayConfig> config, Supplier<Map<String, Account.Target>> eventLists, Alerts alerts, MeterRegistry meters) {
         this.gaps = gaps;
         this.marks = marks;
         this.alerts = alerts;
-        this.accounts = accounts;
+        this.config = config;
+this.eventLists = eventLists;
         this.recovered = Counter.builder("tallygate.gap.found")
                 .description("Events without a callback that were recovered from the provider's event list.")
                 .register(meters);
@@ -51,12 +55,12 @@ final class GapCheckJob {
     }
 
     NextRun run() throws InterruptedException {
-        accounts.config().endpoints().stream()
+        config.get().endpoints().stream()
                 .map(EndpointConfig::account)
                 .distinct()
                 .forEach(marks::register);
         boolean hasFailed = false;
-        for (Map.Entry<String, Account.Target> list : accounts.lists().entrySet()) {
+        for (Map.Entry<String, Account.Target> list : eventLists.get().entrySet()) {
             try {
                 hasFailed |= !compare(list.getKey(), list.getValue());
             } catch (StoreException e) {

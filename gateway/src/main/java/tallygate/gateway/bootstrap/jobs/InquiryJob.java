@@ -22,9 +22,9 @@ final class InquiryJob {
     private final InquiryStore inquiries;
     private final AtomicLong open = new AtomicLong();
 
-    InquiryJob(MySqlStores stores, ReconciliationFactory accounts, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        this.processor = accounts.inquiryProcessor(stores, newIds, runtime);
-        this.companions = accounts.companionCheck(stores);
+    InquiryJob(MySqlStores stores, ReconciliationFactory factory, Supplier<TaskId> newIds, RuntimeContext runtime) {
+        this.processor = factory.inquiryProcessor(stores, newIds, runtime);
+        this.companions = factory.companionCheck(stores);
         this.inquiries = stores.inquiries();
         Gauge.builder("tallygate.questions.open", open, AtomicLong::get)
                 .description("Payments with an open status inquiry.")

@@ -1,5 +1,6 @@
 package tallygate.gateway.bootstrap.jobs;
 
+import tallygate.config.GatewayConfig;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -36,25 +37,26 @@ public final class MaintenanceJobs implements AutoCloseable {
     private static final Duration LONG_RUN = Duration.ofHours(1);
 
     private final MySqlStores stores;
-    private final ReconciliationFactory accounts;
+    private final Supplier<GatewayConfig> config;
+private final ReconciliationFactory factory;
     private final Supplier<TaskId> newIds;
     private final RuntimeContext runtime;
     private final JobScheduler jobs;
     private final GapCheckJob gapCheck;
     private final BackgroundJob scheduledGapCheck;
 
-    /** @param accounts follows the current configuration, so a reload applies from each job's next run */
+    /** @param config returns the current configuration, so a reload applies from each job's next run */
     public MaintenanceJobs(
-            MySqlStores stores, ReconciliationFactory accounts, Supplier<TaskId> newIds, RuntimeContext runtime) {
+            MySqlStores stores, Supplier<GatewayConfig> config, ReconciliationFactory factory, Supplier<TaskId> newIds, RuntimeContext runtime) {
         this.stores = stores;
-        this.accounts = accounts;
+        this.config = config;
+this.factory = factory;
         this.newIds = newIds;
         this.runtime = runtime;
         this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
         this.gapCheck = new GapCheckJob(
-                accounts.gapCheck(stores, newIds, runtime),
-                stores.gaps(),
-                accounts,
+                factory.gapCheck(stores, newIds, runtime),
+                stores.gaps(), config, factory::lists,
                 runtime.alerts(),
                 runtime.meters());
         this.scheduledGapCheck = jobs.definePaced("gap-check", POLL_INTERVAL, LONG_RUN, gapCheck::run);
@@ -72,9 +74,9 @@ public final class MaintenanceJobs implements AutoCloseable {
                 OutageFollowUp.INTERVAL,
                 new OutageFollowUp(stores.backoff(), this::httpRoutes)::run);
         var unselected =
-                new UnselectedPaymentsJob(SelectionFactory.selection(accounts::config, stores), stores.discrepancies());
+                new UnselectedPaymentsJob(SelectionFactory.selection(config, stores), stores.discrepancies());
         jobs.schedule("unselected-payments", UnselectedPaymentsJob.INTERVAL, () -> {
-            if (accounts.config().routes().values().stream()
+            if (config.get().routes().values().stream()
                     .anyMatch(route -> route.select().isPresent())) {
                 unselected.run();
             }
@@ -91,14 +93,14 @@ public final class MaintenanceJobs implements AutoCloseable {
     }
 
     private Set<String> httpRoutes() {
-        return accounts.config().routes().values().stream()
+        return config.get().routes().values().stream()
                 .filter(route -> route.handler() instanceof HttpHandlerConfig)
                 .map(RouteConfig::name)
                 .collect(Collectors.toSet());
     }
 
     private void startStorageJobs() {
-        var retention = new RetentionJob(stores.retention(), stores.rejected(), accounts::config, runtime.meters());
+        var retention = new RetentionJob(stores.retention(), stores.rejected(), config, runtime.meters());
         jobs.definePaced(
                         "retention",
                         RetentionJob.INTERVAL,
@@ -113,7 +115,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         jobs.definePaced(
                         "payload-reencryption",
                         PayloadKeyJob.INTERVAL,
-                        () -> keys.reencrypt(accounts.config().retention()))
+                        () -> keys.reencrypt(config.get().retention()))
                 .start();
         jobs.schedule(
                 "query-plans", POLL_INTERVAL, new QueryPlanJob(stores::plans, runtime.alerts(), runtime.nanos())::run);
@@ -121,7 +123,7 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     private void startReconciliationJobs() {
         scheduledGapCheck.start();
-        var folders = new StatementFolderJob(accounts, stores, newIds, runtime);
+        var folders = new StatementFolderJob(config, factory, stores, newIds, runtime);
         jobs.definePaced("statement-folders", POLL_INTERVAL, LONG_RUN, () -> {
                     folders.round();
                     return NextRun.after(POLL_INTERVAL);
@@ -131,18 +133,18 @@ public final class MaintenanceJobs implements AutoCloseable {
                         "statement-download",
                         StatementDownloadJob.INTERVAL,
                         LONG_RUN,
-                        new StatementDownloadJob(stores, accounts, newIds, runtime)::run)
+                        new StatementDownloadJob(stores, factory, newIds, runtime)::run)
                 .start();
         jobs.definePaced(
                         "payment-inquiry",
                         InquiryJob.INTERVAL,
                         LONG_RUN,
-                        new InquiryJob(stores, accounts, newIds, runtime)::run)
+                        new InquiryJob(stores, factory, newIds, runtime)::run)
                 .start();
         var deliveries = new ApprovedDeliveriesJob(
                 stores.reconciliation().reports(),
-                accounts::account,
-                accounts.reconciliation("approved-deliveries", stores, newIds, runtime));
+                factory::account,
+                factory.reconciliation("approved-deliveries", stores, newIds, runtime));
         jobs.definePaced("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, LONG_RUN, deliveries::run)
                 .start();
         var discrepancies = new OpenDiscrepanciesJob(stores.discrepancies(), runtime.alerts(), runtime.meters());
@@ -153,7 +155,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         AuditChainStore chain = stores.auditChain();
         jobs.schedule("audit-chain", AUDIT_INTERVAL, () -> chain.seal(AUDIT_BATCH));
         var heads = new AuditAnchorWriter(
-                chain, PrivacyFactory.auditHeads(accounts.config()), runtime.clock(), runtime.alerts());
+                chain, PrivacyFactory.auditHeads(config.get()), runtime.clock(), runtime.alerts());
         jobs.schedule("audit-anchor", Duration.ofSeconds(5), heads::tick);
         jobs.schedule(
                 "unexplained-states",

@@ -25,10 +25,10 @@ final class StatementDownloadJob {
     private List<String> unfetchable = List.of();
 
     StatementDownloadJob(
-            MySqlStores stores, ReconciliationFactory accounts, Supplier<TaskId> newIds, RuntimeContext runtime) {
+            MySqlStores stores, ReconciliationFactory factory, Supplier<TaskId> newIds, RuntimeContext runtime) {
         this.alerts = runtime.alerts();
-        this.feeds = new StatementFeedFactory(accounts);
-        this.fetcher = feeds.fetcher(stores, accounts.reconciliation("fetch", stores, newIds, runtime), runtime);
+        this.feeds = factory.feeds();
+        this.fetcher = feeds.fetcher(stores, factory.reconciliation("fetch", stores, newIds, runtime), runtime);
     }
 
     NextRun run() throws InterruptedException {

@@ -1,5 +1,7 @@
 package tallygate.gateway.bootstrap.jobs;
 
+import tallygate.config.GatewayConfig;
+import java.util.function.Function;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -46,24 +48,26 @@ public final class StatementFolderJob {
     private static final String REFUSED = "statement-refused";
     private static final String MISSED = "statement-late";
 
-    private final ReconciliationFactory accounts;
+    private final Supplier<GatewayConfig> config;
+private final Function<String, Optional<Account>> accounts;
     private final MySqlStores stores;
     private final RuntimeContext runtime;
     private final StatementImport importer;
     private final Reconciliation reconciliation;
 
     public StatementFolderJob(
-            ReconciliationFactory accounts, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        this.accounts = accounts;
+            Supplier<GatewayConfig> config, ReconciliationFactory factory, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
+        this.config = config;
+this.accounts = factory::account;
         this.stores = stores;
         this.runtime = runtime;
-        this.importer = accounts.importer(stores, runtime.clock());
-        this.reconciliation = accounts.reconciliation(stores, newIds, runtime);
+        this.importer = factory.importer(stores, runtime.clock());
+        this.reconciliation = factory.reconciliation(stores, newIds, runtime);
     }
 
     public void round() throws InterruptedException {
-        for (StatementConfig statement : accounts.config().statements().values()) {
-            Optional<Account> account = accounts.account(statement.account());
+        for (StatementConfig statement : config.get().statements().values()) {
+            Optional<Account> account = accounts.apply(statement.account());
             if (statement.folder().isPresent() && account.isPresent()) {
                 scanFolder(statement.folder().get(), account.get());
             }

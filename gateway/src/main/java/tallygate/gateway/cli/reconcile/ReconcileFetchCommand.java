@@ -63,7 +63,7 @@ final class ReconcileFetchCommand implements Callable<Integer> {
                         Clock.systemUTC(), System::nanoTime, new SecureRandom(), new SimpleMeterRegistry())
                 .withOutbound(ClientOptionsLoader.load(database.config().outbound()));
         StatementFeedFactory accounts =
-                new StatementFeedFactory(new ReconciliationFactory(database.config(), database.bindings()));
+                new ReconciliationFactory(database.config(), database.bindings()).feeds();
         if (out.isPresent()) {
             return written(accounts.download(accountDay.account(), accountDay.day(), kind, out.get(), runtime));
         }

@@ -47,7 +47,7 @@ public final class MySqlStatementStore implements StatementStore {
 
     private final Transactor transactor;
 
-    public MySqlStatementStore(Transactor transactor, LedgerStore ledger) {
+    public MySqlStatementStore(Transactor transactor) {
         this.transactor = transactor;
     }
 
