@@ -1,6 +1,5 @@
 package tallygate.gateway.bootstrap;
 
-import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,9 +78,10 @@ public final class Gateway {
     private final CertificateModule certificates;
     private final HandlerTools tools;
     private final SagaModule sagas;
-    private final Supplier<GatewayConfig> currentConfig = () -> configuration().config();
-private final ReconciliationFactory reconciliation = new ReconciliationFactory(currentConfig, this::bindings);
-private final ConfiguredBookingContext bookingContext = ConfiguredBookingContext.of(currentConfig, this::bindings);
+
+    private final ReconciliationFactory reconciliation = new ReconciliationFactory(this::currentConfig, this::bindings);
+    private final ConfiguredBookingContext bookingContext =
+            ConfiguredBookingContext.of(this::currentConfig, this::bindings);
     private volatile Loading.Loaded loaded;
     private volatile EndpointBindings bindings;
     private volatile @Nullable HttpListener listener;
@@ -190,7 +190,7 @@ private final ConfiguredBookingContext bookingContext = ConfiguredBookingContext
         booking.start();
         handOver.open(booking);
 
-        var jobs = new MaintenanceJobs(stores, currentConfig, reconciliation, node::newId, runtime);
+        var jobs = new MaintenanceJobs(stores, this::currentConfig, reconciliation, node::newId, runtime);
         maintenance = jobs;
         alerts.open(stores, lease.incarnation());
         jobs.start(lease.incarnation());
@@ -310,7 +310,9 @@ private final ConfiguredBookingContext bookingContext = ConfiguredBookingContext
                                 intake::endpoint,
                                 stores.discrepancies(),
                                 runtime),
-                        config, bookingContext, stores,
+                        config,
+                        bookingContext,
+                        stores,
                         node::newId,
                         runtime),
                 config.endpoints(),
@@ -325,6 +327,10 @@ private final ConfiguredBookingContext bookingContext = ConfiguredBookingContext
 
     public Loading.Loaded configuration() {
         return loaded;
+    }
+
+    private GatewayConfig currentConfig() {
+        return configuration().config();
     }
 
     public EndpointBindings bindings() {

@@ -32,7 +32,8 @@ public final class PaymentModule {
     /** The same routes, with each task completed from its payment before the handler gets it. */
     static List<WorkRoute> prepared(
             List<WorkRoute> routes,
-            GatewayConfig config, ConfiguredBookingContext context,
+            GatewayConfig config,
+            ConfiguredBookingContext context,
             MySqlStores stores,
             Supplier<TaskId> newIds,
             RuntimeContext runtime) {
@@ -81,7 +82,6 @@ public final class PaymentModule {
 
     public static Backfill backfill(
             ReconciliationFactory factory, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        return new Backfill(
-                factory.gapCheck(stores, newIds, runtime), factory::lists, stores.admin(), runtime.clock());
+        return new Backfill(factory.gapCheck(stores, newIds, runtime), factory::lists, stores.admin(), runtime.clock());
     }
 }

@@ -6,7 +6,6 @@ import tallygate.callback.PaymentEvent;
 /** The tasks that were imported from an earlier system. They have no effect keys, so only their order shows what they booked. */
 @FunctionalInterface
 public interface ImportedTasks {
-    ImportedTasks NONE = (_, _, _) -> false;
 
     /** Whether that system may have booked a movement of this time. */
     boolean mayHaveBooked(String source, PaymentEvent event, Instant occurredAt);

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import tallygate.gateway.task.TaskId;
 
 /** The queue and history of provider inquiries. Due times use the database's clock. */
@@ -91,9 +90,6 @@ public interface InquiryStore {
 
     /** Advances the cursor once the step's candidates are handled. */
     void advanceCursor(Scan scan);
-
-    /** Which of these references have or had an inquiry. */
-    Set<String> known(String source, Collection<String> references);
 
     long countOpen();
 

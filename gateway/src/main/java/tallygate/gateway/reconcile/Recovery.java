@@ -39,10 +39,6 @@ public final class Recovery {
     private final ImportedTasks imported;
 
     /** @param store must not be shared with another caller */
-    public Recovery(IntakeStore store, Supplier<TaskId> ids, Duration dedupMemory, InstantSource clock) {
-        this(store, ids, dedupMemory, clock, ImportedTasks.NONE);
-    }
-
     public Recovery(
             IntakeStore store,
             Supplier<TaskId> ids,

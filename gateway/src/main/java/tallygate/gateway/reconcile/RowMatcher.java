@@ -36,10 +36,6 @@ final class RowMatcher {
             Map<String, ShopOrder> orders,
             Map<String, OrderStore.Elsewhere> elsewhere,
             PaymentLinks.Link link) {
-        /** Without order states, other accounts or payment links. */
-        Context(Map<String, LocalPayment> byEffect, Map<String, List<LocalPayment>> byOrder, RelatedMovements related) {
-            this(byEffect, Map.of(), byOrder, related, Map.of(), Map.of(), PaymentLinks.Link.NONE);
-        }
 
         Optional<LocalPayment> voided(StatementRow row) {
             return row.ids().effects().stream()

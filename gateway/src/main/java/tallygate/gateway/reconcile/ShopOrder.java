@@ -40,8 +40,4 @@ public record ShopOrder(State state, Optional<Instant> closedAt, Optional<Due> d
             return until.isPresent() && !now.isBefore(until.get());
         }
     }
-
-    public ShopOrder(State state, Optional<Instant> closedAt) {
-        this(state, closedAt, Optional.empty());
-    }
 }

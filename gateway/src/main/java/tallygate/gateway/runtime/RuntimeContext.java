@@ -1,6 +1,5 @@
 package tallygate.gateway.runtime;
 
-import tallygate.callback.provider.QueryTools;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.InsideHosts;
 import tallygate.callback.outbound.Outbound;
+import tallygate.callback.provider.QueryTools;
 import tallygate.config.TracingConfig;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.LoggedAlerts;
@@ -56,11 +56,11 @@ public record RuntimeContext(
     }
 
     /** For calls to providers' APIs. */
-public QueryTools queryTools() {
-return new QueryTools(outbound(), clock, random);
-}
+    public QueryTools queryTools() {
+        return new QueryTools(outbound(), clock, random);
+    }
 
-public RuntimeContext with(Alerts others) {
+    public RuntimeContext with(Alerts others) {
         return new RuntimeContext(clock, nanos, random, meters, others, spans, clientDefaults);
     }
 

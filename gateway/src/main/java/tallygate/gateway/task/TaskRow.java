@@ -45,65 +45,6 @@ public record TaskRow(
         PaymentInfo payment,
         Optional<TaskStatus> carrierStatus) {
 
-    /** A task that belongs to no payment. */
-    public TaskRow(
-            TaskId id,
-            String source,
-            String endpoint,
-            String provider,
-            String route,
-            String bizType,
-            String bizId,
-            String eventId,
-            String eventType,
-            String providerTxnId,
-            OptionalLong amountMinor,
-            String currency,
-            String effectKey,
-            Optional<TaskId> effectOf,
-            TaskStatus status,
-            int retryCount,
-            int attempts,
-            int crashes,
-            Instant nextRetryTime,
-            long leaseOwner,
-            int leaseEpoch,
-            WaitReason waitReason,
-            String lastError,
-            LastOutcome lastOutcome,
-            Instant createdAt,
-            Instant updatedAt) {
-        this(
-                id,
-                source,
-                endpoint,
-                provider,
-                route,
-                bizType,
-                bizId,
-                eventId,
-                eventType,
-                providerTxnId,
-                amountMinor,
-                currency,
-                effectKey,
-                effectOf,
-                status,
-                retryCount,
-                attempts,
-                crashes,
-                nextRetryTime,
-                leaseOwner,
-                leaseEpoch,
-                waitReason,
-                lastError,
-                lastOutcome,
-                createdAt,
-                updatedAt,
-                PaymentInfo.NONE,
-                Optional.empty());
-    }
-
     /** The status for operators: {@code ignored}, the carrier's for a sibling that is not delivered, or the task's own. */
     public String displayStatus() {
         return payment.has(Flag.IGNORED)

@@ -110,7 +110,7 @@ class InquirySimulationTest {
         }
 
         private InquiryProcessor node(java.util.function.Supplier<InquiryProcessor.Schedule> schedule) {
-            Recovery recovery = new Recovery(tasks, ids::next, Duration.ofDays(400), () -> now);
+            Recovery recovery = new Recovery(tasks, ids::next, Duration.ofDays(400), () -> now, (_, _, _) -> false);
             return new InquiryProcessor(
                     new InquiryProcessor.Stores(inquiries, statements(), discrepancies()),
                     recovery,

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** An in-memory store with the same guards as the database. */
@@ -91,11 +90,6 @@ final class MemoryInquiries implements InquiryStore {
     @Override
     public void advanceCursor(Scan walk) {
         throw new IllegalStateException("nothing is walked here");
-    }
-
-    @Override
-    public Set<String> known(String source, Collection<String> references) {
-        return Set.of();
     }
 
     @Override

@@ -44,7 +44,14 @@ class RowMatcherTest {
         Map<String, LocalPayment> byEffect = Arrays.stream(tasks)
                 .filter(t -> !t.effect().isEmpty())
                 .collect(Collectors.toMap(LocalPayment::effect, t -> t));
-        return new RowMatcher.Context(byEffect, Map.of("PG-1", List.of(tasks)), related);
+        return new RowMatcher.Context(
+                byEffect,
+                Map.of(),
+                Map.of("PG-1", List.of(tasks)),
+                related,
+                Map.of(),
+                Map.of(),
+                PaymentLinks.Link.NONE);
     }
 
     private static RelatedMovements related(String first, long paid, long refunded) {

@@ -104,7 +104,7 @@ class StatementFetcherTest {
     }
 
     private GatewayConfig config() {
-Loading.Loaded loaded =
+        Loading.Loaded loaded =
                 (Loading.Loaded) GatewayConfig.parse("""
                     mode: development
                     data-dir: "%s"
@@ -119,10 +119,10 @@ Loading.Loaded loaded =
                     statements: { shop: { format: stripe, fetch: "on", fetch-days: 1 } }
                     """.formatted(folder, stripe.url()), folder, Map.of());
         return loaded.config();
-}
+    }
 
-private ReconciliationFactory accounts() {
-return new ReconciliationFactory(config(), EndpointBindings.of(config().endpoints(), Providers.builtIn()));
+    private ReconciliationFactory accounts() {
+        return new ReconciliationFactory(config(), EndpointBindings.of(config().endpoints(), Providers.builtIn()));
     }
 
     private boolean round() throws Exception {
@@ -204,7 +204,8 @@ return new ReconciliationFactory(config(), EndpointBindings.of(config().endpoint
         assertThat(seen().attempts()).isEqualTo(1);
         now = Instant.parse("2026-05-03T14:01:00Z");
         alerts.clear();
-        new StatementFolderJob(this::config, accounts(), stores, new TaskIds(14, 0, Clock.systemUTC())::next, related()).round();
+        new StatementFolderJob(this::config, accounts(), stores, new TaskIds(14, 0, Clock.systemUTC())::next, related())
+                .round();
         assertThat(alerts)
                 .singleElement()
                 .satisfies(alert -> assertThat(alert)

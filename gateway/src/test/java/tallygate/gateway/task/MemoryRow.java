@@ -73,7 +73,9 @@ final class MemoryRow {
                 lastError,
                 lastOutcome,
                 createdAt,
-                updatedAt);
+                updatedAt,
+                PaymentInfo.NONE,
+                Optional.empty());
     }
 
     LeasedTask leased(Instant now) {

@@ -21,10 +21,11 @@ import tallygate.signature.RawRequest;
 public record ConfiguredBookingContext(
         Supplier<GatewayConfig> config, Function<String, Optional<BoundProvider>> providers) implements BookingContext {
     public static ConfiguredBookingContext of(Supplier<GatewayConfig> config, Supplier<EndpointBindings> bindings) {
-return new ConfiguredBookingContext(config, endpoint -> bindings.get().provider(endpoint));
-}
+        return new ConfiguredBookingContext(config, endpoint -> bindings.get().provider(endpoint));
+    }
 
-@Override public Route route(String name) {
+    @Override
+    public Route route(String name) {
         RouteConfig route = config.get().routes().get(name);
         return route == null
                 ? Route.DEFAULT

@@ -1,11 +1,11 @@
 package tallygate.gateway.bootstrap.factory;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,11 +37,11 @@ public record EndpointBindings(
     }
 
     /** Empty for an unknown endpoint, and for one with problems. */
-public Optional<BoundProvider> provider(String endpoint) {
-return Optional.ofNullable(bound.get(endpoint));
-}
+    public Optional<BoundProvider> provider(String endpoint) {
+        return Optional.ofNullable(bound.get(endpoint));
+    }
 
-/** Binds every endpoint and reports everything that is wrong with their keys at once. */
+    /** Binds every endpoint and reports everything that is wrong with their keys at once. */
     public static EndpointBindings of(Collection<EndpointConfig> endpoints, Providers providers) {
         Map<String, BoundProvider> bound = new LinkedHashMap<>();
         Map<String, List<Problem>> problems = new LinkedHashMap<>();

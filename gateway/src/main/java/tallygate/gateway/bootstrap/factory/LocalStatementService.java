@@ -52,8 +52,7 @@ public final class LocalStatementService implements StatementService {
     @Override
     public Set<String> accounts() {
         Set<String> names = new TreeSet<>();
-        factory.accountNames().stream()
-                .forEach(names::add);
+        factory.accountNames().stream().forEach(names::add);
         return names;
     }
 

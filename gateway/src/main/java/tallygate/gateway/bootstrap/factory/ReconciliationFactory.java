@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.EventList;
-import tallygate.callback.provider.QueryTools;
 import tallygate.config.AskingConfig;
 import tallygate.config.Credential;
 import tallygate.config.CsvConfig;
@@ -75,15 +74,17 @@ public final class ReconciliationFactory {
     }
 
     /** The accounts that have both statement settings and an endpoint. */
-List<String> accountNames() {
-return config().statements().keySet().stream().filter(name -> account(name).isPresent()).toList();
-}
+    List<String> accountNames() {
+        return config().statements().keySet().stream()
+                .filter(name -> account(name).isPresent())
+                .toList();
+    }
 
-public StatementFeedFactory feeds() {
-return new StatementFeedFactory(config, bindings, this);
-}
+    public StatementFeedFactory feeds() {
+        return new StatementFeedFactory(config, bindings, this);
+    }
 
-public StatementImport importer(MySqlStores stores, InstantSource clock) {
+    public StatementImport importer(MySqlStores stores, InstantSource clock) {
         return new StatementImport(
                 stores.statements(), new StatementReader(StatementLimits.standard(), uploadFolder()), clock);
     }
@@ -131,7 +132,8 @@ public StatementImport importer(MySqlStores stores, InstantSource clock) {
     }
 
     public CompanionEventCheck companionCheck(MySqlStores stores) {
-        return new CompanionEventCheck(endpoint -> bindings.get().provider(endpoint), stores.admin(), stores.ledger(), stores.discrepancies());
+        return new CompanionEventCheck(
+                endpoint -> bindings.get().provider(endpoint), stores.admin(), stores.ledger(), stores.discrepancies());
     }
 
     private Recovery recovery(String writer, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
@@ -152,7 +154,10 @@ public StatementImport importer(MySqlStores stores, InstantSource clock) {
     public Map<String, Account.Target> lists() {
         Map<String, Account.Target> lists = new LinkedHashMap<>();
         for (EndpointConfig endpoint : config().endpoints()) {
-            if (bindings.get().provider(endpoint.name()).flatMap(BoundProvider::eventList).isPresent()) {
+            if (bindings.get()
+                    .provider(endpoint.name())
+                    .flatMap(BoundProvider::eventList)
+                    .isPresent()) {
                 lists.putIfAbsent(endpoint.account(), target(endpoint));
             }
         }
@@ -178,10 +183,6 @@ public StatementImport importer(MySqlStores stores, InstantSource clock) {
                 .map(this::target)
                 .findFirst();
     }
-
-
-
-
 
     private Account.Target target(EndpointConfig endpoint) {
         return new Account.Target(endpoint.name(), endpoint.provider(), EndpointFactory.routing(config(), endpoint));
@@ -284,6 +285,4 @@ public StatementImport importer(MySqlStores stores, InstantSource clock) {
                 .distinct()
                 .toList();
     }
-
-
 }

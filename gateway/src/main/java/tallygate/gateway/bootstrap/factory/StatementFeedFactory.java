@@ -1,6 +1,5 @@
 package tallygate.gateway.bootstrap.factory;
 
-import tallygate.config.GatewayConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tallygate.callback.provider.StatementSource;
+import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.reconcile.Account;
@@ -23,14 +23,15 @@ import tallygate.gateway.task.TaskIds;
 /** Builds statement downloads from the configuration. */
 public final class StatementFeedFactory {
     private final Supplier<GatewayConfig> config;
-private final Supplier<EndpointBindings> bindings;
-private final ReconciliationFactory factory;
+    private final Supplier<EndpointBindings> bindings;
+    private final ReconciliationFactory factory;
 
-StatementFeedFactory(Supplier<GatewayConfig> config, Supplier<EndpointBindings> bindings, ReconciliationFactory factory) {
-this.config = config;
-this.bindings = bindings;
-this.factory = factory;
-}
+    StatementFeedFactory(
+            Supplier<GatewayConfig> config, Supplier<EndpointBindings> bindings, ReconciliationFactory factory) {
+        this.config = config;
+        this.bindings = bindings;
+        this.factory = factory;
+    }
 
     public List<StatementFetcher.Feed> feeds() {
         List<StatementFetcher.Feed> feeds = new ArrayList<>();
@@ -103,8 +104,7 @@ this.factory = factory;
                 feed(account).filter(found -> found.source().kinds().contains(kind));
         return feed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        StatementFetcher.download(feed.get(), day, kind, into, runtime.queryTools()));
+                : Optional.of(StatementFetcher.download(feed.get(), day, kind, into, runtime.queryTools()));
     }
 
     /** Schedules the download of a batch report, filed under the day of its notification. */

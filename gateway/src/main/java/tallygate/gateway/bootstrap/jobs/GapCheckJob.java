@@ -1,19 +1,18 @@
 package tallygate.gateway.bootstrap.jobs;
 
-import tallygate.config.GatewayConfig;
-import java.util.function.Supplier;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.config.EndpointConfig;
+import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.GapCheck;
 import tallygate.gateway.reconcile.GapStore;
@@ -31,19 +30,25 @@ final class GapCheckJob {
     private final GapStore marks;
     private final Alerts alerts;
     private final Supplier<GatewayConfig> config;
-private final Supplier<Map<String, Account.Target>> eventLists;
+    private final Supplier<Map<String, Account.Target>> eventLists;
     private final Counter recovered;
     private final AtomicLong failovers = new AtomicLong();
 
     /** By account, the failovers that a complete comparison has covered. */
     private final Map<String, Long> coveredFailovers = new HashMap<>();
 
-    GapCheckJob(GapCheck gaps, GapStore marks, Supplier<GatewayConfig> config, Supplier<Map<String, Account.Target>> eventLists, Alerts alerts, MeterRegistry meters) {
+    GapCheckJob(
+            GapCheck gaps,
+            GapStore marks,
+            Supplier<GatewayConfig> config,
+            Supplier<Map<String, Account.Target>> eventLists,
+            Alerts alerts,
+            MeterRegistry meters) {
         this.gaps = gaps;
         this.marks = marks;
         this.alerts = alerts;
         this.config = config;
-this.eventLists = eventLists;
+        this.eventLists = eventLists;
         this.recovered = Counter.builder("tallygate.gap.found")
                 .description("Events without a callback that were recovered from the provider's event list.")
                 .register(meters);

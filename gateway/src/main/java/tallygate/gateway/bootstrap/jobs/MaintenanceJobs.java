@@ -1,10 +1,10 @@
 package tallygate.gateway.bootstrap.jobs;
 
-import tallygate.config.GatewayConfig;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.audit.AuditAnchorWriter;
@@ -38,7 +38,7 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     private final MySqlStores stores;
     private final Supplier<GatewayConfig> config;
-private final ReconciliationFactory factory;
+    private final ReconciliationFactory factory;
     private final Supplier<TaskId> newIds;
     private final RuntimeContext runtime;
     private final JobScheduler jobs;
@@ -47,16 +47,22 @@ private final ReconciliationFactory factory;
 
     /** @param config returns the current configuration, so a reload applies from each job's next run */
     public MaintenanceJobs(
-            MySqlStores stores, Supplier<GatewayConfig> config, ReconciliationFactory factory, Supplier<TaskId> newIds, RuntimeContext runtime) {
+            MySqlStores stores,
+            Supplier<GatewayConfig> config,
+            ReconciliationFactory factory,
+            Supplier<TaskId> newIds,
+            RuntimeContext runtime) {
         this.stores = stores;
         this.config = config;
-this.factory = factory;
+        this.factory = factory;
         this.newIds = newIds;
         this.runtime = runtime;
         this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
         this.gapCheck = new GapCheckJob(
                 factory.gapCheck(stores, newIds, runtime),
-                stores.gaps(), config, factory::lists,
+                stores.gaps(),
+                config,
+                factory::lists,
                 runtime.alerts(),
                 runtime.meters());
         this.scheduledGapCheck = jobs.definePaced("gap-check", POLL_INTERVAL, LONG_RUN, gapCheck::run);
@@ -73,8 +79,7 @@ this.factory = factory;
                 "outage-follow-up",
                 OutageFollowUp.INTERVAL,
                 new OutageFollowUp(stores.backoff(), this::httpRoutes)::run);
-        var unselected =
-                new UnselectedPaymentsJob(SelectionFactory.selection(config, stores), stores.discrepancies());
+        var unselected = new UnselectedPaymentsJob(SelectionFactory.selection(config, stores), stores.discrepancies());
         jobs.schedule("unselected-payments", UnselectedPaymentsJob.INTERVAL, () -> {
             if (config.get().routes().values().stream()
                     .anyMatch(route -> route.select().isPresent())) {

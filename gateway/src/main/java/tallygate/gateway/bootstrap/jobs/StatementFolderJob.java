@@ -1,7 +1,5 @@
 package tallygate.gateway.bootstrap.jobs;
 
-import tallygate.config.GatewayConfig;
-import java.util.function.Function;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -16,12 +14,14 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
@@ -49,16 +49,20 @@ public final class StatementFolderJob {
     private static final String MISSED = "statement-late";
 
     private final Supplier<GatewayConfig> config;
-private final Function<String, Optional<Account>> accounts;
+    private final Function<String, Optional<Account>> accounts;
     private final MySqlStores stores;
     private final RuntimeContext runtime;
     private final StatementImport importer;
     private final Reconciliation reconciliation;
 
     public StatementFolderJob(
-            Supplier<GatewayConfig> config, ReconciliationFactory factory, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
+            Supplier<GatewayConfig> config,
+            ReconciliationFactory factory,
+            MySqlStores stores,
+            Supplier<TaskId> newIds,
+            RuntimeContext runtime) {
         this.config = config;
-this.accounts = factory::account;
+        this.accounts = factory::account;
         this.stores = stores;
         this.runtime = runtime;
         this.importer = factory.importer(stores, runtime.clock());

@@ -62,8 +62,7 @@ final class ReconcileFetchCommand implements Callable<Integer> {
         RuntimeContext runtime = new RuntimeContext(
                         Clock.systemUTC(), System::nanoTime, new SecureRandom(), new SimpleMeterRegistry())
                 .withOutbound(ClientOptionsLoader.load(database.config().outbound()));
-        StatementFeedFactory accounts =
-                new ReconciliationFactory(database.config(), database.bindings()).feeds();
+        StatementFeedFactory accounts = new ReconciliationFactory(database.config(), database.bindings()).feeds();
         if (out.isPresent()) {
             return written(accounts.download(accountDay.account(), accountDay.day(), kind, out.get(), runtime));
         }

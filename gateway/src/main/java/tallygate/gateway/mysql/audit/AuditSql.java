@@ -14,7 +14,7 @@ public final class AuditSql {
 
     public static final String LIST = """
         SELECT id, at, actor, origin, action, object_type, object_id, before_state, after_state, reason,
-               row_hash IS NOT NULL
+               row_hash IS NOT NULL AS is_chained
           FROM audit_log
          WHERE id < ?
          ORDER BY id DESC

@@ -47,18 +47,21 @@ public final class Codes {
         GIVEN_UP
     }
 
-    private enum Inquiry {
+    /** {@code provider_question.status}. */
+    public enum Inquiry {
         OPEN,
         ANSWERED,
         GIVEN_UP
     }
 
-    private enum Revocation {
+    /** {@code key_revocation.status}. */
+    public enum Revocation {
         RUNNING,
         DONE
     }
 
-    private enum DeadLetter {
+    /** {@code compensation_dead_letter.status}. */
+    public enum DeadLetter {
         OPEN,
         RESOLVED
     }

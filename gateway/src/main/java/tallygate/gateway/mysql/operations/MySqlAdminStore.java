@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.encryption.UnreadableException;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -51,34 +51,35 @@ public final class MySqlAdminStore implements AdminStore {
 
     @Override
     public Optional<TaskRow> find(TaskId id) {
-        return transactor.run("find task", Transactor.Mode.READ, session -> find(session, id));
+        return transactor.read("find task", session -> find(session, id));
     }
 
     @Override
     public Optional<DuplicateCount> copies(TaskId id) {
-        return transactor.run(
-                "count duplicates of task", Transactor.Mode.READ, session -> Timeline.duplicates(session, id));
+        return transactor.read("count duplicates of task", session -> Timeline.duplicates(session, id));
     }
 
     private static Optional<TaskRow> find(JdbcSession session, TaskId id) throws SQLException {
-        return TaskRows.one(session.prepare(AdminSql.FIND).add(id.value()));
+        return TaskRows.one(session.prepare(AdminSql.FIND, id));
     }
 
     @Override
     public Optional<TaskContent> content(TaskId id) {
-        return transactor.run("task content", Transactor.Mode.READ, session -> content(session, id, cipher));
+        return transactor.read("task content", session -> content(session, id, cipher));
     }
 
     /** @throws StoreException REFUSED if it cannot be decrypted */
     public static Optional<TaskContent> content(JdbcSession session, TaskId id, PayloadCipher cipher)
             throws SQLException {
-        try (ResultSet rows = session.prepare(AdminSql.CONTENT).add(id.value()).query()) {
+        try (Row rows = session.prepare(AdminSql.CONTENT, id).rows()) {
             if (!rows.next()) {
                 return Optional.empty();
             }
-            PayloadRows.RowBinding at = PayloadRows.RowBinding.read(rows, id.value(), 9);
-            TaskContent own = PayloadRows.content(rows, 1, at, cipher);
-            return Optional.of(new BatchRequests(session, cipher).restore(own, PaymentColumns.read(rows, 15)));
+            PayloadRows.RowBinding at =
+                    PayloadRows.RowBinding.read(rows.results(), id.value(), rows.position("source"));
+            TaskContent own = PayloadRows.content(rows.results(), rows.position("request_method"), at, cipher);
+            return Optional.of(new BatchRequests(session, cipher)
+                    .restore(own, PaymentColumns.read(rows.results(), rows.position("payment_flags"))));
         } catch (UnreadableException e) {
             throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage());
         }
@@ -86,19 +87,18 @@ public final class MySqlAdminStore implements AdminStore {
 
     @Override
     public List<TaskRow> list(TaskQuery query) {
-        return transactor.run(
-                "list tasks", Transactor.Mode.READ, session -> list(session, query, TaskFilter.of(query)));
+        return transactor.read("list tasks", session -> list(session, query, TaskFilter.of(query)));
     }
 
     private static List<TaskRow> list(JdbcSession session, TaskQuery query, TaskFilter filter) throws SQLException {
-        Params params = session.prepare(AdminSql.list(filter.conditions()));
-        filter.bind(params);
-        return TaskRows.read(params.add(query.limit()));
+        return TaskRows.read(session.prepare(
+                        AdminSql.list(filter.conditions()), filter.values().toArray())
+                .add(query.limit()));
     }
 
     @Override
     public ScanResult scan(TaskQuery query) {
-        return transactor.run("list tasks", Transactor.Mode.READ, session -> {
+        return transactor.read("list tasks", session -> {
             TaskFilter filter = TaskFilter.of(query);
             if (query.eventId().isPresent()) {
                 filter.ofSources(sources(session));
@@ -114,8 +114,8 @@ public final class MySqlAdminStore implements AdminStore {
         List<byte[]> sources = new ArrayList<>();
         byte @Nullable [] last = new byte[0];
         while (last != null) {
-            try (ResultSet row = session.prepare(AdminSql.NEXT_SOURCE).add(last).query()) {
-                last = row.next() ? row.getBytes(1) : null;
+            try (Row row = session.prepare(AdminSql.NEXT_SOURCE, last).rows()) {
+                last = row.next() ? row.getBytes("next_source") : null;
             }
             if (last != null) {
                 sources.add(last);
@@ -125,18 +125,17 @@ public final class MySqlAdminStore implements AdminStore {
     }
 
     private static Optional<TaskId> end(JdbcSession session, TaskQuery query) throws SQLException {
-        Params params = session.prepare(OperationsSql.END_BY_ARRIVAL)
-                .add(TaskFilter.before(query))
-                .add(query.from().map(TaskIds::firstOf).orElse(0L))
-                .add(OperationsSql.MAX_SCAN_BY_ARRIVAL);
-        try (ResultSet row = params.query()) {
-            return row.next() ? Optional.of(new TaskId(row.getLong(1))) : Optional.empty();
-        }
+        Params params = session.prepare(
+                OperationsSql.END_BY_ARRIVAL,
+                TaskFilter.before(query),
+                query.from().map(TaskIds::firstOf).orElse(0L),
+                OperationsSql.MAX_SCAN_BY_ARRIVAL);
+        return params.first(row -> row.taskId("id"));
     }
 
     @Override
     public ChangeResult change(StateChange change) {
-        return transactor.run("change task", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("change task", session -> {
             Optional<LockedState> seen = lock(session, change.task());
             if (seen.isEmpty()) {
                 return new ChangeResult.Missing();
@@ -152,12 +151,12 @@ public final class MySqlAdminStore implements AdminStore {
             if (change.to() == TaskStatus.PENDING && seen.get().isEmptied()) {
                 return new ChangeResult.Emptied(find(session, change.task()).orElseThrow());
             }
-            int changed = session.prepare(AdminSql.CHANGE)
-                    .add(change.to().code())
-                    .add(change.to().code())
-                    .add(change.task().value())
-                    .add(change.from().code())
-                    .update();
+            int changed = session.update(
+                    AdminSql.CHANGE,
+                    change.to().code(),
+                    change.to().code(),
+                    change.task(),
+                    change.from().code());
             return auditChange(
                     session, changed, change.task(), seen.get(), change.actor(), change.action(), change.reason());
         });
@@ -165,7 +164,7 @@ public final class MySqlAdminStore implements AdminStore {
 
     @Override
     public ChangeResult release(TaskId id, Actor actor, String reason) {
-        return transactor.run("release task", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("release task", session -> {
             Optional<LockedState> seen = lock(session, id);
             if (seen.isEmpty()) {
                 return new ChangeResult.Missing();
@@ -176,15 +175,13 @@ public final class MySqlAdminStore implements AdminStore {
             if (isSuspect(session, id)) {
                 return new ChangeResult.NeedsApproval(find(session, id).orElseThrow());
             }
-            int changed = session.prepare(AdminSql.RELEASE).add(id.value()).update();
+            int changed = session.update(AdminSql.RELEASE, id);
             return auditChange(session, changed, id, seen.get(), actor, "task-release", reason);
         });
     }
 
     private static boolean isSuspect(JdbcSession session, TaskId id) throws SQLException {
-        try (ResultSet row = session.prepare(AdminSql.SUSPECT).add(id.value()).query()) {
-            return row.next();
-        }
+        return session.prepare(AdminSql.SUSPECT, id).exists();
     }
 
     /** The state under the row lock. */
@@ -195,16 +192,12 @@ public final class MySqlAdminStore implements AdminStore {
     }
 
     private static Optional<LockedState> lock(JdbcSession session, TaskId id) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(AdminSql.FIND_LOCKED).add(id.value()).query()) {
-            return rows.next()
-                    ? Optional.of(new LockedState(
-                            TaskStatus.of(rows.getInt(1)),
-                            rows.getInt(2),
-                            WaitReason.of(rows.getInt(3)),
-                            rows.getBoolean(4)))
-                    : Optional.empty();
-        }
+        return session.prepare(AdminSql.FIND_LOCKED, id)
+                .first(row -> new LockedState(
+                        TaskStatus.of(row.getInt("status")),
+                        row.getInt("retry_count"),
+                        WaitReason.of(row.getInt("wait_reason")),
+                        row.getBoolean("is_emptied")));
     }
 
     private static ChangeResult auditChange(
@@ -221,7 +214,7 @@ public final class MySqlAdminStore implements AdminStore {
 
     @Override
     public void audit(Actor actor, String action, String objectType, String objectId, String reason) {
-        transactor.run("audit", Transactor.Mode.TRANSACTION, session -> {
+        transactor.transaction("audit", session -> {
             AuditSql.write(session, actor, new AuditSql.Entry(action, objectType, objectId, "", "", reason));
             return true;
         });
@@ -229,35 +222,26 @@ public final class MySqlAdminStore implements AdminStore {
 
     @Override
     public List<AuditRow> auditLog(long before, int limit) {
-        return transactor.run(
-                "audit log",
-                Transactor.Mode.READ,
-                session -> auditRows(session.prepare(AuditSql.LIST).add(before).add(limit)));
+        return transactor.list("audit log", MySqlAdminStore::auditRow, AuditSql.LIST, before, limit);
     }
 
-    static List<AuditRow> auditRows(Params query) throws SQLException {
-        List<AuditRow> log = new ArrayList<>();
-        try (ResultSet rows = query.query()) {
-            while (rows.next()) {
-                log.add(new AuditRow(
-                        rows.getLong(1),
-                        Params.instant(rows, 2),
-                        new Actor(rows.getString(3), rows.getString(4)),
-                        rows.getString(5),
-                        rows.getString(6),
-                        rows.getString(7),
-                        rows.getString(8),
-                        rows.getString(9),
-                        rows.getString(10),
-                        rows.getBoolean(11)));
-            }
-        }
-        return log;
+    static AuditRow auditRow(Row row) throws SQLException {
+        return new AuditRow(
+                row.getLong("id"),
+                row.instant("at"),
+                new Actor(row.getString("actor"), row.getString("origin")),
+                row.getString("action"),
+                row.getString("object_type"),
+                row.getString("object_id"),
+                row.getString("before_state"),
+                row.getString("after_state"),
+                row.getString("reason"),
+                row.getBoolean("is_chained"));
     }
 
     @Override
     public TaskCounts counts() {
-        return transactor.run("count tasks", Transactor.Mode.READ, session -> {
+        return transactor.read("count tasks", session -> {
             List<TaskCounts.Count> counts = new ArrayList<>();
             List<TaskCounts.Age> ages = new ArrayList<>();
             List<LaneIds.Lane> lanes = new ArrayList<>(LaneIds.all(session));
@@ -286,28 +270,15 @@ public final class MySqlAdminStore implements AdminStore {
 
     /** Tasks of one lane and state; one more than the limit stands for any number above it. */
     static int depth(JdbcSession session, TaskStatus status, int lane, int limit) throws SQLException {
-        try (ResultSet beyond = session.prepare(AdminSql.BEYOND)
-                .add(status.code())
-                .add(lane)
-                .add(limit)
-                .query()) {
-            if (beyond.next()) {
-                return limit + 1;
-            }
+        if (session.prepare(AdminSql.BEYOND, status.code(), lane, limit).exists()) {
+            return limit + 1;
         }
-        try (ResultSet rows =
-                session.prepare(AdminSql.COUNT).add(status.code()).add(lane).query()) {
-            rows.next();
-            return rows.getInt(1);
-        }
+        return (int) session.prepare(AdminSql.COUNT, status.code(), lane).number();
     }
 
     private static Optional<TaskCounts.Age> oldestDue(JdbcSession session, LaneIds.Lane lane) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(AdminSql.OLDEST_DUE).add(lane.number()).query()) {
-            return rows.next()
-                    ? Optional.of(new TaskCounts.Age(lane.route(), Duration.ofMillis(rows.getLong(1) / 1000)))
-                    : Optional.empty();
-        }
+        return session.prepare(AdminSql.OLDEST_DUE, lane.number())
+                .first(row ->
+                        new TaskCounts.Age(lane.route(), Duration.ofMillis(row.getLong("overdue_micros") / 1000)));
     }
 }

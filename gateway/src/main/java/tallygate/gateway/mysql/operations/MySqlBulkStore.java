@@ -176,8 +176,7 @@ public final class MySqlBulkStore implements BulkStore {
             }
             item = new Item(row.getInt("seq"), row.getLong("task_id"), row.getInt("lease_epoch"));
         }
-        Optional<TaskStatus> before;
-        before = session.prepare(BulkSql.LOCK_TASK, item.task(), item.epoch(), item.epoch())
+        Optional<TaskStatus> before = session.prepare(BulkSql.LOCK_TASK, item.task(), item.epoch(), item.epoch())
                 .first(row -> TaskStatus.of(row.getInt("status")));
         int changed = before.isEmpty()
                 ? 0

@@ -164,7 +164,7 @@ public final class MySqlOperationsStore implements OperationsStore {
             for (String value : values) {
                 params.add(value);
             }
-            return MySqlAdminStore.auditRows(params.add(query.limit()));
+            return params.add(query.limit()).list(MySqlAdminStore::auditRow);
         });
     }
 

@@ -64,7 +64,7 @@ public final class MySqlRevocationStore implements RevocationStore {
                                 row.instant("from_at"),
                                 row.getLong("seen"),
                                 row.getLong("held"),
-                                row.getInt("status") == 1,
+                                row.getInt("status") == Codes.Revocation.DONE.ordinal(),
                                 row.getString("asked_by"),
                                 row.instant("created_at"))));
     }

@@ -1,42 +1,29 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import tallygate.gateway.mysql.jdbc.IdColumns;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskQuery;
 import tallygate.gateway.task.TaskStatus;
 
-/** A task query as conditions, each with the values of its parameters. */
-record TaskFilter(List<String> conditions, List<Binding> bindings) {
-    @FunctionalInterface
-    interface Binding {
-        void to(Params params) throws SQLException;
-    }
-
+/** A task query as conditions, with the values of their parameters. */
+record TaskFilter(List<String> conditions, List<Object> values) {
     static TaskFilter of(TaskQuery query) {
         TaskFilter filter = new TaskFilter(new ArrayList<>(), new ArrayList<>());
-        long before = before(query);
-        long from = query.from().map(TaskIds::firstOf).orElse(0L);
-        filter.add("t.id < ?", params -> params.add(before));
-        filter.add("t.id >= ?", params -> params.add(from));
+        filter.add("t.id < ?", before(query));
+        filter.add("t.id >= ?", query.from().map(TaskIds::firstOf).orElse(0L));
         if (!query.statuses().isEmpty()) {
-            List<TaskStatus> statuses = query.statuses().stream().sorted().toList();
-            // The list is short, so there are few distinct statements.
-            String marks = String.join(", ", java.util.Collections.nCopies(statuses.size(), "?"));
-            filter.add("t.status IN (" + marks + ")", params -> {
-                for (TaskStatus status : statuses) {
-                    params.add(status.code());
-                }
-            });
+            filter.addIn(
+                    "t.status",
+                    query.statuses().stream().sorted().map(TaskStatus::code).toList());
         }
-        query.route().ifPresent(route -> filter.add("t.route = ?", params -> params.add(route)));
-        query.endpoint().ifPresent(endpoint -> filter.add("t.endpoint = ?", params -> params.add(endpoint)));
-        query.bizId().ifPresent(id -> filter.add("t.biz_id = ?", params -> params.add(IdColumns.column(id))));
-        query.eventId().ifPresent(id -> filter.add("t.event_id = ?", params -> params.add(IdColumns.column(id))));
+        query.route().ifPresent(route -> filter.add("t.route = ?", route));
+        query.endpoint().ifPresent(endpoint -> filter.add("t.endpoint = ?", endpoint));
+        query.bizId().ifPresent(id -> filter.add("t.biz_id = ?", IdColumns.column(id)));
+        query.eventId().ifPresent(id -> filter.add("t.event_id = ?", IdColumns.column(id)));
         return filter;
     }
 
@@ -48,28 +35,22 @@ record TaskFilter(List<String> conditions, List<Binding> bindings) {
     }
 
     void downTo(TaskId last) {
-        add("t.id >= ?", params -> params.add(last.value()));
+        add("t.id >= ?", last);
     }
 
     /** @param sources an empty list matches nothing */
     void ofSources(List<byte[]> sources) {
-        List<byte[]> any = sources.isEmpty() ? List.of(new byte[0]) : sources;
-        String marks = String.join(", ", java.util.Collections.nCopies(any.size(), "?"));
-        add("t.source IN (" + marks + ")", params -> {
-            for (byte[] source : any) {
-                params.add(source);
-            }
-        });
+        addIn("t.source", sources.isEmpty() ? List.of(new byte[0]) : sources);
     }
 
-    private void add(String condition, Binding binding) {
+    private void add(String condition, Object value) {
         conditions.add(condition);
-        bindings.add(binding);
+        values.add(value);
     }
 
-    void bind(Params params) throws SQLException {
-        for (Binding binding : bindings) {
-            binding.to(params);
-        }
+    /** The lists are short, so there are few distinct statements. */
+    private void addIn(String column, List<?> any) {
+        conditions.add(column + " IN (" + String.join(", ", Collections.nCopies(any.size(), "?")) + ")");
+        values.addAll(any);
     }
 }

@@ -5,17 +5,42 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.TimelineEntry;
+import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.task.DuplicateCount;
+import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /** Gathers what the tables know of an order's tasks. */
 final class Timeline {
+    private static final Map<Integer, String> PROBE_KINDS = Map.of(
+            ProbeStore.Answer.OPEN.code(),
+            "probe-open",
+            ProbeStore.Answer.APPLIED.code(),
+            "probe-applied",
+            ProbeStore.Answer.NOT_APPLIED.code(),
+            "probe-not-applied");
+    private static final Map<Integer, String> INQUIRY_KINDS = Map.of(
+            Codes.Inquiry.OPEN.ordinal(), "question-open", Codes.Inquiry.ANSWERED.ordinal(), "question-answered");
+    private static final Map<Integer, String> STEP_KINDS = Map.of(
+            StepStatus.SENT.code(),
+            "saga-sent",
+            StepStatus.DONE.code(),
+            "saga-done",
+            StepStatus.FAILED.code(),
+            "saga-refused",
+            StepStatus.COMPENSATED.code(),
+            "saga-undone",
+            StepStatus.COMPENSATION_FAILED.code(),
+            "dead");
+
     private final JdbcSession session;
     private final List<TimelineEntry> all = new ArrayList<>();
 
@@ -117,12 +142,7 @@ final class Timeline {
     /** Adds the outcome probe's result. */
     private void probe(TaskRow task) throws SQLException {
         session.prepare(OperationsSql.PROBE_OF, task.id()).forEach(row -> {
-            String kind = switch (row.getInt("answer")) {
-                case 0 -> "probe-open";
-                case 1 -> "probe-applied";
-                case 2 -> "probe-not-applied";
-                default -> "unknown";
-            };
+            String kind = PROBE_KINDS.getOrDefault(row.getInt("answer"), "unknown");
             add(
                     row.instant("at"),
                     TimelineEntry.Actor.WORKER,
@@ -142,9 +162,7 @@ final class Timeline {
         }
         session.prepare(OperationsSql.INQUIRIES_OF, IdColumns.column(task.source()), IdColumns.column(reference))
                 .forEach(row -> {
-                    String kind = row.getInt("status") == 0
-                            ? "question-open"
-                            : row.getInt("status") == 1 ? "question-answered" : "unknown";
+                    String kind = INQUIRY_KINDS.getOrDefault(row.getInt("status"), "unknown");
                     String answer = row.getString("answer");
                     add(
                             row.instant("updated_at"),
@@ -178,14 +196,7 @@ final class Timeline {
 
     private void sagas(String bizId) throws SQLException {
         session.prepare(OperationsSql.SAGA_STEPS, IdColumns.column(bizId)).forEach(row -> {
-            String kind = switch (row.getInt("action_status")) {
-                case 0 -> "saga-sent";
-                case 1 -> "saga-done";
-                case 2 -> "saga-refused";
-                case 3 -> "saga-undone";
-                case 4 -> "dead";
-                default -> "unknown";
-            };
+            String kind = STEP_KINDS.getOrDefault(row.getInt("action_status"), "unknown");
             String error = row.getString("last_error");
             all.add(new TimelineEntry(
                     row.instant("updated_at"),

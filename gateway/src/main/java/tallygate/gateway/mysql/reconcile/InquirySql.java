@@ -75,9 +75,6 @@ final class InquirySql {
          ORDER BY id
         """), "?");
 
-    static final MultiRowSql KNOWN =
-            MultiRowSql.of("SELECT reference FROM provider_question WHERE source = ? AND reference IN ((…))", "?");
-
     static final String COUNT_OPEN =
             Codes.expand("SELECT COUNT(*) FROM provider_question WHERE status = {inquiry.open}");
 

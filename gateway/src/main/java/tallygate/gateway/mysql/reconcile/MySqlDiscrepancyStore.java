@@ -1,12 +1,11 @@
 package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
@@ -188,11 +187,16 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     @Override
     public List<DiscrepancyRow> list(DiscrepancyQuery query) {
         List<String> conditions = new ArrayList<>(List.of("id < ?"));
-        query.source().ifPresent(_ -> conditions.add("source = ?"));
-        query.kind().ifPresent(_ -> conditions.add("kind = ?"));
-        query.order().ifPresent(_ -> conditions.add("biz_id = ?"));
-        query.from().ifPresent(_ -> conditions.add("COALESCE(bill_day, DATE(opened_at)) >= ?"));
-        query.through().ifPresent(_ -> conditions.add("COALESCE(bill_day, DATE(opened_at)) <= ?"));
+        List<Object> values = new ArrayList<>(List.of(query.before()));
+        BiConsumer<String, Optional<?>> filter = (condition, value) -> value.ifPresent(present -> {
+            conditions.add(condition);
+            values.add(present);
+        });
+        filter.accept("source = ?", query.source().map(IdColumns::column));
+        filter.accept("kind = ?", query.kind());
+        filter.accept("biz_id = ?", query.order().map(IdColumns::column));
+        filter.accept("COALESCE(bill_day, DATE(opened_at)) >= ?", query.from());
+        filter.accept("COALESCE(bill_day, DATE(opened_at)) <= ?", query.through());
         if (!query.statuses().isEmpty()) {
             // At most three enum codes, so there are only a few distinct statements.
             conditions.add(query.statuses().stream()
@@ -200,23 +204,9 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                     .sorted()
                     .collect(Collectors.joining(", ", "status IN (", ")")));
         }
-        return transactor.read("list discrepancies", session -> {
-            Params params = session.prepare(DiscrepancySql.list(conditions), query.before());
-            if (query.source().isPresent()) {
-                params.add(IdColumns.column(query.source().get()));
-            }
-            if (query.kind().isPresent()) {
-                params.add(query.kind().get());
-            }
-            if (query.order().isPresent()) {
-                params.add(IdColumns.column(query.order().get()));
-            }
-            for (LocalDate day : Stream.concat(query.from().stream(), query.through().stream())
-                    .toList()) {
-                params.add(day.toString());
-            }
-            return params.add(query.limit()).list(DiscrepancyRows::row);
-        });
+        values.add(query.limit());
+        return transactor.list(
+                "list discrepancies", DiscrepancyRows::row, DiscrepancySql.list(conditions), values.toArray());
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -160,13 +159,6 @@ public final class MySqlInquiryStore implements InquiryStore {
     @Override
     public void advanceCursor(Scan walk) {
         transactor.update("advance task cursor", InquirySql.ADVANCE_CURSOR, walk.to());
-    }
-
-    @Override
-    public Set<String> known(String source, Collection<String> references) {
-        return transactor.read(
-                "known inquiries",
-                session -> AccountKeys.known(session, InquirySql.KNOWN, "reference", source, references));
     }
 
     @Override

@@ -27,7 +27,6 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.DayTotals;
 import tallygate.gateway.reconcile.LocalPayment;

@@ -1,13 +1,15 @@
 package tallygate.gateway.mysql.task;
 
+import tallygate.gateway.mysql.jdbc.Codes;
+
 /** SQL for operators' task queries and changes. */
 public final class AdminSql {
     private static final String COLUMNS = """
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.biz_type, t.biz_id, t.event_id, t.event_type,
                t.provider_txn_id, t.amount_minor, t.currency, t.effect_key, t.effect_of, t.status, t.retry_count,
                t.attempts, t.crashes, t.next_retry_time, t.lease_owner, t.lease_epoch, t.wait_reason, t.last_error,
-               t.last_outcome, t.created_at, t.updated_at, t.overlong, f.effect_key, f.overlong,
-               t.payment_flags, t.payment_facts, f.status, f.payment_flags AS carrier_flags
+               t.last_outcome, t.created_at, t.updated_at, t.overlong, f.effect_key AS carrier_key, f.overlong AS carrier_overlong,
+               t.payment_flags, t.payment_facts, f.status AS carrier_status, f.payment_flags AS carrier_flags
           FROM async_task t
           LEFT JOIN async_task f ON f.id = t.effect_of
         """;
@@ -16,7 +18,7 @@ public final class AdminSql {
 
     /** Locks the row for a read-modify-write. */
     public static final String FIND_LOCKED = """
-        SELECT status, retry_count, wait_reason, payload IS NULL
+        SELECT status, retry_count, wait_reason, payload IS NULL AS is_emptied
           FROM async_task
          WHERE id = ?
            FOR UPDATE
@@ -30,18 +32,18 @@ public final class AdminSql {
          WHERE id = ? AND payload IS NOT NULL
         """;
 
-    public static final String CHANGE = """
+    public static final String CHANGE = Codes.expand("""
         UPDATE async_task
-           SET status = ?, retry_count = IF(? = 0, 0, retry_count), crashes = 0, wait_reason = 0,
+           SET status = ?, retry_count = IF(? = {task.pending}, 0, retry_count), crashes = 0, wait_reason = {wait.none},
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND status = ?
-        """.formatted(WorkSql.RECHECK);
+        """.formatted(WorkSql.RECHECK));
 
-    public static final String RELEASE = """
+    public static final String RELEASE = Codes.expand("""
         UPDATE async_task
-           SET wait_reason = 0, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
-         WHERE id = ? AND status = 0 AND wait_reason = 5
-        """.formatted(WorkSql.RECHECK);
+           SET wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
+         WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
+        """.formatted(WorkSql.RECHECK));
 
     /** Whether the task arrived between the compromise of an endpoint's key and the end of the hold. */
     public static final String SUSPECT = """
@@ -54,7 +56,7 @@ public final class AdminSql {
         """;
 
     /** Skip-scans uk_event by account; DISTINCT would read the whole index. */
-    public static final String NEXT_SOURCE = "SELECT MIN(source) FROM async_task WHERE source > ?";
+    public static final String NEXT_SOURCE = "SELECT MIN(source) AS next_source FROM async_task WHERE source > ?";
 
     /** Whether a lane has more than n tasks in a status, using the index without materialising rows. */
     public static final String BEYOND = "SELECT 1 FROM async_task WHERE status = ? AND lane = ? LIMIT 1 OFFSET ?";
@@ -62,13 +64,13 @@ public final class AdminSql {
     /** Only where {@link #BEYOND} has found none. */
     public static final String COUNT = "SELECT COUNT(*) FROM async_task WHERE status = ? AND lane = ?";
 
-    public static final String OLDEST_DUE = """
-        SELECT TIMESTAMPDIFF(MICROSECOND, next_retry_time, UTC_TIMESTAMP(3))
+    public static final String OLDEST_DUE = Codes.expand("""
+        SELECT TIMESTAMPDIFF(MICROSECOND, next_retry_time, UTC_TIMESTAMP(3)) AS overdue_micros
           FROM async_task
-         WHERE status = 0 AND lane = ? AND next_retry_time <= UTC_TIMESTAMP(3)
+         WHERE status = {task.pending} AND lane = ? AND next_retry_time <= UTC_TIMESTAMP(3)
          ORDER BY next_retry_time, id
          LIMIT 1
-        """;
+        """);
 
     private AdminSql() {}
 

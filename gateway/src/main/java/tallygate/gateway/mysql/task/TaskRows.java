@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.task;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.RowValues;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -28,21 +27,19 @@ public final class TaskRows {
     /** Skips rows with unknown codes, so that one edited row does not hide the others. */
     public static List<TaskRow> read(Params query) throws SQLException {
         List<TaskRow> tasks = new ArrayList<>();
-        try (ResultSet rows = query.query()) {
-            while (rows.next()) {
-                try {
-                    tasks.add(read(rows));
-                } catch (IllegalArgumentException e) {
-                    log.warn("task={} left out of a list: {}", rows.getLong(1), e.getMessage());
-                }
+        query.forEach(row -> {
+            try {
+                tasks.add(read(row));
+            } catch (IllegalArgumentException e) {
+                log.warn("task={} left out of a list: {}", row.getLong("id"), e.getMessage());
             }
-        }
+        });
         return tasks;
     }
 
     /** @throws StoreException REFUSED for a row with unknown codes */
     public static Optional<TaskRow> one(Params query) throws SQLException {
-        try (ResultSet rows = query.query()) {
+        try (Row rows = query.rows()) {
             return rows.next() ? Optional.of(read(rows)) : Optional.empty();
         } catch (IllegalArgumentException e) {
             throw new StoreException(
@@ -52,48 +49,49 @@ public final class TaskRows {
         }
     }
 
-    private static TaskRow read(ResultSet row) throws SQLException {
-        byte[] overlong = row.getBytes(27);
-        long effectOf = row.getLong(14);
+    private static TaskRow read(Row row) throws SQLException {
+
+        long effectOf = row.getLong("effect_of");
         String effectKey = effectOf == 0
-                ? LeasedRows.key(row, 13, "effect_key", overlong)
-                : LeasedRows.key(row, 28, "effect_key", row.getBytes(29));
-        PaymentInfo payment = PaymentColumns.read(row, 30);
-        boolean suppressed =
-                row.getObject(32) != null && row.getInt(15) == TaskStatus.SUCCESS.code() && row.getInt(21) == 0;
+                ? LongIds.text(row, "effect_key")
+                : LongIds.text("effect_key", row.text("carrier_key"), row.getBytes("carrier_overlong"));
+        PaymentInfo payment = PaymentColumns.read(row.results(), row.position("payment_flags"));
+        boolean suppressed = row.has("carrier_status")
+                && row.getInt("status") == TaskStatus.SUCCESS.code()
+                && row.getInt("lease_epoch") == 0;
         if (suppressed && (row.getInt("carrier_flags") & Flag.NOT_SELECTED.bit()) != 0) {
             payment = payment.with(Flag.IGNORED);
             suppressed = false;
         }
-        String lastError = row.getString(23);
+
         return new TaskRow(
-                new TaskId(row.getLong(1)),
-                payment.account(LeasedRows.key(row, 2, "source", overlong)),
-                row.getString(3),
-                row.getString(4),
-                row.getString(5),
-                row.getString(6),
-                LeasedRows.key(row, 7, "biz_id", overlong),
-                LeasedRows.key(row, 8, "event_id", overlong),
-                LongIds.text("event_type", row.getString(9), overlong),
-                LeasedRows.key(row, 10, "provider_txn_id", overlong),
-                RowValues.amount(row, 11),
-                row.getString(12),
+                row.taskId("id"),
+                payment.account(LongIds.text(row, "source")),
+                row.getString("endpoint"),
+                row.getString("provider"),
+                row.getString("route"),
+                row.getString("biz_type"),
+                LongIds.text(row, "biz_id"),
+                LongIds.text(row, "event_id"),
+                LongIds.text(row, "event_type"),
+                LongIds.text(row, "provider_txn_id"),
+                row.optionalLong("amount_minor"),
+                row.getString("currency"),
                 payment.has(Flag.IGNORED) ? "" : payment.publicKey(effectKey),
                 effectOf == 0 || payment.has(Flag.IGNORED) ? Optional.empty() : Optional.of(new TaskId(effectOf)),
-                TaskStatus.of(row.getInt(15)),
-                row.getInt(16),
-                row.getInt(17),
-                row.getInt(18),
-                Params.instant(row, 19),
-                row.getLong(20),
-                row.getInt(21),
-                WaitReason.of(row.getInt(22)),
-                lastError == null ? "" : lastError,
-                LastOutcome.of(row.getInt(24)),
-                Params.instant(row, 25),
-                Params.instant(row, 26),
+                TaskStatus.of(row.getInt("status")),
+                row.getInt("retry_count"),
+                row.getInt("attempts"),
+                row.getInt("crashes"),
+                row.instant("next_retry_time"),
+                row.getLong("lease_owner"),
+                row.getInt("lease_epoch"),
+                WaitReason.of(row.getInt("wait_reason")),
+                row.text("last_error"),
+                LastOutcome.of(row.getInt("last_outcome")),
+                row.instant("created_at"),
+                row.instant("updated_at"),
                 payment,
-                suppressed ? Optional.of(TaskStatus.of(row.getInt(32))) : Optional.empty());
+                suppressed ? Optional.of(TaskStatus.of(row.getInt("carrier_status"))) : Optional.empty());
     }
 }

@@ -75,7 +75,12 @@ class StatementFolderJobTest {
                     }
                 });
         TaskIds ids = new TaskIds(12, 0, Clock.systemUTC());
-        new StatementFolderJob(loaded::config, new ReconciliationFactory(loaded.config(), bindings), stores, ids::next, runtime)
+        new StatementFolderJob(
+                        loaded::config,
+                        new ReconciliationFactory(loaded.config(), bindings),
+                        stores,
+                        ids::next,
+                        runtime)
                 .round();
     }
 

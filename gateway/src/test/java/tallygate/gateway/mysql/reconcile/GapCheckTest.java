@@ -167,8 +167,8 @@ class GapCheckTest {
 
     private GapCheck gapCheck(Instant now) {
         Clock clock = Clock.fixed(now, ZoneOffset.UTC);
-        Recovery recovery =
-                new Recovery(rig().stores().intake("gap", ids::next), ids::next, Duration.ofDays(400), clock);
+        Recovery recovery = new Recovery(
+                rig().stores().intake("gap", ids::next), ids::next, Duration.ofDays(400), clock, (_, _, _) -> false);
         return new GapCheck(rig().stores().gaps(), recovery, provider, clock);
     }
 

@@ -60,7 +60,8 @@ class MatchResultsTest extends ReconcileRig {
                                 state,
                                 Optional.of(closedAt)
                                         .filter(text -> !text.isEmpty())
-                                        .map(Instant::parse)));
+                                        .map(Instant::parse),
+                                Optional.empty()));
     }
 
     @Test
