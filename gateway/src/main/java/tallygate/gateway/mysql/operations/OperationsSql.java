@@ -152,7 +152,7 @@ public final class OperationsSql {
 
     static final String AUDIT = """
         SELECT id, at, actor, origin, action, object_type, object_id, before_state, after_state, reason,
-               row_hash IS NOT NULL
+               row_hash IS NOT NULL AS is_chained
           FROM audit_log
          WHERE id < ?%s
          ORDER BY id DESC
