@@ -84,27 +84,40 @@ final class PaymentCluster {
 
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
     private final Queue<Received> received = new ConcurrentLinkedQueue<>();
+    private final Path folder;
     private final HttpServer receiver;
-    private final Loading.Loaded loaded;
+    private Loading.Loaded loaded;
     private final List<Gateway> nodes = new ArrayList<>();
     private final MySqlStores stores = openStores();
     private final AtomicInteger turn = new AtomicInteger();
 
     PaymentCluster(Path folder) throws IOException {
+        this(folder, CONFIG);
+    }
+
+    /** @param config may use the placeholders SECRET and URL */
+    PaymentCluster(Path folder, String config) throws IOException {
+        this.folder = folder;
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 512);
         receiver.createContext("/", this::receive);
         receiver.start();
-        Loading loading = GatewayConfig.parse(
-                CONFIG.replace("SECRET", STRIPE_SECRET)
-                        .replace(
-                                "URL",
-                                "http://127.0.0.1:" + receiver.getAddress().getPort()),
-                folder,
-                Map.of());
+        loaded = load(config);
+        nodes.add(start());
+        nodes.add(start());
+    }
+
+    private Loading.Loaded load(String config) {
+        String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
+        Loading loading = GatewayConfig.parse(config.replace("SECRET", STRIPE_SECRET).replace("URL", url), folder, Map.of());
         assertThat(loading).isInstanceOf(Loading.Loaded.class);
-        loaded = (Loading.Loaded) loading;
-        nodes.add(start());
-        nodes.add(start());
+        return (Loading.Loaded) loading;
+    }
+
+    /** Restarts both nodes with another configuration. */
+    void reconfigure(String config) throws InterruptedException {
+        loaded = load(config);
+        restartNode();
+        restartNode();
     }
 
     private MySqlStores openStores() {
