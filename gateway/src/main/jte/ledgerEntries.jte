@@ -4,13 +4,13 @@
 @param PageContext context
 @param List<LedgerRow> entries
 @param boolean showsOrder
-<div class="wide" tabindex="0" role="group" aria-label="${context.text("ledger.entries")}"><table>
+<div class="wide" tabindex="0" role="group" aria-label="${context.text("ledger.entries")}"><table class="cards">
 <thead><tr><th scope="col">${context.text("ledger.entry")}</th>@if(showsOrder)<th scope="col">${context.text("ledger.order")}</th>@endif<th scope="col" class="right">${context.text("ledger.amount")}</th><th scope="col">${context.text("ledger.delivery")}</th></tr></thead>
 <tbody>
 @for(LedgerRow entry : entries)
 <tr><th scope="row">${context.label("ledger-kind", entry.kind().code())}@if(!entry.corrects().isEmpty()) · ${context.text("ledger.correction")}@endif<small><time datetime="${entry.time().toString()}">${context.time(entry.time())}</time> · <bdi>${context.truncate(entry.account(), 64)}</bdi> · <bdi>${context.shortened(entry.paymentId())}</bdi></small></th>
-@if(showsOrder)<td><bdi>${entry.order().isEmpty() ? "–" : context.shortened(entry.order())}</bdi></td>@endif
-<td class="right money">${context.money(entry.amount().minor(), context.truncate(entry.amount().currency(), 16))}</td>
-<td>!{String state = switch (entry.delivery()) { case DELIVERED -> "success"; case FAILED -> "failed"; case PENDING -> "pending"; case HELD -> "waits"; default -> "compensated"; };}@if(entry.task().isPresent() && entry.delivery() != LedgerRow.Delivery.EXPIRED)<a class="st ${state}" href="/tasks/${entry.task().get().toString()}">${context.label("ledger-delivery", entry.delivery().code())}</a>@else<span class="st ${state}">${context.label("ledger-delivery", entry.delivery().code())}</span>@endif</td></tr>
+@if(showsOrder)<td data-label="${context.text("ledger.order")}"><bdi>${entry.order().isEmpty() ? "–" : context.shortened(entry.order())}</bdi></td>@endif
+<td class="right money" data-label="${context.text("ledger.amount")}">${context.money(entry.amount().minor(), context.truncate(entry.amount().currency(), 16))}</td>
+<td data-label="${context.text("ledger.delivery")}">!{String state = switch (entry.delivery()) { case DELIVERED -> "success"; case FAILED -> "failed"; case PENDING -> "pending"; case HELD -> "waits"; default -> "compensated"; };}@if(entry.task().isPresent() && entry.delivery() != LedgerRow.Delivery.EXPIRED)<a class="st ${state}" href="/tasks/${entry.task().get().toString()}">${context.label("ledger-delivery", entry.delivery().code())}</a>@else<span class="st ${state}">${context.label("ledger-delivery", entry.delivery().code())}</span>@endif</td></tr>
 @endfor
 </tbody></table></div>

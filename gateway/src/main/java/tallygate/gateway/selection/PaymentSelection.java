@@ -12,8 +12,10 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import tallygate.callback.Outcome;
+import tallygate.config.text.Language;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.payment.Payment;
@@ -94,20 +96,9 @@ public final class PaymentSelection {
             return Optional.of(waitForFields(task, own.waitMax()));
         }
         if (isLeftOver && movesMoney(payment)) {
-            report(
-                    NOT_SELECTED,
-                    task,
-                    payment,
-                    "No route selects this payment. It is in the ledger, but no receiver has got it."
-                            + " It is delivered as soon as a route's select matches it. Otherwise book it by hand.");
+            report(NOT_SELECTED, task, payment, Sentence.of("selection.none"));
         } else if (verdict instanceof Verdict.TakenBy(String other, boolean wasByDefault) && wasByDefault) {
-            report(
-                    CONFLICT,
-                    task,
-                    payment,
-                    ("Route %s took this payment before an event had the fields that select reads. They name route %s,"
-                                    + " which has not got it. Move it by hand, and consider a longer select-wait.")
-                            .formatted(other, task.route()));
+            report(CONFLICT, task, payment, Sentence.of("selection.conflict", other, task.route()));
         }
         return Optional.of(
                 store.ignore(task.lease(), task.route(), StoredPayments.taskIds(payment))
@@ -173,7 +164,7 @@ public final class PaymentSelection {
                 Duration.ofMillis(Math.max(PAUSE_MIN.toMillis(), millis)));
     }
 
-    private void report(String kind, LeasedTask task, Payment payment, String detail) {
+    private void report(String kind, LeasedTask task, Payment payment, Sentence detail) {
         List<Entry> entries = payment.entries();
         String currency = entries.isEmpty() ? "" : entries.getLast().amount().currency();
         long net = entries.stream()
@@ -190,6 +181,9 @@ public final class PaymentSelection {
                 OptionalLong.empty(),
                 entries.isEmpty() ? OptionalLong.empty() : OptionalLong.of(net),
                 currency,
-                detail));
+                detail.in(Language.ENGLISH),
+                Optional.empty(),
+                detail,
+                DiscrepancyFinding.Delivery.UNAVAILABLE));
     }
 }
