@@ -6,7 +6,7 @@
   <parent><groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.3.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>tallygate-baselines</artifactId>
   <name>Tallygate baselines</name>
-  <description>A plain Spring Boot callback service and db-scheduler, measured beside the gateway. Never distributed.</description>
+  <description>A Spring Boot webhook service with db-scheduler, measured beside the gateway. Never distributed.</description>
 
   <properties>
     <!-- What these frameworks bring reaches no class path that runs in production. -->
@@ -14,17 +14,9 @@
     <mdep.analyze.skip>true</mdep.analyze.skip>
     <spring-boot.version>3.5.5</spring-boot.version>
     <db-scheduler.version>16.0.0</db-scheduler.version>
-    <baseline.url>jdbc:mysql://127.0.0.1:3306/tallygate</baseline.url>
-    <baseline.user>tallygate</baseline.user>
-    <baseline.database-pid>0</baseline.database-pid>
-    <baseline.part>intake</baseline.part>
-    <baseline.peers/>
-    <baseline.rounds>3</baseline.rounds>
-    <baseline.seconds>6</baseline.seconds>
   </properties>
 
   <dependencies>
-    <dependency><groupId>tallygate</groupId><artifactId>tallygate-loadtest</artifactId></dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId><version>${spring-boot.version}</version>
       <exclusions><exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-logging</artifactId></exclusion></exclusions>
@@ -34,6 +26,7 @@
       <exclusions><exclusion><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-logging</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>com.github.kagkarlsson</groupId><artifactId>db-scheduler</artifactId><version>${db-scheduler.version}</version></dependency>
+    <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>5.6.1</version></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
@@ -41,41 +34,21 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pbaselines -DskipTests verify -Dbaseline.url=jdbc:mysql://… (password in TALLYGATE_BASELINE_PASSWORD) -->
+      <!-- mvn -Pbaselines -DskipTests package -pl loadtest/baselines: builds the class path that whole-job/run.py starts -->
       <id>baselines</id>
-      <dependencies>
-        <!-- Only orders the parallel build. -->
-        <dependency>
-          <groupId>tallygate</groupId><artifactId>tallygate-gateway</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
-          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-        </dependency>
-      </dependencies>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
             <executions>
               <execution>
-                <phase>integration-test</phase>
-                <goals><goal>exec</goal></goals>
+                <id>class-path</id>
+                <phase>package</phase>
+                <goals><goal>copy-dependencies</goal></goals>
                 <configuration>
-                  <skip>false</skip>
-                  <executable>java</executable>
-                  <arguments>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>tallygate.baselines.Compare</argument>
-                    <argument>--url=${baseline.url}</argument>
-                    <argument>--user=${baseline.user}</argument>
-                    <argument>--database-pid=${baseline.database-pid}</argument>
-                    <argument>--part=${baseline.part}</argument>
-                    <argument>--peers=${baseline.peers}</argument>
-                    <argument>--rounds=${baseline.rounds}</argument>
-                    <argument>--seconds=${baseline.seconds}</argument>
-                    <argument>--home=${project.basedir}/../../gateway/target/tallygate</argument>
-                    <argument>--directory=${project.build.directory}/compare</argument>
-                  </arguments>
+                  <includeScope>runtime</includeScope>
+                  <outputDirectory>${project.build.directory}/lib</outputDirectory>
                 </configuration>
               </execution>
             </executions>

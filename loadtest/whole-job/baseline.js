@@ -16,10 +16,13 @@ function serve() {
     if (!timingSafeEqual(expected, Buffer.from(signature, 'hex'))) return reply.code(401).send();
     const { id, data } = JSON.parse(body);
     const [{ insertId }] = await database.execute(
-      'INSERT INTO async_task SET event_id = ?, biz_id = ?, payload = ?, status = 1, due = NOW(3)', [id, data.object.metadata.order_id, body]);
+      'INSERT IGNORE INTO async_task SET event_id = ?, biz_id = ?, payload = ?, status = 1, due = NOW(3)',
+      [id, data.object.client_reference_id ?? data.object.metadata.order_id ?? null, body]);
     reply.send();
+    if (!insertId) return reply;
     const response = await receiver.request({
-      method: 'POST', path: '/', body, headers: { 'webhook-signature': createHmac('sha256', secret).update(body).digest('base64') } });
+      method: 'POST', path: '/node', body,
+      headers: { 'idempotency-key': id, 'webhook-signature': createHmac('sha256', secret).update(body).digest('base64') } });
     await response.body.dump();
     if (response.statusCode === 200) await database.execute('UPDATE async_task SET status = 2 WHERE id = ?', [insertId]);
     return reply;

@@ -1,114 +1,217 @@
 #!/usr/bin/python3
-"""Measures webhooks acknowledged, delivered and marked done per second. docs/en/capacity.md has the method and the results."""
+"""Measures webhooks acknowledged, delivered and marked done per second. docs/en/load-testing.md has the method, capacity.md the results."""
 import argparse
 import itertools
 import json
 import os
+import signal
 import statistics
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable
 from contextlib import ExitStack, chdir
 from pathlib import Path
+from secrets import token_hex
+from typing import NamedTuple
 from urllib.request import Request, urlopen
 
+import aging
 import webhooks
-from servers import HERE, Servers, Service, unused_port
+from servers import HERE, Servers, Service, java, unused_port
 
-ROUND_SECONDS = 10
-MEASURED_ROUNDS = 3
-DRAIN_TIMEOUT_SECONDS = 300
+DRAIN_TIMEOUT_SECONDS = 120
+RESENDS_MAX = 3
+RIVALS = {'node': 'Node', 'spring': 'Spring with db-scheduler', 'init': 'the route that init writes', 'aged': 'the aged database'}
 
 
-def sign(requests: Iterator[str], count: int) -> None:
+class Round(NamedTuple):
+    done_per_second: float
+    acks_per_second: float
+    requests: int
+
+
+def write_requests(lifecycles: Iterable[webhooks.Lifecycle], count: int) -> dict[int, int]:
+    """Writes whole payments with about so many requests. Returns the amount sent after each number of requests."""
+    amounts, written, amount = {0: 0}, 0, 0
     with open('requests', 'w', newline='') as file:
-        file.writelines(f'{len(request)}\n{request}' for request in itertools.islice(requests, count))
-    os.sync()  # so that writing this file does not delay the database's commits
+        for requests, net in lifecycles:
+            file.writelines(f'{len(request)} {int(index == 0)}\n{request}' for index, request in enumerate(requests))
+            written, amount = written + len(requests), amount + net
+            amounts[written] = amount
+            if written >= count:
+                break
+        os.fsync(file)  # so that writing this file does not delay the database's commits
+    return amounts
 
 
-def measure(servers: Servers, service: Service, label: str, incomplete: int) -> float:
-    """Sends for one round and waits until at most `incomplete` tasks are left. Returns completed events per second."""
-    done = servers.count(service, 'status = 2')
+def send(service: Service, seconds: float, requests_max: int) -> tuple[int, int, float]:
+    """Returns the number of requests sent, the number acknowledged, and the p99 in milliseconds."""
+    report = subprocess.check_output(['wrk', '--threads=1', '--connections=64', f'--duration={int(seconds) + 15}', '--timeout=15',
+                                      f'--script={HERE}/send.lua', f'http://127.0.0.1:{service.port}', '--', str(seconds), str(requests_max)])
+    sent, acknowledged, p99 = report.split()[-3:]
+    return int(sent), int(acknowledged), float(p99)
+
+
+def wait_until(condition: Callable[[], bool], failure: Callable[[], str]) -> None:
+    deadline = time.monotonic() + DRAIN_TIMEOUT_SECONDS
+    while not condition():
+        if time.monotonic() > deadline:
+            sys.exit(failure())
+        time.sleep(0.1)
+
+
+def measure(servers: Servers, service: Service, label: str, amounts: dict[int, int], seconds: float, repeat: int = 0) -> Round:
+    """Sends the requests, or repeats the first so many, and waits until all is done. Exits unless the receiver has the amount sent."""
     cpu, database_cpu, start = service.cpu_seconds(), servers.database.cpu_seconds(), time.monotonic()
-    report = subprocess.check_output(['wrk', '--threads=1', '--connections=64', f'--duration={ROUND_SECONDS}', '--timeout=10',
-                                      f'--script={HERE}/send.lua', f'http://127.0.0.1:{service.port}'])
-    acknowledged, p99 = (float(word) for word in report.split()[-2:])
-    while (servers.count(service, 'status IN (0, 1)', incomplete + 1) > incomplete
-           or service.name == 'tallygate' and servers.count(service, 'link_due <= UTC_TIMESTAMP(3)', incomplete + 1) > incomplete):
-        if time.monotonic() - start > DRAIN_TIMEOUT_SECONDS:
-            sys.exit(f'{service.name} did not finish its tasks')
-        time.sleep(0.2)
-    seconds, cpu, database_cpu = time.monotonic() - start, service.cpu_seconds() - cpu, servers.database.cpu_seconds() - database_cpu
-    done = servers.count(service, 'status = 2') - done
-    if not 0 < acknowledged <= done + incomplete:
-        sys.exit(f'{service.name} acknowledged {acknowledged:.0f} events and completed {done}')
-    print(f'{label:8}{service.name:10}{done / seconds:7.0f} done/s {acknowledged / ROUND_SECONDS:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
-          f'CPU per event {cpu / done * 1e6:.0f} µs + database {database_cpu / done * 1e6:.0f} µs', flush=True)
-    return done / seconds
+    sent, acknowledged, p99 = send(service, seconds, repeat or max(amounts))
+    sending = time.monotonic() - start
+    for resends in itertools.count():
+        if acknowledged == sent:
+            break
+        if resends == RESENDS_MAX:
+            sys.exit(f'{service.name} keeps refusing requests:\n{Path(service.name + ".log").read_text()[-2000:]}')
+        print(f'{service.name} acknowledged {acknowledged} of {sent} requests; sending them again', flush=True)
+        acknowledged = send(service, DRAIN_TIMEOUT_SECONDS, sent)[1]
+    wait_until(lambda: not servers.is_busy(service), lambda: f'{service.name} did not finish its tasks')
+    elapsed, cpu, database_cpu = time.monotonic() - start, service.cpu_seconds() - cpu, servers.database.cpu_seconds() - database_cpu
+    service.amount_sent += 0 if repeat else amounts[sent]
+    time.sleep(0.3)  # nginx flushes its log
+    if (received := servers.books.sum(service.name)) != service.amount_sent:
+        sys.exit(f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {received}')
+    print(f'{label:11}{service.name:10}{sent / elapsed:7.0f} done/s {sent / sending:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
+          f'CPU per event {cpu / sent * 1e6:.0f} µs + database {database_cpu / sent * 1e6:.0f} µs  sum {received} ok', flush=True)
+    return Round(sent / elapsed, sent / sending, sent)
 
 
-def slow_receiver(servers: Servers, home: Path) -> None:
-    """Offers 1,000 events per second to a gateway sized for 512 MB, while the receiver takes no time or two seconds in turn."""
+def aged_gateway(servers: Servers, scenario: webhooks.Scenario, tasks: int) -> Service:
+    servers.sql.execute('CREATE DATABASE IF NOT EXISTS aged')
+    is_aged = servers.sql.execute("SHOW TABLES FROM aged LIKE 'is_aged'")
+    if not is_aged:
+        servers.empty_schema('aged')
+    gateway = servers.gateway('aged', scenario.endpoint, servers.default_route('aged'))
+    if not is_aged:
+        payment = webhooks.Payment(token_hex(12), 2500, 0, scenario.size)
+        measure(servers, gateway, 'model', write_requests([webhooks.Lifecycle(scenario.events(payment), payment.amount)], 1), 5)
+        gateway.stop(signal.SIGTERM)
+        aging.age(servers.sql, 'aged', payment.id, tasks)
+        servers.sql.execute('CREATE TABLE aged.is_aged (id INT)')
+        gateway.start()
+    servers.sql.execute('SELECT COUNT(*) FROM aged.async_task')
+    print('Tasks in the aged database:', servers.sql.fetchone()[0], flush=True)
+    return gateway
+
+
+def start_rival(servers: Servers, name: str, scenario: webhooks.Scenario, options: argparse.Namespace) -> Service:
+    if name == 'aged':
+        return aged_gateway(servers, scenario, options.aged_tasks)
+    if name == 'init':
+        servers.empty_schema(name)
+        return servers.gateway(name, scenario.endpoint, servers.init_route(name))
+    return servers.node() if name == 'node' else servers.spring()
+
+
+def throughput(servers: Servers, options: argparse.Namespace) -> None:
+    scenario = webhooks.SCENARIOS[options.scenario]
+    scenario = scenario._replace(size=options.size or scenario.size)
+    lifecycles = webhooks.lifecycles(scenario, options.refunds, options.duplicates)
+    rivals = [start_rival(servers, name, scenario, options) for name in options.against]
+    if options.rounds == 0:
+        return
+    servers.empty_schema('tallygate')
+    gateway = servers.gateway('tallygate', scenario.endpoint, servers.default_route('tallygate'))
+    count = options.requests
+    rates: dict[str, list[list[float]]] = {}
+    for label in ['cold'] + ['warm-up'] * options.warm_up + ['warm'] * options.rounds:
+        amounts = write_requests(lifecycles, count)
+        rounds = [measure(servers, service, label, amounts, options.seconds) for service in [gateway, *rivals]]
+        rates.setdefault(label, []).append([result.done_per_second for result in rounds])
+        count = min(options.requests, int(2.5 * options.seconds * max(result.acks_per_second for result in rounds)))
+    for label, title in (('cold', 'Cold'), ('warm', 'Warm median')):
+        rate, *others = (statistics.median(column) for column in zip(*rates[label]))
+        print(f'{title}: {rate:.0f} events/s')
+        for name, other in zip(options.against, others):
+            print(f'  {rate / other:.2f} x {RIVALS[name]} ({other:.0f}/s)' if name in ('node', 'spring')
+                  else f'  {other / rate:.2f} x on {RIVALS[name]} ({other:.0f}/s)')
+    if options.restart:
+        after_restart(servers, gateway, write_requests(lifecycles, count), options.seconds)
+
+
+def after_restart(servers: Servers, gateway: Service, amounts: dict[int, int], seconds: float) -> None:
+    """Sends new events to a gateway that has just started, restarts it, and sends the same events again."""
+    gateway.stop(signal.SIGTERM)
+    gateway.start()
+    new = measure(servers, gateway, 'new', amounts, seconds)
+    gateway.stop(signal.SIGTERM)
+    gateway.start()
+    repeated = measure(servers, gateway, 'duplicates', amounts, DRAIN_TIMEOUT_SECONDS, repeat=new.requests)
+    print(f'Duplicates after a restart: {repeated.done_per_second / new.done_per_second:.2f} x new events done, '
+          f'{repeated.acks_per_second / new.acks_per_second:.2f} x new events acknowledged')
+
+
+def slow_receiver(servers: Servers, options: argparse.Namespace) -> None:
+    """Offers 1,000 payments per second to a gateway sized for 512 MB, while the receiver takes no time or two seconds in turn."""
     # The options keep the tools' own compilers and collectors from adding to the latency.
-    tools = [os.environ['JAVA_HOME'] + '/bin/java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmn400m',
-             '-cp', f'{home}/lib/loadtest/*', 'tallygate.loadtest.Main']
+    tools = [java(), '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmn400m', '-cp', f'{servers.home}/lib/loadtest/*', 'tallygate.loadtest.Main']
     port = unused_port()
-    servers.receiver = servers.start('downstream', port, [*tools, 'downstream', '--port', port])
+    servers.receiver = servers.start(Service('downstream', port, [*tools, 'downstream', '--port', port]))
     os.environ['TALLYGATE_JAVA_OPTS'] = '-XX:MaxRAM=512m -XX:MaxRAMPercentage=60'
-    gateway = servers.gateway(home, webhooks.STRIPE_ENDPOINT, concurrency=2000)
-    for seed, behaviour in enumerate(['late:2s'] + ['ok', 'late:2s'] * MEASURED_ROUNDS):
+    servers.empty_schema('tallygate')
+    gateway = servers.gateway('tallygate', webhooks.STRIPE_ENDPOINT, servers.default_route('tallygate', concurrency=2000))
+    p99s: dict[str, list[float]] = {}
+    for seed, behaviour in enumerate(['late:2s'] + ['ok', 'late:2s'] * options.rounds):
         urlopen(Request(f'http://127.0.0.1:{port}/behaviour?answer={behaviour}', method='PUT')).close()
         report = json.loads(subprocess.check_output([
             *tools, 'drive', '--url', f'http://127.0.0.1:{gateway.port}/callbacks/shop', '--secret', webhooks.STRIPE_SECRET,
-            '--seed', str(seed + 1), '--rate', '1000', '--warmup', '6s', '--duration', f'{ROUND_SECONDS}s']))
-        done = servers.count(gateway, 'status = 2 AND updated_at BETWEEN UTC_TIMESTAMP(3) - INTERVAL 9 SECOND'
-                                      ' AND UTC_TIMESTAMP(3) - INTERVAL 1 SECOND')
-        print(f"{'warm' if seed else 'cold'}  receiver {behaviour:8}{done / 8:6.0f} done/s  "
-              f"ACK p99 {report['window']['latencyMicros']['p99'] / 1000:.1f} ms", flush=True)
+            '--seed', str(seed + 1), '--rate', '1000', '--warmup', f'{min(6, options.seconds)}s', '--duration', f'{options.seconds}s']))
+        servers.sql.execute('SELECT COUNT(*) FROM tallygate.async_task WHERE status = 2'
+                            ' AND updated_at + INTERVAL 1 SECOND BETWEEN UTC_TIMESTAMP(3) - INTERVAL %s SECOND AND UTC_TIMESTAMP(3)', options.seconds)
+        done, p99 = servers.sql.fetchone()[0], report['window']['latencyMicros']['p99'] / 1000
+        gateway.amount_sent += report['amountMinor']
+        wait_until(lambda: not servers.is_busy(gateway), lambda: 'the gateway did not finish its tasks')
+        if (received := json.load(urlopen(f'http://127.0.0.1:{port}/sums'))['amountMinor']) != gateway.amount_sent:
+            sys.exit(f"the amount acknowledged is {gateway.amount_sent}, but the receiver has {received}: {report['whole']}")
+        if seed:
+            p99s.setdefault(behaviour, []).append(p99)
+        print(f"{'warm' if seed else 'cold'}  receiver {behaviour:8}{done / options.seconds:6.0f} done/s  ACK p99 {p99:.1f} ms  sum {received} ok", flush=True)
+    slow, fast = statistics.median(p99s['late:2s']), statistics.median(p99s['ok'])
     peak = Path(f'/proc/{gateway.pid}/status').read_text().partition('VmHWM:')[2].split()[0]
-    print(f'Peak resident memory: {int(peak) // 1024} MiB')
+    print(f'Median ACK p99: {slow:.1f} ms = {slow / fast:.2f} x that with a fast receiver. Peak resident memory: {int(peak) // 1024} MiB')
 
 
-def throughput(servers: Servers, home: Path, options: argparse.Namespace) -> None:
-    # The end of a Checkout round cuts off some payments, whose Session never arrives.
-    endpoint, requests, incomplete = {
-        'stripe': (webhooks.STRIPE_ENDPOINT, webhooks.stripe(options.size), 0),
-        'stripe-checkout': (webhooks.STRIPE_ENDPOINT, webhooks.stripe_checkout(options.size), 64),
-        'wechatpay-v3': (webhooks.WECHAT_ENDPOINT, webhooks.wechat_pay(), 0)}[options.scenario]
-    baselines = [servers.baseline()] if options.scenario == 'stripe' else []
-    sign(requests, options.requests)
-    gateway = servers.gateway(home, endpoint)
-    services = [gateway, *baselines]
-    cold = [measure(servers, service, 'cold', incomplete) for service in services]
-    for _ in range(options.warm_up):
-        sign(requests, options.requests)
-        measure(servers, gateway, 'warm-up', incomplete)
-    rounds = []
-    for _ in range(MEASURED_ROUNDS):
-        sign(requests, options.requests)
-        rounds.append([measure(servers, service, 'warm', incomplete) for service in services])
-    print('Payments delivered without an order:', servers.count(gateway, "status = 2 AND effect_key IS NOT NULL AND biz_id = ''"))
-    for label, (rate, *others) in (('Cold', cold), ('Warm median', [statistics.median(rates) for rates in zip(*rounds)])):
-        print(f'{label}: {rate:.0f} events/s', *(f'= {rate / other:.2f} x Node ({other:.0f}/s)' for other in others))
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('scenario', choices=[*webhooks.SCENARIOS, 'slow-receiver'])
+    parser.add_argument('--against', nargs='*', choices=list(RIVALS), help='what takes turns with the gateway; for Stripe, node by default')
+    parser.add_argument('--restart', action='store_true', help='finally compare duplicates with new events, each after a restart')
+    parser.add_argument('--seconds', type=int, default=10, help='length of a round')
+    parser.add_argument('--rounds', type=int, default=3, help='measured rounds; 0 only prepares the aged database')
+    parser.add_argument('--warm-up', type=int, default=1, help='rounds between the cold one and the measured ones')
+    parser.add_argument('--refunds', type=float, default=0.1, help='share of payments with a partial refund')
+    parser.add_argument('--duplicates', type=float, default=0.02, help='share of events sent twice')
+    parser.add_argument('--size', type=int, help='bytes per Stripe event: 2500 for Checkout, otherwise 1024')
+    parser.add_argument('--requests', type=int, default=150_000, help='most requests signed for a round, which ends when they run out')
+    parser.add_argument('--aged-tasks', type=int, default=5_000_000, help='size of the aged database')
+    parser.add_argument('--data', type=lambda text: Path(text).resolve(), help='keep the database here, to reuse the aged one')
+    parser.add_argument('--home', type=Path, default=HERE / '../../gateway/target/tallygate', help='the distribution')
+    options = parser.parse_args()
+    is_stripe = options.scenario.startswith('stripe')
+    if options.against is None:
+        options.against = ['node'] if is_stripe else []
+    if not is_stripe and set(options.against) - {'aged'}:
+        parser.error('node, spring and init take Stripe events only')
+    if options.rounds < (0 if 'aged' in options.against else 1) or options.seconds < 1:
+        parser.error('--rounds and --seconds must be at least 1')
+    return options
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument('scenario', choices=['stripe', 'stripe-checkout', 'wechatpay-v3', 'slow-receiver'])
-    parser.add_argument('--size', type=int, default=1024, help='bytes per Stripe event')
-    parser.add_argument('--requests', type=int, default=150_000, help='requests signed before each round')
-    parser.add_argument('--warm-up', type=int, default=1, help='rounds between the cold one and the measured ones')
-    parser.add_argument('--home', type=Path, default=HERE / '../../gateway/target/tallygate', help='the distribution')
-    options = parser.parse_args()
+    options = parse_options()
     home = options.home.resolve()
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit('stopped'))
     with tempfile.TemporaryDirectory() as folder, chdir(folder), ExitStack() as cleanup:
-        servers = Servers(cleanup)
-        if options.scenario == 'slow-receiver':
-            slow_receiver(servers, home)
-        else:
-            throughput(servers, home, options)
+        (slow_receiver if options.scenario == 'slow-receiver' else throughput)(Servers(cleanup, home, options.data), options)
 
 
 if __name__ == '__main__':

@@ -9,25 +9,57 @@ import subprocess
 import sys
 import time
 from contextlib import ExitStack
+from dataclasses import dataclass
 from pathlib import Path
-from typing import NamedTuple
 from urllib.request import urlopen
 
 import pymysql
+import receiver
 import webhooks
 
 HERE = Path(__file__).resolve().parent
+SPRING = HERE.parent / 'baselines/target'
+START_TIMEOUT_SECONDS = 300
 
 
-class Service(NamedTuple):
-    name: str  # also its schema
+@dataclass
+class Service:
+    name: str  # also its schema, and its path at the receiver
     port: int
-    pid: int
+    command: list[object]
+    ready_url: str = ''
+    unfinished: tuple[str, ...] = ()  # each a table and a condition
+    process: subprocess.Popen[bytes] | None = None
+    amount_sent: int = 0
+
+    @property
+    def pid(self) -> int:
+        assert self.process
+        return self.process.pid
 
     def cpu_seconds(self) -> float:
         pids = [str(self.pid), *Path(f'/proc/{self.pid}/task/{self.pid}/children').read_text().split()]
         stats = (Path(f'/proc/{pid}/stat').read_text().rpartition(')')[2].split() for pid in pids)
         return sum(int(stat[11]) + int(stat[12]) for stat in stats) / os.sysconf('SC_CLK_TCK')
+
+    def start(self) -> None:
+        log = Path(self.name + '.log')
+        with log.open('w') as output:
+            self.process = subprocess.Popen([str(word) for word in self.command], stdin=subprocess.PIPE,
+                                            stdout=output, stderr=output, start_new_session=True)
+        deadline = time.monotonic() + START_TIMEOUT_SECONDS
+        while self.process.poll() is None and time.monotonic() < deadline:
+            try:
+                (urlopen(self.ready_url) if self.ready_url else socket.create_connection(('127.0.0.1', self.port))).close()
+                return
+            except OSError:
+                time.sleep(0.1)
+        sys.exit(f'{self.name} did not start:\n{log.read_text()}')
+
+    def stop(self, how: signal.Signals = signal.SIGKILL) -> None:
+        if self.process and self.process.poll() is None:
+            os.killpg(self.pid, how)
+            self.process.wait()
 
 
 def unused_port() -> int:
@@ -35,61 +67,85 @@ def unused_port() -> int:
         return int(server.getsockname()[1])
 
 
-class Servers:
-    """Private servers in the current folder. They are killed when the ExitStack closes."""
+def java() -> str:
+    return os.environ['JAVA_HOME'] + '/bin/java' if 'JAVA_HOME' in os.environ else 'java'
 
-    def __init__(self, cleanup: ExitStack) -> None:
-        self.cleanup = cleanup
-        options, port = ['--no-defaults', f'--user={getpass.getuser()}', f'--datadir={Path.cwd()}/db'], unused_port()
-        subprocess.check_output(['mariadb-install-db', *options, '--skip-test-db', '--auth-root-authentication-method=normal'])
-        self.database = self.start('database', port, [
-            'mariadbd', *options, '--bind-address=127.0.0.1', f'--port={port}', '--socket=socket', '--character-set-server=utf8mb4',
-            '--innodb-flush-log-at-trx-commit=1', '--innodb-buffer-pool-size=4G', '--innodb-log-file-size=2G'])
+
+class Servers:
+    """Private servers in the current folder. They are stopped when the ExitStack closes."""
+
+    def __init__(self, cleanup: ExitStack, home: Path, kept_data: Path | None) -> None:
+        self.cleanup, self.home, self.books = cleanup, home, receiver.Books()
+        data, port = kept_data or Path.cwd() / 'db', unused_port()
+        options = ['--no-defaults', f'--user={getpass.getuser()}', f'--datadir={data}']
+        if not (data / 'mysql').exists():
+            subprocess.check_output(['mariadb-install-db', *options, '--skip-test-db', '--auth-root-authentication-method=normal'])
+        self.database = self.start(Service('database', port, [
+            'mariadbd', *options, '--bind-address=127.0.0.1', f'--port={port}', f'--socket={Path.cwd()}/socket', '--max-connections=500',
+            '--character-set-server=utf8mb4', '--innodb-flush-log-at-trx-commit=1', '--innodb-buffer-pool-size=4G',
+            '--innodb-buffer-pool-dump-pct=100', '--innodb-log-file-size=2G']))
+        if kept_data:
+            cleanup.callback(self.database.stop, signal.SIGTERM)
         self.sql = pymysql.connect(host='127.0.0.1', port=port, user='root', autocommit=True).cursor()
         self.sql.execute("GRANT ALL ON *.* TO bench IDENTIFIED BY 'bench'")
         port = unused_port()
-        Path('nginx.conf').write_text('daemon off; pid nginx.pid; events {} http { access_log off; keepalive_requests 1000000;'
-                                      f' server {{ listen 127.0.0.1:{port}; return 200; }} }}')
-        self.receiver = self.start('receiver', port, ['nginx', '-p', '.', '-e', 'stderr', '-c', 'nginx.conf'])
+        Path('nginx.conf').write_text(receiver.CONFIGURATION.replace('PORT', str(port)))
+        self.receiver = self.start(Service('receiver', port, ['nginx', '-p', '.', '-e', 'stderr', '-c', 'nginx.conf']))
 
-    def start(self, name: str, port: int, command: list[object], ready_url: str = '') -> Service:
-        log = Path(name + '.log')
-        with log.open('w') as output:
-            process = subprocess.Popen([str(word) for word in command], stdin=subprocess.PIPE,
-                                       stdout=output, stderr=output, start_new_session=True)
-        self.cleanup.callback(process.wait)
-        self.cleanup.callback(lambda: process.poll() is None and os.killpg(process.pid, signal.SIGKILL))
-        deadline = time.monotonic() + 120
-        while process.poll() is None and time.monotonic() < deadline:
-            try:
-                (urlopen(ready_url) if ready_url else socket.create_connection(('127.0.0.1', port))).close()
-                return Service(name, port, process.pid)
-            except OSError:
-                time.sleep(0.1)
-        sys.exit(f'{name} did not start:\n{log.read_text()}')
+    def start(self, service: Service) -> Service:
+        self.cleanup.callback(service.stop)
+        service.start()
+        return service
 
-    def gateway(self, home: Path, endpoint: dict[str, object], **route: object) -> Service:
+    def receiver_url(self, name: str) -> str:
+        return f'http://127.0.0.1:{self.receiver.port}/{name}'
+
+    def empty_schema(self, name: str) -> None:
+        self.sql.execute(f'CREATE OR REPLACE DATABASE {name}')
+
+    def default_route(self, name: str, **settings: object) -> str:
+        secret = 'whsec_' + base64.b64encode(os.urandom(24)).decode()
+        return 'routes: ' + json.dumps({'stripe': {'handler': {'kind': 'http', 'url': self.receiver_url(name), 'secret': secret}, **settings}})
+
+    def init_route(self, name: str) -> str:
+        """The routes section that `tallygate init` writes."""
+        subprocess.check_output([self.home / 'bin/tallygate', 'init', '--provider', 'stripe', '--forward-to', self.receiver_url(name),
+                                 '--config', 'written.yaml'], stdin=subprocess.DEVNULL)
+        return next(section for section in Path('written.yaml').read_text().split('\n\n') if section.startswith('routes:'))
+
+    def gateway(self, name: str, endpoint: dict[str, object], routes: str) -> Service:
+        """Starts a gateway on the schema of that name. Its route is called stripe, as `init` calls it."""
         port, management = unused_port(), unused_port()
-        self.sql.execute('CREATE DATABASE tallygate')
-        Path('tallygate.yaml').write_text(json.dumps({
-            'server': {'callbacks': {'bind': f'127.0.0.1:{port}'}, 'management': {'bind': f'127.0.0.1:{management}'}},
-            'database': {'url': f'jdbc:mysql://127.0.0.1:{self.database.port}/tallygate', 'username': 'bench', 'password': 'bench'},
-            'endpoints': [{'name': 'shop', 'route': 'orders', **endpoint}],
-            'routes': {'orders': {'handler': {'kind': 'http', 'url': f'http://127.0.0.1:{self.receiver.port}/',
-                                              'secret': 'whsec_' + base64.b64encode(os.urandom(24)).decode()}, **route}}}))
-        return self.start('tallygate', port, [home / 'bin/tallygate', 'serve', '--config', 'tallygate.yaml'],
-                          f'http://127.0.0.1:{management}/readyz')
+        sections = {
+            'server': {'callbacks': {'bind': f'127.0.0.1:{port}'}, 'management': {'bind': f'127.0.0.1:{management}'}, 'drain': {'delay': '0s'}},
+            'data-dir': name + '-data',
+            'database': {'url': f'jdbc:mysql://127.0.0.1:{self.database.port}/{name}', 'username': 'bench', 'password': 'bench'},
+            'endpoints': [{'name': 'shop', 'route': 'stripe', **endpoint}]}
+        Path(name + '.yaml').write_text(''.join(f'{key}: {json.dumps(value)}\n' for key, value in sections.items()) + routes)
+        return self.start(Service(name, port, [self.home / 'bin/tallygate', 'serve', '--config', name + '.yaml'],
+                                  f'http://127.0.0.1:{management}/readyz',
+                                  ('async_task WHERE status IN (0, 1)', 'async_task WHERE link_due <= UTC_TIMESTAMP(3)')))
 
-    def baseline(self) -> Service:
-        self.sql.execute('CREATE DATABASE node')
+    def node(self) -> Service:
+        self.empty_schema('node')
         self.sql.execute("""CREATE TABLE node.async_task (
             id BIGINT PRIMARY KEY AUTO_INCREMENT, event_id VARBINARY(255), biz_id VARBINARY(255), payload LONGBLOB,
             status TINYINT NOT NULL, due DATETIME(3), UNIQUE KEY (event_id), KEY (biz_id), KEY (status, due))""")
         subprocess.check_call(['npm', 'install', '--prefix=.', '--silent', '--no-audit', 'fastify@5', 'mysql2@3', 'undici@6'])
         port = unused_port()
-        return self.start('node', port, ['env', 'NODE_PATH=node_modules', 'node', HERE / 'baseline.js',
-                                         port, self.database.port, self.receiver.port, webhooks.STRIPE_SECRET])
+        return self.start(Service('node', port, ['env', 'NODE_PATH=node_modules', 'node', HERE / 'baseline.js', port, self.database.port,
+                                                 self.receiver.port, webhooks.STRIPE_SECRET], unfinished=('async_task WHERE status = 1',)))
 
-    def count(self, service: Service, condition: str, limit: int = sys.maxsize) -> int:
-        self.sql.execute(f'SELECT COUNT(*) FROM (SELECT 1 FROM {service.name}.async_task WHERE {condition} LIMIT {limit}) t')
-        return int(self.sql.fetchone()[0])
+    def spring(self) -> Service:
+        if not (SPRING / 'lib').exists():
+            sys.exit('Build the Spring service first: mvn -Pbaselines -DskipTests package -pl loadtest/baselines')
+        self.empty_schema('spring')
+        port = unused_port()
+        return self.start(Service('spring', port, [
+            java(), '-XX:+UseParallelGC', '-Xms1g', '-Xmx1g', '-cp', f'{SPRING}/classes:{SPRING}/lib/*', 'tallygate.baselines.SpringService',
+            f'--server.port={port}', f'--spring.datasource.url=jdbc:mysql://127.0.0.1:{self.database.port}/spring',
+            '--spring.datasource.username=bench', '--spring.datasource.password=bench', f'--webhooks.secret={webhooks.STRIPE_SECRET}',
+            f'--webhooks.receiver={self.receiver_url("spring")}'], unfinished=('scheduled_tasks',)))
+
+    def is_busy(self, service: Service) -> bool:
+        return any(self.sql.execute(f'SELECT 1 FROM {service.name}.{rows} LIMIT 1') for rows in service.unfinished)

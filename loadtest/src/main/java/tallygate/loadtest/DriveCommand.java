@@ -5,10 +5,12 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import tallygate.loadtest.drive.Aim;
 import tallygate.loadtest.drive.DriveResult;
 import tallygate.loadtest.drive.Driver;
 import tallygate.loadtest.feed.CallbackPlan;
@@ -18,8 +20,18 @@ import tallygate.loadtest.measure.Json;
 
 /** {@code drive}: sends a signed feed and prints throughput, latencies, response counts and CPU time. */
 final class DriveCommand {
-    /** The JSON output: parameters and results. */
-    record Report(String model, int connections, long seed, DriveResult.Window window, DriveResult.Whole whole) {}
+    /**
+     * The JSON output: parameters and results.
+     *
+     * @param amountMinor the net amount of the accepted events
+     */
+    record Report(
+            String model,
+            int connections,
+            long seed,
+            DriveResult.Window window,
+            DriveResult.Whole whole,
+            long amountMinor) {}
 
     /** Sizes the default feed. A faster target needs {@code --feed} or {@code --repeat}. */
     private static final int PER_SECOND_MAX = 40_000;
@@ -46,11 +58,30 @@ final class DriveCommand {
         SignedFeed feed = to.feed(callbacks, clock);
         DriveResult result = new Driver(to.aim(connections, timeout), cpu, nanos)
                 .run(plan, new Driver.Messages(feed.size(), feed::request, repeating));
+        BitSet accepted = (BitSet) result.accepted().clone();
+        if (callbacks.isCheckout()) {
+            finishPayments(feed, accepted, to.aim(connections, timeout));
+        }
         if (acceptedIds.isPresent()) {
-            FeedOptions.writeEventIds(acceptedIds.get(), feed, result.accepted());
+            FeedOptions.writeEventIds(acceptedIds.get(), feed, accepted);
         }
         String model = plan.model() instanceof Driver.Model.Open ? "open" : "closed";
-        out.println(Json.line(new Report(model, connections, callbacks.seed(), result.window(), result.whole())));
+        out.println(Json.line(new Report(
+                model, connections, callbacks.seed(), result.window(), result.whole(), feed.amountMinor(accepted))));
+    }
+
+    /** Outside the measurement. A payment that lacks its Session would wait for its order. */
+    private void finishPayments(SignedFeed feed, BitSet accepted, Aim aim) throws IOException, InterruptedException {
+        int[] rest = feed.restOfPayments(accepted);
+        if (rest.length > 0) {
+            new Driver(aim, new CpuWatch(Map.of(), nanos), nanos)
+                            .run(
+                                    new Driver.Plan(new Driver.Model.Closed(), 1, Duration.ZERO, Duration.ZERO),
+                                    new Driver.Messages(rest.length, index -> feed.request(rest[index]), false))
+                            .accepted()
+                            .stream()
+                            .forEach(index -> accepted.set(rest[index]));
+        }
     }
 
     private static Driver.Plan plan(Options options) throws Options.UsageException {
@@ -80,7 +111,8 @@ final class DriveCommand {
                 options.real("duplicates", 0),
                 options.real("forged", 0),
                 options.number("body", CallbackPlan.BODY_BYTES),
-                options.number("notices", 1));
+                options.number("notices", 1),
+                Boolean.parseBoolean(options.text("checkout", "false")));
     }
 
     /** This process as {@code generator}, and each {@code --watch name=pid}. */

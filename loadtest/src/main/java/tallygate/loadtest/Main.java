@@ -22,7 +22,7 @@ public final class Main {
     private static final String HELP = """
         drive       --url U [--url U2] --secret S [--connections 64] [--threads 1] [--warmup 3s] [--duration 10s | --count N]
                     [--rate N] [--seed 1] [--duplicates 0.3] [--forged 0.1] [--body 1024] [--timeout 10s] [--feed N] [--repeat true]
-                    [--notices 1] [--watch NAME=PID] [--accepted FILE]   measures throughput and latency
+                    [--notices 1] [--checkout true] [--watch NAME=PID] [--accepted FILE]   measures throughput and latency
         provider    --url U --secret S --count N [--rate 500] [--plan 1s,2s,4s | wechatpay | alipay | stripe] [--scale 1]
                     [--connections 64] [--seed 1] [--timeout 5s] [--accepted FILE]   retries webhooks until acknowledged
         downstream  [--port 0] [--loops 1] [--answer ok]   simulates a receiver; see PUT /behaviour, GET /sums, GET /events

@@ -47,6 +47,9 @@ class BenchIT {
                 "/verify/micros")) {
             assertThat(result.at(figure).isNumber()).as("%s in %s", figure, out).isTrue();
         }
+        assertThat(result.at("/through/receivedMinor").asLong())
+                .isPositive()
+                .isEqualTo(result.at("/through/sentMinor").asLong());
         assertThat(result.at("/intake/connections").asInt()).isEqualTo(64);
         assertThat(result.at("/duplicates/rows").asLong())
                 .as("rows and what two nodes report as new, in %s", out)

@@ -108,7 +108,8 @@ final class PaymentCluster {
 
     private Loading.Loaded load(String config) {
         String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
-        Loading loading = GatewayConfig.parse(config.replace("SECRET", STRIPE_SECRET).replace("URL", url), folder, Map.of());
+        Loading loading =
+                GatewayConfig.parse(config.replace("SECRET", STRIPE_SECRET).replace("URL", url), folder, Map.of());
         assertThat(loading).isInstanceOf(Loading.Loaded.class);
         return (Loading.Loaded) loading;
     }

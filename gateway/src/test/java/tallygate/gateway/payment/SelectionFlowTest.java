@@ -43,8 +43,10 @@ class SelectionFlowTest {
           hasty-b: { handler: { kind: http, url: "URL/b" }, select: "contains(['b'], payload.site)", select-wait: 0s, order-wait: 0s }
           broken: { handler: { kind: http, url: "URL/a" }, select: "abs(payload.site) > `1`" }
         """;
-    private static final PaymentEvent CHARGE = event("charge", "paid:pay_1", 4200).build();
-    private static final PaymentEvent REFUND = event("refund", "refunded:r1", 1000).build();
+    private static final PaymentEvent CHARGE =
+            event("charge", "paid:pay_1", 4200).build();
+    private static final PaymentEvent REFUND =
+            event("refund", "refunded:r1", 1000).build();
 
     @SuppressWarnings("NullAway.Init")
     private PaymentCluster cluster;
@@ -64,9 +66,22 @@ class SelectionFlowTest {
     }
 
     private static PaymentEvent withSite(PaymentEvent event, String site) {
-        return new PaymentEvent(event.eventId(), event.eventType(), event.bizType(), event.bizId(), event.providerTxnId(),
-                event.amount(), event.amountMinor(), event.currency(), event.status(), event.occurredAt(), event.effect(),
-                event.digest(), ("{\"site\":\"" + site + "\"}").getBytes(UTF_8), event.hold(), event.facts());
+        return new PaymentEvent(
+                event.eventId(),
+                event.eventType(),
+                event.bizType(),
+                event.bizId(),
+                event.providerTxnId(),
+                event.amount(),
+                event.amountMinor(),
+                event.currency(),
+                event.status(),
+                event.occurredAt(),
+                event.effect(),
+                event.digest(),
+                ("{\"site\":\"" + site + "\"}").getBytes(UTF_8),
+                event.hold(),
+                event.facts());
     }
 
     @Test
@@ -75,12 +90,16 @@ class SelectionFlowTest {
         List<String> sites = List.of("a", "b");
         for (int step = 0; step < 3; step++) {
             for (String site : sites) {
-                List<PaymentEvent> events = List.of(CHARGE, session(site), withSite(REFUND, site.equals("a") ? "b" : "a"));
+                List<PaymentEvent> events =
+                        List.of(CHARGE, session(site), withSite(REFUND, site.equals("a") ? "b" : "a"));
                 for (String order : orders) {
                     cluster.send("sites", "order-" + site + order, events.get(order.charAt(step) - '0'));
                 }
             }
-            await().until(() -> cluster.number("SELECT COUNT(*) FROM async_task WHERE source LIKE 'order-%' AND status < 2 AND wait_reason = 0") == 0);
+            await().until(() ->
+                    cluster.number("SELECT COUNT(*) FROM async_task WHERE source LIKE 'order-%' AND status < 2 AND"
+                                    + " wait_reason = 0")
+                            == 0);
         }
         cluster.awaitDelivered("order-");
 
@@ -88,11 +107,15 @@ class SelectionFlowTest {
             for (String order : orders) {
                 String account = "order-" + site + order;
                 assertThat(cluster.ledger(site, account)).as(account).isEqualTo(Map.of("A", 3200L));
-                assertThat(cluster.received(site.equals("a") ? "b" : "a", account)).as(account).isEmpty();
+                assertThat(cluster.received(site.equals("a") ? "b" : "a", account))
+                        .as(account)
+                        .isEmpty();
             }
         }
-        assertThat(cluster.number("SELECT SUM(delta_minor) FROM ledger_entry WHERE account LIKE 'order-%'")).isEqualTo(12 * 3200);
-        assertThat(cluster.number("SELECT COUNT(*) FROM discrepancy WHERE source LIKE 'order-%'")).isZero();
+        assertThat(cluster.number("SELECT SUM(delta_minor) FROM ledger_entry WHERE account LIKE 'order-%'"))
+                .isEqualTo(12 * 3200);
+        assertThat(cluster.number("SELECT COUNT(*) FROM discrepancy WHERE source LIKE 'order-%'"))
+                .isZero();
     }
 
     @Test
@@ -149,7 +172,8 @@ class SelectionFlowTest {
     void moneyThatNoRouteSelectsIsReportedAndDeliveredAfterTheFix() throws Exception {
         send("single", "orphan", session("c"));
         assertThat(cluster.received("b", "orphan")).isEmpty();
-        assertThat(cluster.number("SELECT SUM(delta_minor) FROM ledger_entry WHERE account = 'orphan'")).isEqualTo(4200);
+        assertThat(cluster.number("SELECT SUM(delta_minor) FROM ledger_entry WHERE account = 'orphan'"))
+                .isEqualTo(4200);
         assertThat(openDiscrepancies("orphan", "not-selected")).isOne();
 
         cluster.reconfigure(CONFIG.replace("['b']", "['b', 'c']"));
@@ -179,6 +203,7 @@ class SelectionFlowTest {
     }
 
     private long openDiscrepancies(String account, String kind) throws SQLException {
-        return cluster.number("SELECT COUNT(*) FROM discrepancy WHERE resolved_at IS NULL AND source = '" + account + "' AND kind = '" + kind + "'");
+        return cluster.number("SELECT COUNT(*) FROM discrepancy WHERE resolved_at IS NULL AND source = '" + account
+                + "' AND kind = '" + kind + "'");
     }
 }

@@ -2,65 +2,65 @@ package tallygate.baselines;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.kagkarlsson.scheduler.SchedulerClient;
+import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
-import org.springframework.beans.factory.annotation.Value;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Verifies and stores Stripe webhooks. */
+/** Acknowledges a webhook once it is committed together with its delivery task. */
 @RestController
 class CallbackController {
     private static final String INSERT =
-            "INSERT INTO baseline_callback (provider, event_id, order_id, amount_minor, currency, payload)"
-                    + " VALUES ('stripe', ?, ?, ?, ?, ?) ON DUPLICATE KEY UPDATE id = id";
+            "INSERT IGNORE INTO webhook_event (event_id, order_id, payload) VALUES (?, ?, ?)";
 
+    private final Signatures signatures;
+    private final ObjectMapper json;
     private final JdbcTemplate jdbc;
-    private final ObjectMapper json = new ObjectMapper();
-    private final SecretKeySpec key;
+    private final TransactionTemplate transaction;
+    private final SchedulerClient scheduler;
+    private final OneTimeTask<Void> deliveryTask;
 
-    CallbackController(JdbcTemplate jdbc, @Value("${baseline.secret}") String secret) {
+    CallbackController(
+            Signatures signatures,
+            ObjectMapper json,
+            JdbcTemplate jdbc,
+            TransactionTemplate transaction,
+            SchedulerClient scheduler,
+            OneTimeTask<Void> deliveryTask) {
+        this.signatures = signatures;
+        this.json = json;
         this.jdbc = jdbc;
-        this.key = new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
+        this.transaction = transaction;
+        this.scheduler = scheduler;
+        this.deliveryTask = deliveryTask;
     }
 
-    @PostMapping("/callbacks/bench")
-    ResponseEntity<Void> take(@RequestHeader("Stripe-Signature") String signature, @RequestBody byte[] body)
-            throws IOException, GeneralSecurityException {
-        if (!isGenuine(signature, body)) {
-            return ResponseEntity.status(401).build();
+    @PostMapping("/callbacks/shop")
+    ResponseEntity<Void> receive(@RequestHeader("Stripe-Signature") String signature, @RequestBody byte[] body)
+            throws IOException {
+        if (!signatures.isValid(signature, body)) {
+            return ResponseEntity.status(HttpStatus.UNAUTHORIZED).build();
         }
         JsonNode event = json.readTree(body);
-        JsonNode payment = event.path("data").path("object");
-        jdbc.update(
-                INSERT,
-                event.path("id").asText(),
-                payment.path("metadata").path("order_id").asText(),
-                payment.path("amount").asLong(),
-                payment.path("currency").asText(),
-                body);
+        JsonNode subject = event.at("/data/object");
+        String id = event.path("id").asText();
+        String order = subject.path("client_reference_id")
+                .asText(subject.at("/metadata/order_id").asText());
+        transaction.executeWithoutResult(_ -> {
+            if (jdbc.update(INSERT, id, order, body) == 1) {
+                // Unlike scheduleIfNotExists, this needs no SELECT first.
+                scheduler.scheduleBatch(List.of(deliveryTask.instance(id)), Instant.now());
+            }
+        });
         return ResponseEntity.ok().build();
-    }
-
-    private boolean isGenuine(String signature, byte[] body) throws GeneralSecurityException {
-        int comma = signature.indexOf(",v1=");
-        if (!signature.startsWith("t=") || comma < 0) {
-            return false;
-        }
-        Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(key);
-        mac.update(signature.substring(2, comma).getBytes(StandardCharsets.US_ASCII));
-        mac.update((byte) '.');
-        byte[] given = HexFormat.of().parseHex(signature.substring(comma + 4));
-        return MessageDigest.isEqual(mac.doFinal(body), given);
     }
 }

@@ -1,7 +1,4 @@
-/**
- * Tuned baselines: a Spring Boot service for ingest and db-scheduler for task execution. {@link
- * tallygate.baselines.Compare} measures them alongside the gateway.
- */
+/** The Spring Boot service that the whole-job benchmark runs beside the gateway. */
 @NullMarked
 package tallygate.baselines;
 

@@ -85,7 +85,7 @@ abstract class CallbackSimulation extends Simulation {
         return exec(request).exec(session -> {
             boolean acknowledged = !session.isFailed() && session.getInt("status") < 300;
             if (acknowledged) {
-                rig.acknowledged(session.getString("event"));
+                rig.acknowledged(session.getString("event"), session.<Feed.Movement>get("movement"));
             }
             return session.set(ACKNOWLEDGED, acknowledged)
                     .set(ATTEMPT, session.getInt(ATTEMPT) + 1)

@@ -8,7 +8,8 @@ import io.gatling.javaapi.core.PopulationBuilder;
 public final class MixedProvidersSimulation extends CallbackSimulation {
     {
         setUp(
-                        part(Shop.Provider.STRIPE, 0.60),
+                        part(Shop.Provider.STRIPE, 0.45),
+                        part(Shop.Provider.ADYEN, 0.15),
                         part(Shop.Provider.WECHAT, 0.20),
                         part(Shop.Provider.ALIPAY, 0.15),
                         part(Shop.Provider.WECHAT_SM, 0.05))

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,7 @@ final class Rig implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> movements = new ConcurrentHashMap<>();
     private final String base;
     private final Shop shop;
     private final Own own;
@@ -106,8 +108,13 @@ final class Rig implements AutoCloseable {
         return shop;
     }
 
-    void acknowledged(String event) {
+    void acknowledged(String event, Feed.Movement movement) {
         acknowledged.add(event);
+        movements.put(movement.effect(), movement.deltaMinor());
+    }
+
+    private long amountSent() {
+        return movements.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Changes the receiver's behaviour. */
@@ -130,13 +137,13 @@ final class Rig implements AutoCloseable {
         return CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Waits for deliveries, checks that every acknowledged event was applied, and stops the processes. */
+    /** Waits for deliveries, checks that the receiver's sum is the amount sent, and stops the processes. */
     @Override
     public void close() {
         if (own == null) {
             System.out.println( // console
-                    "acknowledged=" + acknowledged.size()
-                            + " events; compare with tallygate_work_total of the gateway under load");
+                    "acknowledged=" + acknowledged.size() + " sent=" + amountSent()
+                            + " minor units; compare with the ledger of the gateway under load");
             return;
         }
         try {
@@ -144,11 +151,11 @@ final class Rig implements AutoCloseable {
             awaitEffects();
             EffectBook.Sums sums = own.downstream().book().sums();
             System.out.println( // console
-                    "acknowledged=" + acknowledged.size() + " applied=" + sums.keys() + " repeats=" + sums.repeats()
-                            + " requests=" + sums.requests());
-            if (sums.keys() < acknowledged.size() || sums.keyless() > 0 || sums.keyChanges() > 0) {
+                    "acknowledged=" + acknowledged.size() + " sent=" + amountSent() + " received=" + sums.amountMinor()
+                            + " repeats=" + sums.repeats() + " requests=" + sums.requests());
+            if (sums.amountMinor() != amountSent() || sums.keyless() > 0 || sums.keyChanges() > 0) {
                 throw new IllegalStateException(
-                        "acknowledged events were not applied, or their idempotency keys changed: " + sums
+                        "the receiver's sum is not the amount sent, or idempotency keys changed: " + sums
                                 + "; the gateway's log and data are in " + own.data());
             }
         } finally {
@@ -161,9 +168,9 @@ final class Rig implements AutoCloseable {
         try {
             await().atMost(SETTLE_MAX)
                     .pollInterval(POLL)
-                    .until(() -> own.downstream().book().sums().keys() >= acknowledged.size());
+                    .until(() -> own.downstream().book().sums().amountMinor() == amountSent());
         } catch (ConditionTimeoutException e) {
-            System.err.println("after " + SETTLE_MAX.toMinutes() + " minutes events are missing"); // console
+            System.err.println("after " + SETTLE_MAX.toMinutes() + " minutes the sums still differ"); // console
         }
     }
 

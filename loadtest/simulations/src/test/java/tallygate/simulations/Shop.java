@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,9 +19,10 @@ import tallygate.callback.provider.catalog.Providers;
  * configuring an external gateway.
  */
 final class Shop {
-    /** Stripe: HMAC. WeChat Pay v3: RSA and AES-GCM. Alipay: RSA over a form. WeChat Pay v3 SM: SM2 and SM4-GCM. */
+    /** Stripe and Adyen: HMAC. WeChat Pay v3: RSA and AES-GCM. Alipay: RSA over a form. WeChat Pay v3 SM: SM2 and SM4-GCM. */
     enum Provider {
         STRIPE("stripe", "stripe"),
+        ADYEN("adyen", "stripe"),
         WECHAT("wechatpay-v3", "wechatpay"),
         ALIPAY("alipay", "alipay"),
         WECHAT_SM("wechatpay-v3-sm", "wechatpay");
@@ -53,7 +53,7 @@ final class Shop {
     /** Loads the folder, generating its files if necessary. */
     static Shop in(Path folder, Instant now) {
         var shop = new Shop(folder);
-        if (!Files.exists(folder.resolve("endpoints.yaml"))) {
+        if (!Files.exists(folder.resolve("endpoints.yaml")) || !Files.exists(folder.resolve("adyen.secret"))) {
             shop.make(now);
         }
         return shop;
@@ -69,6 +69,7 @@ final class Shop {
         var values = new TreeMap<String, Credentials.Value>();
         switch (provider) {
             case STRIPE -> values.put("secrets", text("stripe.secret"));
+            case ADYEN -> values.put("secrets", text("adyen.secret"));
             case WECHAT -> {
                 values.put("api-v3-key", text("wechat.apiv3"));
                 values.put("public-keys", new Credentials.Value.TextMap(Map.of("PUB_KEY_ID_LOAD", read("wechat.pub"))));
@@ -101,6 +102,7 @@ final class Shop {
         var certificate = Keys.certificate(sm, now);
         String serial = certificate.getSerialNumber().toString(16).toUpperCase(Locale.ROOT);
         write("stripe.secret", "whsec_" + Keys.hex(24));
+        write("adyen.secret", Keys.hex(32));
         write("wechat.apiv3", Keys.hex(16));
         write("wechat.pub", Keys.pem(wechat.getPublic()));
         write("wechat.key", Keys.pkcs8(wechat.getPrivate()));
@@ -112,6 +114,7 @@ final class Shop {
         write("wechat-sm.key", Keys.pkcs8(sm.getPrivate()));
         write("endpoints.yaml", """
               - { name: load-stripe, provider: stripe, secrets: ["${file:%1$s/stripe.secret}"], route: load }
+              - { name: load-adyen, provider: adyen, secrets: ["${file:%1$s/adyen.secret}"], route: load }
               - name: load-wechatpay-v3
                 provider: wechatpay-v3
                 api-v3-key: ${file:%1$s/wechat.apiv3}
@@ -147,9 +150,5 @@ final class Shop {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    static List<Provider> all() {
-        return List.of(Provider.values());
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.loadtest.downstream;
 
+import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -70,18 +71,19 @@ final class DownstreamHandler extends SimpleChannelInboundHandler<FullHttpReques
     private void delivery(ChannelHandlerContext context, FullHttpRequest request) throws IOException {
         String header = request.headers().get("Idempotency-Key");
         String key = header == null ? "" : header;
-        book.came(key, eventId(request.content()));
+        Envelope envelope = envelope(request.content());
+        book.came(key, envelope.eventId());
         switch (behaviour.get()) {
             case Behaviour.Applies _ -> {
-                book.applied(key);
+                book.applied(key, envelope.deltaMinor());
                 respond(context, 200, Duration.ZERO, "");
             }
             case Behaviour.AppliesAndFails failing -> {
-                book.applied(key);
+                book.applied(key, envelope.deltaMinor());
                 respond(context, failing.status(), Duration.ZERO, "");
             }
             case Behaviour.AnswersLate late -> {
-                book.applied(key);
+                book.applied(key, envelope.deltaMinor());
                 context.executor()
                         .schedule(
                                 () -> respond(context, 200, Duration.ZERO, ""),
@@ -93,25 +95,41 @@ final class DownstreamHandler extends SimpleChannelInboundHandler<FullHttpReques
         }
     }
 
-    /** The envelope's own {@code eventId}; empty when the body is no such envelope. */
-    private static String eventId(ByteBuf body) throws IOException {
+    private record Envelope(String eventId, long deltaMinor) {}
+
+    /** Empty and 0 if the body is no envelope. Reading stops at the payload, which comes last. */
+    private static Envelope envelope(ByteBuf body) throws IOException {
+        String eventId = "";
+        long deltaMinor = 0;
         try (InputStream in = new ByteBufInputStream(body.duplicate());
                 JsonParser parser = JSON.createParser(in)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) {
-                return "";
-            }
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                boolean wanted = parser.currentName().equals("eventId");
+            boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
+            while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
+                String name = parser.currentName();
                 JsonToken value = parser.nextToken();
-                if (wanted && value == JsonToken.VALUE_STRING) {
-                    return parser.getText();
+                if (name.equals("eventId") && value == JsonToken.VALUE_STRING) {
+                    eventId = parser.getText();
+                } else if (name.equals("effect") && value == JsonToken.START_OBJECT) {
+                    deltaMinor = deltaMinor(parser);
+                } else if (name.equals("payload") && !eventId.isEmpty()) {
+                    break;
                 }
                 parser.skipChildren();
             }
-            return "";
-        } catch (com.fasterxml.jackson.core.JacksonException e) {
-            return "";
+            return new Envelope(eventId, deltaMinor);
+        } catch (JacksonException _) {
+            return new Envelope("", 0);
         }
+    }
+
+    private static long deltaMinor(JsonParser effect) throws IOException {
+        long delta = 0;
+        while (effect.nextToken() == JsonToken.FIELD_NAME) {
+            effect.nextToken();
+            delta = effect.currentName().equals("deltaMinor") ? effect.getLongValue() : delta;
+            effect.skipChildren();
+        }
+        return delta;
     }
 
     private static void respond(ChannelHandlerContext context, int status, Duration retryAfter, String json) {

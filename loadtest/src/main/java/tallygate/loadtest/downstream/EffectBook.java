@@ -15,8 +15,9 @@ public final class EffectBook {
      * @param repeats deliveries of an already applied key, harmless to an idempotent receiver
      * @param keyless deliveries without a key
      * @param keyChanges deliveries whose key differs from the event's first one
+     * @param amountMinor the sum of {@code effect.deltaMinor}, once per applied key
      */
-    public record Sums(long requests, long keys, long repeats, long keyless, long keyChanges) {}
+    public record Sums(long requests, long keys, long repeats, long keyless, long keyChanges, long amountMinor) {}
 
     private final Map<String, Integer> appliedByKey = new ConcurrentHashMap<>();
     private final Map<String, String> keyOfEvent = new ConcurrentHashMap<>();
@@ -24,6 +25,7 @@ public final class EffectBook {
     private final LongAdder repeats = new LongAdder();
     private final LongAdder keyless = new LongAdder();
     private final LongAdder keyChanges = new LongAdder();
+    private final LongAdder amountMinor = new LongAdder();
 
     /** @param key the Idempotency-Key, empty when there was none */
     public void came(String key, String eventId) {
@@ -38,14 +40,17 @@ public final class EffectBook {
         }
     }
 
-    public void applied(String key) {
+    public void applied(String key, long deltaMinor) {
         if (appliedByKey.merge(key, 1, Integer::sum) > 1) {
             repeats.increment();
+        } else {
+            amountMinor.add(deltaMinor);
         }
     }
 
     public Sums sums() {
-        return new Sums(requests.sum(), appliedByKey.size(), repeats.sum(), keyless.sum(), keyChanges.sum());
+        return new Sums(
+                requests.sum(), appliedByKey.size(), repeats.sum(), keyless.sum(), keyChanges.sum(), amountMinor.sum());
     }
 
     /** How often each event's effect was applied, by event id; 0 for one that was only refused. */

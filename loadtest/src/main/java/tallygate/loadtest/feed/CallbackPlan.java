@@ -7,8 +7,10 @@ package tallygate.loadtest.feed;
  * @param forged the fraction altered after signing
  * @param bodyBytes the exact body size, 512 to 1,000,000
  * @param notices events per payment; Stripe sends up to three
+ * @param isCheckout whether payments are Stripe Checkout's three events in random order, every tenth with a refund
  */
-public record CallbackPlan(long seed, int count, double duplicates, double forged, int bodyBytes, int notices) {
+public record CallbackPlan(
+        long seed, int count, double duplicates, double forged, int bodyBytes, int notices, boolean isCheckout) {
     /** The default body size of benchmarks. */
     public static final int BODY_BYTES = 1024;
 
@@ -23,9 +25,16 @@ public record CallbackPlan(long seed, int count, double duplicates, double forge
         if (notices < 1) {
             throw new IllegalArgumentException("a payment needs at least one notice, got " + notices);
         }
+        if (isCheckout && (notices > 1 || forged > 0)) {
+            throw new IllegalArgumentException("Checkout lifecycles cannot be combined with notices or forged events");
+        }
         if (bodyBytes < 512 || bodyBytes > 1_000_000) {
             throw new IllegalArgumentException("the body size must be 512 to 1000000 bytes, got " + bodyBytes);
         }
+    }
+
+    public CallbackPlan(long seed, int count, double duplicates, double forged, int bodyBytes, int notices) {
+        this(seed, count, duplicates, forged, bodyBytes, notices, false);
     }
 
     /** One event per payment. */

@@ -8,12 +8,15 @@ import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
 
 /**
- * A seeded stream of Stripe {@code payment_intent.succeeded} events. Ids are uniformly distributed, so that indexes do
+ * A seeded stream of Stripe events. Ids are uniformly distributed, so that indexes do
  * not benefit from sequential inserts.
  */
 public final class CallbackSource implements Iterator<Callback> {
     /** Duplicates repeat only recent events, so that many originals are still in flight. */
     static final int DUPLICATE_WINDOW = 4096;
+
+    /** A Checkout stream consists of shuffled groups of this many events: ten payments and one refund. */
+    static final int GROUP_SIZE = 31;
 
     private static final char[] DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz".toCharArray();
 
@@ -62,8 +65,86 @@ public final class CallbackSource implements Iterator<Callback> {
     }
 
     private Callback callback(Callback.Kind kind, long ordinal) {
-        String name = name(ordinal);
-        return new Callback(kind, ordinal, "evt_" + name, body(name, ordinal));
+        StripeObject object = plan.isCheckout() ? checkout(ordinal) : singleEvent(ordinal);
+        String id = "evt_" + name(ordinal);
+        return new Callback(kind, ordinal, id, object.effect(), body(id, object));
+    }
+
+    /** @param fields JSON members, each followed by a comma */
+    private record StripeObject(String eventType, Callback.Effect effect, String fields) {}
+
+    private StripeObject singleEvent(long ordinal) {
+        long first = ordinal - ordinal % plan.notices();
+        return intent(first, "\"metadata\":{\"order_id\":\"o" + name(first) + "\"},");
+    }
+
+    private StripeObject intent(long payment, String more) {
+        long amount = amount(payment);
+        return new StripeObject(
+                "payment_intent.succeeded",
+                new Callback.Effect(payment, amount),
+                text("id", "pi_" + name(payment))
+                        + text("object", "payment_intent")
+                        + number("amount", amount)
+                        + number("amount_received", amount)
+                        + text("status", "succeeded")
+                        + more);
+    }
+
+    /** Only the Session names the order. The last slot of a group refunds part of its first payment. */
+    private StripeObject checkout(long ordinal) {
+        long group = ordinal - ordinal % GROUP_SIZE;
+        // The size is prime, so any stride visits each slot once.
+        long stride = 1 + Long.remainderUnsigned(mix(group + plan.seed()), GROUP_SIZE - 1);
+        int slot = (int) ((ordinal % GROUP_SIZE + 1) * stride % GROUP_SIZE);
+        boolean isRefund = slot == GROUP_SIZE - 1;
+        long payment = isRefund ? group : group + slot - slot % 3;
+        String name = name(payment);
+        long amount = amount(payment);
+        String common = text("payment_intent", "pi_" + name) + text("status", slot % 3 == 2 ? "complete" : "succeeded");
+        if (isRefund) {
+            return new StripeObject(
+                    "refund.created",
+                    new Callback.Effect(group + slot, -(amount / 4)),
+                    text("id", "re_" + name)
+                            + text("object", "refund")
+                            + number("amount", amount / 4)
+                            + text("charge", "ch_" + name)
+                            + common);
+        }
+        var paid = new Callback.Effect(payment, amount);
+        return switch (slot % 3) {
+            case 0 -> intent(payment, text("latest_charge", "ch_" + name));
+            case 1 ->
+                new StripeObject(
+                        "charge.succeeded",
+                        paid,
+                        text("id", "ch_" + name) + text("object", "charge") + number("amount", amount)
+                                + number("amount_captured", amount) + "\"captured\":true," + common);
+            default ->
+                new StripeObject(
+                        "checkout.session.completed",
+                        paid,
+                        text("id", "cs_" + name)
+                                + text("object", "checkout.session")
+                                + number("amount_total", amount)
+                                + text("mode", "payment")
+                                + text("payment_status", "paid")
+                                + text("client_reference_id", "o" + name)
+                                + common);
+        };
+    }
+
+    private static long amount(long payment) {
+        return 100 + payment % 900_000;
+    }
+
+    private static String text(String name, String value) {
+        return "\"" + name + "\":\"" + value + "\",";
+    }
+
+    private static String number(String name, long value) {
+        return "\"" + name + "\":" + value + ",";
     }
 
     /** 24 characters that differ for each ordinal of a seed, and for each seed. */
@@ -90,16 +171,12 @@ public final class CallbackSource implements Iterator<Callback> {
         return z ^ (z >>> 31);
     }
 
-    private byte[] body(String name, long ordinal) {
-        long firstNotice = ordinal - ordinal % plan.notices();
-        String payment = name(firstNotice);
-        long amount = 100 + firstNotice % 900_000;
-        String head = "{\"id\":\"evt_" + name + "\",\"object\":\"event\",\"created\":" + created + ",\"livemode\":true,"
-                + "\"pending_webhooks\":1,\"type\":\"payment_intent.succeeded\",\"data\":{\"object\":{\"id\":\"pi_"
-                + payment
-                + "\",\"object\":\"payment_intent\",\"amount\":" + amount + ",\"amount_received\":" + amount
-                + ",\"currency\":\"usd\",\"status\":\"succeeded\",\"metadata\":{\"order_id\":\"o" + payment
-                + "\"},\"description\":\"";
+    private byte[] body(String eventId, StripeObject object) {
+        String head =
+                "{" + text("id", eventId) + text("object", "event") + number("created", created) + "\"livemode\":true,"
+                        + number("pending_webhooks", 1) + text("type", object.eventType()) + "\"data\":{\"object\":{"
+                        + object.fields()
+                        + text("currency", "usd") + "\"description\":\"";
         String tail = "\"}}}";
         int fill = plan.bodyBytes() - head.length() - tail.length();
         return (head + ".".repeat(fill) + tail).getBytes(StandardCharsets.US_ASCII);

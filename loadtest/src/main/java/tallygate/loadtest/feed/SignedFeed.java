@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Complete, pre-signed requests in direct memory, so that sending one costs a single system call. Immutable and
@@ -27,6 +29,8 @@ public final class SignedFeed {
     private final int[] lengthOf;
     private final Callback.Kind[] kindOf;
     private final String[] eventIdOf;
+    private final long[] ordinalOf;
+    private final Callback.Effect[] effectOf;
 
     private SignedFeed(int count) {
         chunkOf = new int[count];
@@ -34,6 +38,8 @@ public final class SignedFeed {
         lengthOf = new int[count];
         kindOf = new Callback.Kind[count];
         eventIdOf = new String[count];
+        ordinalOf = new long[count];
+        effectOf = new Callback.Effect[count];
     }
 
     /** Makes and signs the whole stream. Needs about 1.4 times its bodies' size of direct memory. */
@@ -67,6 +73,26 @@ public final class SignedFeed {
         return eventIdOf[message];
     }
 
+    /** The money that the messages report, with each payment and refund counted once. */
+    public long amountMinor(BitSet messages) {
+        return messages.stream()
+                .mapToObj(message -> effectOf[message])
+                .distinct()
+                .mapToLong(Callback.Effect::deltaMinor)
+                .sum();
+    }
+
+    /** The messages of a Checkout stream that complete the payments which the given ones have begun. */
+    public int[] restOfPayments(BitSet sent) {
+        long lastGroup = sent.stream()
+                .mapToLong(message -> ordinalOf[message] / CallbackSource.GROUP_SIZE)
+                .max()
+                .orElse(-1);
+        return IntStream.range(sent.length(), size())
+                .takeWhile(message -> ordinalOf[message] / CallbackSource.GROUP_SIZE <= lastGroup)
+                .toArray();
+    }
+
     private void add(int message, Callback callback, byte[] head, byte[] body) {
         int length = head.length + body.length;
         if (chunks.isEmpty() || chunks.getLast().remaining() < length) {
@@ -78,6 +104,8 @@ public final class SignedFeed {
         lengthOf[message] = length;
         kindOf[message] = callback.kind();
         eventIdOf[message] = callback.eventId();
+        ordinalOf[message] = callback.ordinal();
+        effectOf[message] = callback.effect();
         chunk.put(head).put(body);
     }
 

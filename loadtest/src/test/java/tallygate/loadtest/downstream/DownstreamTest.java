@@ -28,7 +28,7 @@ class DownstreamTest {
         assertThat(deliver("paid:pi_1", "evt_1").statusCode()).isEqualTo(200);
         assertThat(deliver("paid:pi_2", "evt_2").statusCode()).isEqualTo(200);
         assertThat(deliver("paid:pi_1", "evt_1").statusCode()).isEqualTo(200);
-        assertThat(downstream.book().sums()).isEqualTo(new EffectBook.Sums(3, 2, 1, 0, 0));
+        assertThat(downstream.book().sums()).isEqualTo(new EffectBook.Sums(3, 2, 1, 0, 0, 0));
         assertThat(downstream.book().appliedByEvent()).isEqualTo(Map.of("evt_1", 2, "evt_2", 1));
         assertThat(get("/sums")).contains("\"requests\":3", "\"repeats\":1");
         assertThat(get("/events")).isEqualTo("{\"evt_1\":2,\"evt_2\":1}");
@@ -97,7 +97,7 @@ class DownstreamTest {
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(downstream.book().sums()).isEqualTo(new EffectBook.Sums(1, 1, 0, 0, 0));
+        assertThat(downstream.book().sums()).isEqualTo(new EffectBook.Sums(1, 1, 0, 0, 0, 0));
     }
 
     private HttpResponse<String> deliver(String key, String eventId) throws Exception {

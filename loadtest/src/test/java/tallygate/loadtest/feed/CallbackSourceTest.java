@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,6 +114,32 @@ class CallbackSourceTest {
         }
         assertThat(events).hasSize(30);
         assertThat(payments).hasSize(10);
+    }
+
+    @Test
+    void checkoutGroupsHoldTenPaymentsOfThreeEventsAndOneRefund() throws IOException {
+        List<String> types = new ArrayList<>();
+        var effects = new HashSet<Callback.Effect>();
+        for (Callback callback : all(new CallbackPlan(1, 310, 0, 0, 1024, 1, true))) {
+            JsonNode event = new ObjectMapper().readTree(callback.body());
+            JsonNode object = event.at("/data/object");
+            types.add(event.path("type").asText());
+            effects.add(callback.effect());
+            assertThat(object.path("amount").asLong(object.path("amount_total").asLong()))
+                    .isEqualTo(Math.abs(callback.effect().deltaMinor()));
+        }
+        assertThat(types.stream().collect(Collectors.groupingBy(type -> type, Collectors.counting())))
+                .isEqualTo(Map.of(
+                        "payment_intent.succeeded",
+                        100L,
+                        "charge.succeeded",
+                        100L,
+                        "checkout.session.completed",
+                        100L,
+                        "refund.created",
+                        10L));
+        assertThat(effects).hasSize(110);
+        assertThat(types.subList(0, 31)).isNotEqualTo(types.subList(31, 62));
     }
 
     private static List<Callback> all(CallbackPlan plan) {

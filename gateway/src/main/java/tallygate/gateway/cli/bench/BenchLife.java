@@ -9,17 +9,23 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.Handler;
+import tallygate.gateway.bootstrap.jobs.BookingJobs;
+import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.payment.Booker;
+import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.WorkStore;
+import tallygate.gateway.task.HandOver;
+import tallygate.gateway.task.TaskId;
 import tallygate.gateway.worker.Worker;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** Measures tasks from storage to completion on one node with a no-op handler, both handed over directly and claimed by polling. */
+/** Measures payments from storage through the ledger to completion on one node with a no-op handler, both handed over directly and claimed by polling. */
 final class BenchLife {
     private static final String ROUTE = "bench-life";
     /** All of them find room to be handed over. */
@@ -27,7 +33,8 @@ final class BenchLife {
 
     private static final WorkRoute.Limits LIMITS = new WorkRoute.Limits(64, 960, Duration.ofMinutes(1));
 
-    private final WorkStore store;
+    private final MySqlStores stores;
+    private final Supplier<TaskId> newIds;
     private final long owner;
     private final Function<BenchWriter.After, BenchWriter> writers;
 
@@ -39,8 +46,10 @@ final class BenchLife {
     record Result(BenchRate handedOver, BenchRate claimed, double ratio) {}
 
     /** @param owner the incarnation of the node that works */
-    BenchLife(WorkStore store, long owner, Function<BenchWriter.After, BenchWriter> writers) {
-        this.store = store;
+    BenchLife(
+            MySqlStores stores, Supplier<TaskId> newIds, long owner, Function<BenchWriter.After, BenchWriter> writers) {
+        this.stores = stores;
+        this.newIds = newIds;
         this.owner = owner;
         this.writers = writers;
     }
@@ -57,16 +66,24 @@ final class BenchLife {
         var registry = new SimpleMeterRegistry();
         var runtime = new RuntimeContext(Clock.systemUTC(), System::nanoTime, new Random(), registry);
         var route = new WorkRoute(ROUTE, new Nothing(), RetryPolicy.DEFAULT, LIMITS);
-        Worker worker = Worker.of(store, new WorkConfig(owner, WorkConfig.LEASE_DEFAULT, List.of(route)), runtime);
+        Worker worker =
+                Worker.of(stores.work(), new WorkConfig(owner, WorkConfig.LEASE_DEFAULT, List.of(route)), runtime);
+        HandOver handOver =
+                isHandedOver ? worker.handOver() : BenchWriter.After.backlog().handOver();
+        var booking = new BookingJobs(
+                stores,
+                BookingContext.NONE,
+                newIds,
+                new Booker.Delivery(handOver, owner, WorkConfig.LEASE_DEFAULT),
+                runtime);
         worker.start();
+        booking.start();
         try {
             LongSupplier done = () -> done(registry);
-            var handOver = isHandedOver
-                    ? worker.handOver()
-                    : BenchWriter.After.nothing().handOver();
-            var after = new BenchWriter.After(ROUTE, handOver, Optional.of(done), UNDER_WAY_MAX);
+            var after = new BenchWriter.After(ROUTE, booking, Optional.of(done), UNDER_WAY_MAX, true);
             return writers.apply(after).measure(warmup, window).rate();
         } finally {
+            booking.drain();
             worker.drain(Duration.ofSeconds(10));
         }
     }

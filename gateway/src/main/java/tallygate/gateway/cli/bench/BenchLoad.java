@@ -21,6 +21,7 @@ final class BenchLoad {
     private final BenchDatabase database;
     private final Consumer<String> progress;
     private int seed;
+    private long amountMinor;
 
     /** @param seed of the first run */
     BenchLoad(BenchTools tools, BenchPlan plan, BenchDatabase database, Consumer<String> progress, int seed) {
@@ -44,7 +45,7 @@ final class BenchLoad {
     }
 
     /**
-     * Signed callbacks to a gateway, from as many connections as they are answered over.
+     * Sends Stripe Checkout payments, with refunds and duplicates, as fast as the gateway acknowledges them.
      *
      * @param watched other processes of ours, by name
      */
@@ -53,9 +54,17 @@ final class BenchLoad {
         progress.accept("signed callbacks over " + connections + " connections");
         List<String> arguments = new ArrayList<>(timed(List.of(gateway.url()), connections));
         long seconds = plan.whole().toSeconds();
-        arguments.addAll(List.of("--feed", Long.toString(seconds * FEED_PER_SECOND_MAX)));
+        arguments.addAll(List.of(
+                "--feed", Long.toString(seconds * FEED_PER_SECOND_MAX), "--checkout", "true", "--duplicates", "0.02"));
         watched.forEach((name, pid) -> arguments.addAll(List.of("--watch", name + "=" + pid)));
-        return BenchDrive.of(drive(arguments), "gateway");
+        JsonNode report = drive(arguments);
+        amountMinor += report.path("amountMinor").asLong();
+        return BenchDrive.of(report, "gateway");
+    }
+
+    /** The net amount that all calls of {@link #gateway} have had acknowledged. */
+    long amountMinor() {
+        return amountMinor;
     }
 
     /**

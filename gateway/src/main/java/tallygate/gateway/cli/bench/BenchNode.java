@@ -38,12 +38,16 @@ final class BenchNode implements AutoCloseable {
     }
 
     BenchWriter writer(BenchCpu cpu) {
-        return writer(cpu, BenchWriter.After.nothing());
+        return writer(cpu, BenchWriter.After.unbooked());
+    }
+
+    BenchWriter backlogWriter(BenchCpu cpu) {
+        return writer(cpu, BenchWriter.After.backlog());
     }
 
     private BenchWriter writer(BenchCpu cpu, BenchWriter.After after) {
         return new BenchWriter(
-                () -> stores.intake("bench", ids::next),
+                () -> stores.webhookIntake("bench", ids::next),
                 stores.rejected(),
                 new NodeIdentity(ids, lease.incarnation()),
                 cpu,
@@ -51,7 +55,7 @@ final class BenchNode implements AutoCloseable {
     }
 
     BenchLife life(BenchCpu cpu) {
-        return new BenchLife(stores.work(), lease.incarnation(), after -> writer(cpu, after));
+        return new BenchLife(stores, ids::next, lease.incarnation(), after -> writer(cpu, after));
     }
 
     BenchWork work(BenchCpu cpu) {

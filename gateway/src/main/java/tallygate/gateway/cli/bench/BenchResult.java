@@ -74,7 +74,9 @@ record BenchResult(
     /**
      * Callbacks in, deliveries out, at the same time; costs are for each acknowledged callback and hold both.
      *
-     * @param donePerSecond tasks whose success was committed
+     * @param donePerSecond events that were booked and, unless another event carries their effect, delivered and marked done
+     * @param sentMinor the net amount acknowledged since the start
+     * @param receivedMinor the receiver's sum; the run fails unless it reaches that amount
      */
     record Through(
             long perSecond,
@@ -82,7 +84,9 @@ record BenchResult(
             double gatewayMicros,
             double databaseMicros,
             int connections,
-            double othersCores) {}
+            double othersCores,
+            long sentMinor,
+            long receivedMinor) {}
 
     /**
      * One callback at a time against one plain durable insert at a time; medians, in microseconds of time.

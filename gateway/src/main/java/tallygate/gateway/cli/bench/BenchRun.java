@@ -2,10 +2,6 @@ package tallygate.gateway.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,6 +61,8 @@ final class BenchRun {
             place.database().empty(tools);
             BenchWriter.Result writer = node.writer(cpu).measure(plan.warmup(), plan.window());
             BenchResult.Raw raw = load.raw(writer.connections(), BATCH);
+            place.database().empty(tools);
+            node.backlogWriter(cpu).measure(plan.warmup(), plan.window());
             BenchRate work = node.work(cpu).measure(plan.warmup(), plan.window());
             BenchLife.Result life = node.life(cpu).measure(plan.warmup(), plan.window());
             var pickup = new ArrayList<BenchPickup.Result>();
@@ -170,6 +168,7 @@ final class BenchRun {
 
     private Served served() throws InterruptedException {
         try (BenchTools.Server downstream = tools.server(List.of("downstream", "--answer", "ok"));
+                var receiver = new BenchReceiver(downstream.port());
                 BenchGateway first = start("node1", downstream)) {
             SequencedMap<String, Long> watched = new LinkedHashMap<>();
             watched.put("gateway", first.pid());
@@ -179,9 +178,9 @@ final class BenchRun {
             for (int round = 0; round < WARMUP_ROUNDS; round++) {
                 load.gateway(first, plan.connections(), watched);
             }
-            BenchResult.Through through = through(first, watched);
+            BenchResult.Through through = through(first, receiver, watched);
             // From here on the receiver hangs, so that only intake is measured. One more round warms that path up.
-            behave(downstream, "hang");
+            receiver.hang();
             load.gateway(first, plan.connections(), watched);
             place.database().empty(tools);
             double commits = commits(first);
@@ -202,28 +201,40 @@ final class BenchRun {
         }
     }
 
-    private BenchResult.Through through(BenchGateway gateway, SequencedMap<String, Long> watched)
+    private BenchResult.Through through(
+            BenchGateway gateway, BenchReceiver receiver, SequencedMap<String, Long> watched)
             throws InterruptedException {
-        awaitEmptyBacklog(gateway);
-        double doneBefore = done(gateway);
+        awaitDelivered(gateway, receiver);
+        double storedBefore = stored(gateway);
         BenchDrive drive = load.gateway(gateway, plan.connections(), watched);
-        Duration elapsed = plan.whole().plus(awaitEmptyBacklog(gateway));
+        Duration elapsed = plan.whole().plus(awaitDelivered(gateway, receiver));
         validate("whole job", drive);
         return new BenchResult.Through(
                 drive.perSecond(),
-                tenth((done(gateway) - doneBefore) * 1000 / elapsed.toMillis()),
+                tenth((stored(gateway) - storedBefore) * 1000 / elapsed.toMillis()),
                 drive.micros(),
                 drive.databaseMicros(),
                 drive.connections(),
-                drive.othersCores());
+                drive.othersCores(),
+                load.amountMinor(),
+                receiver.sums().amountMinor());
     }
 
-    /** Returns how long it took until every stored task was done. */
-    private static Duration awaitEmptyBacklog(BenchGateway gateway) throws InterruptedException {
+    /** Returns how long it took until the receiver had the amount sent and every delivery was marked done. */
+    private Duration awaitDelivered(BenchGateway gateway, BenchReceiver receiver) throws InterruptedException {
         long start = System.nanoTime();
-        while (done(gateway) < stored(gateway)) {
+        for (BenchReceiver.Sums sums = receiver.sums();
+                sums.amountMinor() != load.amountMinor() || done(gateway) < sums.requests();
+                sums = receiver.sums()) {
             if (System.nanoTime() - start > DRAIN_TIMEOUT.toNanos()) {
-                throw new BenchException("tasks were still unfinished after " + DRAIN_TIMEOUT.toMinutes() + " minutes");
+                throw new BenchException(
+                        "after %d minutes the receiver has %d of the %d minor units sent, and %.0f of %d deliveries are done"
+                                .formatted(
+                                        DRAIN_TIMEOUT.toMinutes(),
+                                        sums.amountMinor(),
+                                        load.amountMinor(),
+                                        done(gateway),
+                                        sums.requests()));
             }
             Thread.sleep(50);
         }
@@ -248,18 +259,6 @@ final class BenchRun {
 
     private BenchGateway start(String name, BenchTools.Server downstream) throws InterruptedException {
         return BenchGateway.start(place.home(), place.directory().resolve(name), place.database(), downstream.port());
-    }
-
-    private static void behave(BenchTools.Server downstream, String answer) throws InterruptedException {
-        URI uri = URI.create("http://127.0.0.1:" + downstream.port() + "/behaviour?answer=" + answer);
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(uri)
-                    .PUT(HttpRequest.BodyPublishers.noBody())
-                    .build();
-            client.send(request, HttpResponse.BodyHandlers.discarding());
-        } catch (IOException e) {
-            throw new BenchException("the downstream could not be switched: " + e, e);
-        }
     }
 
     private long tableRows() throws InterruptedException {

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import tallygate.callback.Answer;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
@@ -68,17 +69,22 @@ final class BenchWriter {
      * @param done how many have come to their end, empty when they stay: then what is stored is counted
      * @param underWayMax callbacks that were taken in and are not done
      */
-    record After(String route, HandOver handOver, Optional<LongSupplier> done, int underWayMax) {
-        /** They stay as they were stored, a backlog for the part that measures work. */
-        static After nothing() {
-            return new After("bench", new NoHandOver(), Optional.empty(), Integer.MAX_VALUE);
+    record After(String route, HandOver handOver, Optional<LongSupplier> done, int underWayMax, boolean arePayments) {
+        /** Payments that wait to be booked, as they are when they are acknowledged. */
+        static After unbooked() {
+            return new After("bench", new NoHandOver(), Optional.empty(), Integer.MAX_VALUE, true);
+        }
+
+        /** Tasks that need no booking, as a backlog for workers. */
+        static After backlog() {
+            return new After("bench", new NoHandOver(), Optional.empty(), Integer.MAX_VALUE, false);
         }
     }
 
     Result measure(Duration warmup, Duration window) throws InterruptedException {
         var registry = new SimpleMeterRegistry();
 
-        var provider = new Prejudged(Instant.now());
+        var provider = new Prejudged(Instant.now(), after.arePayments());
         var intake = new CallbackIntake(
                 stores,
                 rejected,
@@ -186,9 +192,11 @@ final class BenchWriter {
         private final PaymentEvent model;
         private final String idPrefix;
         private final Answer success;
+        private final boolean isPayment;
         private long made;
 
-        Prejudged(Instant now) {
+        Prejudged(Instant now, boolean isPayment) {
+            this.isPayment = isPayment;
             request = new BenchFeed("writer", now.getEpochSecond()).request(0);
             if (!(BenchVerify.provider().judge(request, Optional.of(now)) instanceof Judgement.Genuine genuine)) {
                 throw new IllegalStateException("a callback that was signed right was refused");
@@ -213,8 +221,9 @@ final class BenchWriter {
                     model.currency(),
                     model.status(),
                     model.occurredAt(),
-                    // Without an effect the ledger takes no part, so this measures the writer alone.
-                    Optional.empty(),
+                    isPayment
+                            ? Optional.of(new PaymentEvent.Effect(EffectKind.PAID.code(), "pi_" + name))
+                            : Optional.empty(),
                     model.digest(),
                     model.content());
             return new Judgement.Genuine(List.of(event), "", "bench", success);

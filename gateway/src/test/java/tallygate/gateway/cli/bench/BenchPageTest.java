@@ -29,7 +29,7 @@ class BenchPageTest {
                 new BenchVerify.Result(15),
                 intake,
                 wide,
-                new BenchResult.Through(3_000, 2_900, 150, 80, 64, 0),
+                new BenchResult.Through(3_000, 2_900, 150, 80, 64, 0, 4_200, 4_200),
                 new BenchRate(100, 9_000, 20, 70, 1, 0),
                 new BenchLife.Result(
                         new BenchRate(100, 9_100, 20, 66, 1, 0), new BenchRate(100, 4_500, 20, 112, 1, 0), 2.02),

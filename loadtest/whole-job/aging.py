@@ -1,0 +1,38 @@
+"""Fills a gateway's tables with a year of finished payments, by copying one that it has really processed."""
+from pymysql.cursors import Cursor
+
+PAYMENTS_PER_STATEMENT = 50_000
+YEAR_SECONDS = 365 * 86400
+TEXT_TYPES = ('varchar', 'varbinary', 'blob', 'mediumblob')
+EXPIRED = ('payload', 'content', 'request_headers')
+
+
+def age(sql: Cursor, schema: str, payment_id: str, tasks: int) -> None:
+    """The schema must hold that payment only. The copies have random ids, and their payloads have expired."""
+    sql.execute(f'USE {schema}')
+    sql.execute('SELECT id FROM async_task')
+    ids = ', '.join(str(row[0]) for row in sql.fetchall())
+    per_payment = ids.count(',') + 1
+    payments = tasks // per_payment
+
+    def copied(column: str, kind: str) -> str:
+        if column in ('id', 'effect_of', 'task_id'):
+            return f'IF({column} IS NULL, NULL, seq * {per_payment} + FIELD({column}, {ids}))'
+        if column == 'event_id':
+            return "CONCAT('evt_', LEFT(MD5(CONCAT(seq, event_id)), 24))"
+        if column in EXPIRED:
+            return 'NULL'
+        if kind == 'datetime':
+            return f'{column} - INTERVAL 3600 + ({payments} - CAST(seq AS SIGNED)) * {YEAR_SECONDS} DIV {payments} SECOND'
+        return f"REPLACE({column}, '{payment_id}', LEFT(MD5(seq), 24))" if kind in TEXT_TYPES else column
+
+    for table in ('async_task', 'payment', 'ledger_entry'):
+        sql.execute("SELECT column_name, data_type FROM information_schema.columns WHERE table_schema = %s AND table_name = %s"
+                    " AND is_generated = 'NEVER'", (schema, table))
+        columns = dict(sql.fetchall())
+        names, values = ', '.join(columns), ', '.join(copied(*column) for column in columns.items())
+        sql.execute(f'CREATE OR REPLACE TEMPORARY TABLE model SELECT {names} FROM {table}')
+        for first in range(1, payments + 1, PAYMENTS_PER_STATEMENT):
+            last = min(payments, first + PAYMENTS_PER_STATEMENT - 1)
+            sql.execute(f'INSERT INTO {table} ({names}) SELECT {values} FROM seq_{first}_to_{last} STRAIGHT_JOIN model')
+        sql.execute(f'ANALYZE TABLE {table}')
