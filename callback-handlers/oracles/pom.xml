@@ -36,7 +36,10 @@
     <dependency><groupId>com.adyen</groupId><artifactId>adyen-java-api-library</artifactId><version>${adyen.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.razorpay</groupId><artifactId>razorpay-java</artifactId><version>${razorpay.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.github.wechatpay-apiv3</groupId><artifactId>wechatpay-java</artifactId><version>${wechatpay.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.alipay.sdk</groupId><artifactId>alipay-sdk-java</artifactId><version>${alipay.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.alipay.sdk</groupId><artifactId>alipay-sdk-java</artifactId><version>${alipay.version}</version><scope>test</scope>
+      <!-- Its old Bouncy Castle would shadow classes of the current one. -->
+      <exclusions><exclusion><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk15on</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.braintreepayments.gateway</groupId><artifactId>braintree-java</artifactId><version>${braintree.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.paypal.sdk</groupId><artifactId>rest-api-sdk</artifactId><version>${paypal.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
