@@ -1,5 +1,6 @@
 package tallygate.gateway.payment;
 
+import tallygate.gateway.ledger.OrderReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -243,8 +244,10 @@ final class RoutePlanner {
 
     private void finish(TaskDraft draft) {
         boolean isSibling = !draft.isCarrier() && draft.isUndecided && link(draft);
-        // An event that delivers no entry keeps the reference that it names.
-        if (draft.isCarrier() ? !draft.has(Flag.BOOKED) : draft.order.isEmpty()) {
+        // An event that delivers no entry keeps the reference that it names, unless that is a refund's or dispute's own.
+        boolean isNotice =
+                draft.fact.report().isEmpty() && draft.fact.reference().tier() == OrderReference.Tier.MODIFICATION;
+        if (draft.isCarrier() ? !draft.has(Flag.BOOKED) : draft.order.isEmpty() || isNotice) {
             setOrder(draft, payment.balance().orders().getOrDefault(draft.fact.eventId(), ""));
         }
         boolean isSuppressed = isSibling && !draft.isDeliveredSibling() && !draft.mayBeApplied();

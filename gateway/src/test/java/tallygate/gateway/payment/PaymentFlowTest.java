@@ -566,4 +566,20 @@ class PaymentFlowTest {
         check.resolveLateArrivals();
         assertThat(open.get()).as("dp_2 is still unbooked").containsExactly("once " + dispute);
     }
+
+    @Test
+    void refundNoticeWithItsOwnReferenceGetsThePaymentsOrder() {
+        sendStripe("once", "notice", "payment_intent.succeeded", "'id':'pi_1','metadata':{'order_id':'N-1'}");
+        cluster.awaitDelivered("notice");
+        sendStripe(
+                "once",
+                "notice",
+                "refund.created",
+                "'id':'re_1','status':'pending','payment_intent':'pi_1','metadata':{'order_id':'OWN'}");
+        cluster.awaitDelivered("notice");
+
+        assertThat(cluster.received("once", "notice"))
+                .extracting(call -> call.body().path("bizId").asText())
+                .containsExactly("N-1", "N-1");
+    }
 }
