@@ -3,7 +3,7 @@ package tallygate.callback;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The exact HTTP response that a provider expects.
+ * An HTTP response to a provider's callback, in the exact form that the provider expects.
  *
  * @param contentType empty for none
  * @param body must not be modified

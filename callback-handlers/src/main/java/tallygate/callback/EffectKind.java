@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** How an event changes what the merchant has collected. The codes are part of effect keys and never change. */
+/** The kind of a movement of money, which determines its sign. The codes are part of effect keys and never change. */
 public enum EffectKind {
     AUTHORISED("authorised", 0),
     PAID("paid", 1),

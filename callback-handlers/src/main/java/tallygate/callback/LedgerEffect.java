@@ -1,7 +1,7 @@
 package tallygate.callback;
 
 /**
- * What a receiver books for one delivery.
+ * The ledger entry that a receiver books for one delivery.
  *
  * @param deltaMinor the signed change of what the merchant has collected for the order, in ISO 4217 minor units
  * @param paymentId the provider's id of the payment; empty if the event names none

@@ -7,22 +7,22 @@ import java.util.OptionalLong;
 /**
  * A normalised event, read only from a callback's signed data.
  *
- * @param eventId the provider's name for the event, or the composite that replaces it; never empty
- * @param bizType our name for what the event is about, for example {@code payment} or {@code refund}; at most 32
+ * @param eventId the provider's event id, or one derived from other fields; never empty
+ * @param bizType the event's category, for example {@code payment} or {@code refund}; at most 32
  *     characters
  * @param bizId the merchant's order id, empty when the event names none
  * @param providerTxnId the provider's transaction id, empty when the event names none
  * @param amount the amount as text on the wire, empty when the event names none
  * @param amountMinor the amount in ISO 4217 minor units
  * @param currency ISO 4217 code in upper case, empty when unknown
- * @param status the provider's own word for the state, empty when it has none
- * @param effect the effect that must happen once, when the definition is sure of it. It cannot be booked while {@code
+ * @param status the provider's status value, empty when it has none
+ * @param effect the movement of money, if the signed data establishes one. It cannot be booked while {@code
  *     amountMinor} is empty; the amount of an event with an effect is never negative
  * @param digest SHA-256 over the business fields: equal for two deliveries of one event
  * @param content the readable content (decrypted where needed), as UTF-8 text; equal to the body when nothing was
  *     encrypted
- * @param hold why the event is stored but must not be run by itself: {@code test} for a test event on a live endpoint,
- *     {@code unreadable} for signed content in a form that the definition does not read; empty: run it
+ * @param hold why the event is stored but not delivered automatically: {@code test} for a test event on a live endpoint,
+ *     {@code unreadable} for signed content that the definition cannot parse; empty to deliver it
  * @param facts how the event relates to its payment and how its amount is counted
  */
 public record PaymentEvent(
@@ -42,7 +42,7 @@ public record PaymentEvent(
         String hold,
         PaymentFacts facts) {
 
-    /** A money effect in the provider's account: at most one task may carry it out. */
+    /** Identifies one movement of money in the provider's account. It is booked once, however many events report it. */
     public record Effect(String kind, String reference) {
         /** The key without the account: {@code paid:pi_123}. */
         public String key() {

@@ -3,7 +3,7 @@ package tallygate.callback;
 import java.util.List;
 
 /**
- * What a provider definition declares about an event so that the gateway can book it. Absent texts are empty.
+ * The booking metadata of an event: which payment it belongs to and how its amount counts. Absent strings are empty.
  *
  * @param paymentId the provider's id of the payment; for a refund or dispute, of the payment it belongs to
  * @param references other ids of the same payment (charge, invoice, authorisation). Events that share an id, directly or

@@ -60,10 +60,10 @@ final class AmqpLink implements AutoCloseable {
         channel.addShutdownListener(this::failPending);
     }
 
-    private void onConfirm(long tag, boolean isMultiple, boolean isTaken) {
-        NavigableMap<Long, Outstanding> them =
+    private void onConfirm(long tag, boolean isMultiple, boolean isAcked) {
+        NavigableMap<Long, Outstanding> confirmed =
                 isMultiple ? outstanding.headMap(tag, true) : outstanding.subMap(tag, true, tag, true);
-        them.forEach((each, message) -> {
+        confirmed.forEach((each, message) -> {
             if (outstanding.remove(each, message)) {
                 // The broker sends a return before the confirmation of the same message.
                 String why = returned.remove(message.publication());
@@ -71,7 +71,7 @@ final class AmqpLink implements AutoCloseable {
                         .complete(
                                 why != null
                                         ? new Published.Returned(why)
-                                        : isTaken ? new Published.Confirmed() : new Published.Refused());
+                                        : isAcked ? new Published.Confirmed() : new Published.Refused());
             }
         });
     }

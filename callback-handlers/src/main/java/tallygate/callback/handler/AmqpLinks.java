@@ -29,7 +29,7 @@ import tallygate.callback.outbound.ServerAddress;
 final class AmqpLinks implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AmqpLinks.class);
     private static final int CONNECT_MILLIS_MAX = (int) AmqpConfig.CONNECT_MAX.toMillis();
-    private static final int RESULTS_AT_ONCE = 64;
+    private static final int RESULT_BATCH_SIZE = 64;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final AmqpConfig config;
@@ -37,7 +37,7 @@ final class AmqpLinks implements AutoCloseable {
     private final LongSupplier nanos;
     private final ConnectionFactory factory;
     private final ReentrantLock opening = new ReentrantLock();
-    private final Thread keeper;
+    private final Thread reconnectThread;
     private volatile @Nullable AmqpLink link;
     private volatile boolean isClosed;
     private long failedNanos;
@@ -61,9 +61,9 @@ final class AmqpLinks implements AutoCloseable {
         this.nanos = nanos;
         this.factory = factory(config);
         this.failedNanos = nanos.getAsLong() - PAUSE.toNanos();
-        this.keeper = Thread.ofVirtual().name("amqp-keeper").unstarted(this::keepConnected);
+        this.reconnectThread = Thread.ofVirtual().name("amqp-keeper").unstarted(this::keepConnected);
         if (needsResults()) {
-            keeper.start();
+            reconnectThread.start();
         }
     }
 
@@ -195,7 +195,7 @@ final class AmqpLinks implements AutoCloseable {
     private void consumeResults(AmqpLink owner) throws IOException {
         if (needsResults()) {
             Channel channel = AmqpTopology.channel(owner.connection());
-            channel.basicQos(RESULTS_AT_ONCE);
+            channel.basicQos(RESULT_BATCH_SIZE);
             channel.basicConsume(config.queues().resultQueue(), false, new ResultConsumer(channel, owner));
         }
     }
@@ -256,10 +256,10 @@ final class AmqpLinks implements AutoCloseable {
 
     private static void depth(AmqpLink link, String queue, String ready, String consumers, Map<String, Double> into) {
         try (Channel channel = AmqpTopology.channel(link.connection())) {
-            AMQP.Queue.DeclareOk said = channel.queueDeclarePassive(queue);
-            into.put(ready, (double) said.getMessageCount());
+            AMQP.Queue.DeclareOk result = channel.queueDeclarePassive(queue);
+            into.put(ready, (double) result.getMessageCount());
             if (!consumers.isEmpty()) {
-                into.put(consumers, (double) said.getConsumerCount());
+                into.put(consumers, (double) result.getConsumerCount());
             }
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             log.debug("queue={} could not read the queue depth: {}", queue, AmqpTopology.reason(e));
@@ -269,7 +269,7 @@ final class AmqpLinks implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        keeper.interrupt();
+        reconnectThread.interrupt();
         AmqpLink now = link;
         if (now != null) {
             now.close();

@@ -24,14 +24,14 @@ final class AwaitedResults {
     private final LateResults late;
     private final ResultTokens tokens;
     private final LongSupplier nanos;
-    private final AtomicLong heardNanos;
+    private final AtomicLong lastMessageNanos;
     private final AtomicLong unreadable = new AtomicLong();
 
     AwaitedResults(HandlerTools tools) {
         this.late = tools.lateResults();
         this.tokens = tools.tokens();
         this.nanos = tools.nanos();
-        this.heardNanos = new AtomicLong(nanos.getAsLong());
+        this.lastMessageNanos = new AtomicLong(nanos.getAsLong());
     }
 
     /** An attempt that is waiting for its result. Close it when the attempt ends. */
@@ -79,7 +79,7 @@ final class AwaitedResults {
 
     /** @return false when the message must be delivered again later */
     boolean accept(byte[] message) {
-        heardNanos.set(nanos.getAsLong());
+        lastMessageNanos.set(nanos.getAsLong());
         return switch (ConsumerResult.of(message)) {
             case ConsumerResult.Heartbeat _ -> true;
             case ConsumerResult.Unreadable(String why) -> {
@@ -144,7 +144,7 @@ final class AwaitedResults {
                 "awaiting.result",
                 (double) waiting.size(),
                 "consumer.silence.seconds",
-                (nanos.getAsLong() - heardNanos.get()) / 1e9,
+                (nanos.getAsLong() - lastMessageNanos.get()) / 1e9,
                 "unreadable.results",
                 (double) unreadable.get());
     }

@@ -8,7 +8,7 @@ import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpTarget;
 import tallygate.signature.Header;
 
-/** What a delivery sends, without signatures and credentials, for display. */
+/** Renders a delivery's request for display, without signatures and credentials. */
 public final class DeliveryPreview {
     private DeliveryPreview() {}
 

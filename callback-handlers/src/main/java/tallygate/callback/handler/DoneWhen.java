@@ -2,7 +2,7 @@ package tallygate.callback.handler;
 
 import java.time.Duration;
 
-/** When a task published to a broker counts as successful. */
+/** The completion policy of a task that is published to a broker. */
 public sealed interface DoneWhen {
     /**
      * When its consumer reports a result. A broker confirm does not mean that the effect is applied.

@@ -4,7 +4,7 @@ package tallygate.callback.handler;
 public final class Handlers {
     private Handlers() {}
 
-    /** Built once for each route and closed when the route goes away. */
+    /** Creates a route's handler. The caller closes it when the route is removed. */
     public static Handler of(HandlerConfig config, HandlerTools tools) {
         return switch (config) {
             case AmqpConfig amqp -> new AmqpHandler(amqp, tools);

@@ -11,7 +11,7 @@ import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.HttpTarget;
 
 /**
- * Kind {@code http}: posts to a business service.
+ * Settings of handler kind {@code http}, which posts tasks to a receiver.
  *
  * @param url absolute http or https URL; never followed elsewhere
  * @param format what is sent, and how the response is read
@@ -70,6 +70,8 @@ public record HttpConfig(
     }
 
     /**
+     * The response that counts as success.
+     *
      * @param statuses any of these statuses
      * @param body the expected body, ignoring surrounding whitespace and a byte order mark; empty matches any
      */
@@ -83,12 +85,14 @@ public record HttpConfig(
     }
 
     /**
+     * The time limits of a delivery.
+     *
      * @param total from connecting to the last response byte
      * @param connect for the connection, and again for the TLS handshake
      * @param silence the read timeout
      */
     public record Timeouts(Duration total, Duration connect, Duration silence) {
-        private static final Duration BOUND = Duration.ofMinutes(10);
+        private static final Duration TIMEOUT_MAX = Duration.ofMinutes(10);
         private static final Duration CONNECT_DEFAULT = Duration.ofSeconds(2);
 
         public Timeouts {
@@ -103,8 +107,8 @@ public record HttpConfig(
         }
 
         private static void requireInBounds(String name, Duration timeout) {
-            if (timeout.toMillis() < 1 || timeout.compareTo(BOUND) > 0) {
-                throw new IllegalArgumentException(name + " must be 1 ms to " + BOUND + ", was " + timeout);
+            if (timeout.toMillis() < 1 || timeout.compareTo(TIMEOUT_MAX) > 0) {
+                throw new IllegalArgumentException(name + " must be 1 ms to " + TIMEOUT_MAX + ", was " + timeout);
             }
         }
     }

@@ -33,7 +33,7 @@ final class HttpHandler implements NonBlockingHandler {
     private final HttpTarget target;
     private final HandlerTools tools;
     private final WebhookSigner signer;
-    private final ResponseClassifier table;
+    private final ResponseClassifier classifier;
     private final StatusUrls accepted;
     private final HttpCalls calls;
 
@@ -42,7 +42,7 @@ final class HttpHandler implements NonBlockingHandler {
         this.target = HttpTarget.of(config.url());
         this.tools = tools;
         this.signer = new WebhookSigner(config.secrets());
-        this.table = new ResponseClassifier(config.answers(), tools.clock());
+        this.classifier = new ResponseClassifier(config.answers(), tools.clock());
         this.accepted = new StatusUrls(config.url());
         HttpConfig.Timeouts timeouts = config.timeouts();
         this.calls = new HttpCalls(
@@ -92,7 +92,7 @@ final class HttpHandler implements NonBlockingHandler {
         } catch (IllegalArgumentException e) {
             return new Outcome.Permanent("the callback cannot be forwarded: " + e.getMessage());
         }
-        return send(call, answer -> table.ofOriginal(answer, success));
+        return send(call, answer -> classifier.ofOriginal(answer, success));
     }
 
     private Outcome envelope(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
@@ -149,7 +149,7 @@ final class HttpHandler implements NonBlockingHandler {
                 .filter(Matcher::find)
                 .map(match -> Charset.forName(match.group(1), StandardCharsets.UTF_8))
                 .orElse(StandardCharsets.UTF_8);
-        // Before the cut, which could leave the start of a credential.
+        // Redact before truncating, which could otherwise leave the start of a credential.
         byte[] body = EchoedCredentials.remove(new String(response.body(), charset), config, sent)
                 .getBytes(StandardCharsets.UTF_8);
         int length = Math.min(body.length, FailedCall.BODY_BYTES_MAX);
@@ -161,28 +161,29 @@ final class HttpHandler implements NonBlockingHandler {
                 length < body.length);
     }
 
-    private Outcome read(Delivery delivery, Called.Answered answer, boolean wasAsked, HttpConfig.SuccessWhen success) {
+    private Outcome read(
+            Delivery delivery, Called.Answered answer, boolean isStatusPoll, HttpConfig.SuccessWhen success) {
         if (answer.status() == 202) {
             Optional<String> location = answer.header("Location");
-            if (location.isPresent() || wasAsked) {
+            if (location.isPresent() || isStatusPoll) {
                 return later(delivery, answer, location);
             }
         }
-        if (wasAsked && (answer.status() == 404 || answer.status() == 410)) {
+        if (isStatusPoll && (answer.status() == 404 || answer.status() == 410)) {
             return new Outcome.Unknown("the receiver no longer knows the accepted task (HTTP " + answer.status()
                     + " at its status URL), so it is posted again");
         }
-        return table.ofEnvelope(answer, success);
+        return classifier.ofEnvelope(answer, success);
     }
 
     private Outcome later(Delivery delivery, Called.Answered answer, Optional<String> location) {
-        Duration wish = table.retryAfter(answer).orElse(Duration.ZERO);
+        Duration requestedDelay = classifier.retryAfter(answer).orElse(Duration.ZERO);
         String url = location.map(accepted::toStored).orElse(delivery.statusUrl());
         if (url.isEmpty()) {
             return new Outcome.Park(
-                    "accepted, but its status URL leads to another server, so it is posted again", wish);
+                    "accepted, but its status URL leads to another server, so it is posted again", requestedDelay);
         }
-        return new Outcome.Park("accepted; polling for the result", wish, url);
+        return new Outcome.Park("accepted; polling for the result", requestedDelay, url);
     }
 
     private static Outcome refused(Called.NotSent notSent) {
@@ -201,10 +202,10 @@ final class HttpHandler implements NonBlockingHandler {
     }
 
     private HttpCall pollStatus(Delivery delivery, HttpTarget status) {
-        byte[] nothing = new byte[0];
-        var headers = new ArrayList<>(signature(delivery, nothing));
+        byte[] emptyBody = new byte[0];
+        var headers = new ArrayList<>(signature(delivery, emptyBody));
         headers.addAll(common(delivery));
-        return new HttpCall("GET", status, headers, nothing);
+        return new HttpCall("GET", status, headers, emptyBody);
     }
 
     private List<Header> signature(Delivery delivery, byte[] body) {

@@ -25,7 +25,7 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Header;
 
 /**
- * Asks in batches over HTTP: {@code POST {"questions":[{"taskId","idempotencyKey","bizType","bizId","eventId"}]}}, answered by
+ * An {@link OutcomeProbe} that sends batches over HTTP: {@code POST {"questions":[{"taskId","idempotencyKey","bizType","bizId","eventId"}]}}, answered by
  * {@code {"answers":[{"taskId","applied":true|false|null}]}}. Signed as deliveries are.
  */
 public final class HttpProbe implements OutcomeProbe {
@@ -40,6 +40,8 @@ public final class HttpProbe implements OutcomeProbe {
     private final HttpCalls calls;
 
     /**
+     * The probe's address, timeout and signing secrets.
+     *
      * @param url absolute http or https URL
      * @param timeout for the whole call
      * @param secrets sign the questions; empty: unsigned
@@ -79,13 +81,13 @@ public final class HttpProbe implements OutcomeProbe {
         headers.add(new Header("User-Agent", "Tallygate"));
         return switch (calls.call(new HttpCall("POST", target, headers, body))) {
             case Called.Answered answer when answer.status() == OK && !answer.isCut() -> read(answer.body());
-            case Called.Answered answer -> unanswered("HTTP " + answer.status());
-            case Called.NotSent notSent -> unanswered(notSent.why());
-            case Called.NoAnswer(String why) -> unanswered(why);
+            case Called.Answered answer -> noResults("HTTP " + answer.status());
+            case Called.NotSent notSent -> noResults(notSent.why());
+            case Called.NoAnswer(String why) -> noResults(why);
         };
     }
 
-    private Map<Long, Answer> unanswered(String why) {
+    private Map<Long, Answer> noResults(String why) {
         log.warn("probe={} failed: {}; will retry", target.shown(), why);
         return Map.of();
     }
@@ -122,9 +124,9 @@ public final class HttpProbe implements OutcomeProbe {
                 }
                 return answers;
             }
-            return unanswered("the response has no 'answers' array");
+            return noResults("the response has no 'answers' array");
         } catch (UnreadableException e) {
-            return unanswered("the response is not JSON");
+            return noResults("the response is not JSON");
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
  * Kind {@code kafka}: appends tasks to a topic, keyed by business id, so that one order's events keep their order.
  *
  * @param servers {@code host:port,host:port}
- * @param topic that consumers read; {@code TOPIC.results} holds what they say of their tasks. Neither is created by us
+ * @param topic that consumers read; {@code TOPIC.results} holds their results. The gateway creates neither
  * @param client further settings of the Kafka client, for TLS and passwords
  * @param doneWhen what ends a task
  * @param timeout for the brokers to take a message

@@ -21,7 +21,7 @@ final class KafkaResults implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(KafkaResults.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(5);
-    private static final int RESULTS_AT_ONCE = 64;
+    private static final int RESULT_BATCH_SIZE = 64;
 
     private final KafkaConfig config;
     private final Predicate<byte[]> results;
@@ -46,7 +46,7 @@ final class KafkaResults implements AutoCloseable {
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, "tallygate." + config.topic());
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, RESULTS_AT_ONCE);
+        settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, RESULT_BATCH_SIZE);
         settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
         return settings;
     }

@@ -137,7 +137,7 @@ public final class KafkaTopic implements AutoCloseable {
             case AuthorizationException _ -> new Outcome.Misconfigured("not authorised to write to the topic");
             case UnknownTopicOrPartitionException _ -> new Outcome.Misconfigured(noTopic());
             case InvalidTopicException _ -> new Outcome.Misconfigured(noTopic());
-            // The client says the same whether the topic is missing or the brokers are away; nothing was sent.
+            // The client reports a missing topic and unreachable brokers alike. In both cases nothing was sent.
             case org.apache.kafka.common.errors.TimeoutException late
             when isAboutMetadata(late) ->
                 new Outcome.Retry(

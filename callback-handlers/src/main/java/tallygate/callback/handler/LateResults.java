@@ -6,6 +6,7 @@ import tallygate.callback.Outcome;
 /** Accepts a consumer's result that arrives after the attempt ended, or at a different node. */
 @FunctionalInterface
 public interface LateResults {
+    /** The outcome of storing a late result. */
     enum Taken {
         /** The task's state was updated. */
         APPLIED,

@@ -1,4 +1,4 @@
 package tallygate.callback.handler;
 
-/** Kind {@code log}: writes a line and is done. For trying out, and for events that only need to be kept. */
+/** Settings of handler kind {@code log}, which only logs each task. For trials, and for events that only need storing. */
 public record LogConfig() implements HandlerConfig {}

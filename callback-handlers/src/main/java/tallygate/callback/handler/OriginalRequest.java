@@ -17,7 +17,7 @@ import tallygate.signature.RawRequest;
  * Hop-by-hop headers are dropped (RFC 9110, 7.6.1) and Host is replaced.
  */
 final class OriginalRequest {
-    private static final Set<String> OF_ONE_CONNECTION = Set.of(
+    private static final Set<String> HOP_BY_HOP_HEADERS = Set.of(
             "host",
             "content-length",
             "connection",
@@ -35,8 +35,8 @@ final class OriginalRequest {
 
     private OriginalRequest() {}
 
-    /** @param ours added where the callback has no header of that name */
-    static HttpCall of(Delivery delivery, HttpTarget target, List<Header> ours) {
+    /** @param extraHeaders added where the callback has no header of that name */
+    static HttpCall of(Delivery delivery, HttpTarget target, List<Header> extraHeaders) {
         RawRequest request = delivery.request();
         if (request.method().isEmpty()) {
             throw new IllegalArgumentException(
@@ -49,11 +49,11 @@ final class OriginalRequest {
         var headers = new ArrayList<Header>();
         for (Header header : request.headers()) {
             String name = header.name().toLowerCase(Locale.ROOT);
-            if (!OF_ONE_CONNECTION.contains(name) && !named.contains(name)) {
+            if (!HOP_BY_HOP_HEADERS.contains(name) && !named.contains(name)) {
                 headers.add(name.equals("accept-encoding") ? decodable(header) : header);
             }
         }
-        for (Header header : ours) {
+        for (Header header : extraHeaders) {
             if (request.headerValues(header.name()).isEmpty()) {
                 headers.add(header);
             }

@@ -8,7 +8,7 @@ public interface OutcomeProbe extends AutoCloseable {
     /** Maximum number of effects per call. */
     int BATCH_MAX = 500;
 
-    /** What the service knows of one effect. */
+    /** The receiver's result for one effect. */
     enum Answer {
         APPLIED,
         NOT_APPLIED,

@@ -36,7 +36,7 @@ public record RedisConfig(URI server, String queue, DoneWhen doneWhen, Duration 
     }
 
     /** Results that were popped but are not stored yet. */
-    String takenList() {
+    String processingList() {
         return queue + ":results:taken";
     }
 }

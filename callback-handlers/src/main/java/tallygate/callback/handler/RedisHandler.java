@@ -48,12 +48,12 @@ final class RedisHandler implements Handler {
     }
 
     private static boolean isTransient(JedisDataException e) {
-        String said = RedisQueue.reason(e);
-        return said.startsWith("READONLY")
-                || said.startsWith("OOM")
-                || said.startsWith("LOADING")
-                || said.startsWith("MISCONF")
-                || said.startsWith("BUSY");
+        String message = RedisQueue.reason(e);
+        return message.startsWith("READONLY")
+                || message.startsWith("OOM")
+                || message.startsWith("LOADING")
+                || message.startsWith("MISCONF")
+                || message.startsWith("BUSY");
     }
 
     /** The client attaches each address's connection failure as a suppressed exception. */

@@ -21,7 +21,7 @@ final class RedisQueue implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RedisQueue.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final double POP_SECONDS = 1;
-    private static final int DUE_AT_ONCE = 200;
+    private static final int MOVE_BATCH_SIZE = 200;
     private static final int DEFAULT_PORT = 6379;
 
     /** Moves due messages atomically, using the Redis server's clock. */
@@ -40,16 +40,17 @@ final class RedisQueue implements AutoCloseable {
     private final RedisClient client;
     private final List<Thread> loops;
     private volatile boolean isClosed;
-    private volatile boolean isAway;
+    private volatile boolean isUnavailable;
     private volatile boolean canReadResults;
 
     RedisQueue(RedisConfig config, AwaitedResults results) {
         this.config = config;
         this.results = results;
         this.client = client(config);
-        var mover = Thread.ofVirtual().name("redis-delay").unstarted(() -> loop(this::moveDue));
+        var delayThread = Thread.ofVirtual().name("redis-delay").unstarted(() -> loop(this::moveDue));
         var listener = Thread.ofVirtual().name("redis-results").unstarted(() -> loop(this::takeResult));
-        this.loops = config.doneWhen() instanceof DoneWhen.Result ? List.of(mover, listener) : List.of(mover);
+        this.loops =
+                config.doneWhen() instanceof DoneWhen.Result ? List.of(delayThread, listener) : List.of(delayThread);
         loops.forEach(Thread::start);
     }
 
@@ -73,21 +74,21 @@ final class RedisQueue implements AutoCloseable {
                 .build();
     }
 
-    private interface Round {
+    private interface LoopBody {
         void run() throws InterruptedException;
     }
 
-    private void loop(Round round) {
+    private void loop(LoopBody round) {
         while (!isClosed) {
             try {
                 round.run();
-                isAway = false;
+                isUnavailable = false;
             } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
                 discardConnections();
-                if (!isClosed && !isAway) {
-                    isAway = true;
+                if (!isClosed && !isUnavailable) {
+                    isUnavailable = true;
                     log.warn("queue={} Redis is unavailable; retrying every second: {}", config.queue(), reason(e));
                 }
                 try {
@@ -101,8 +102,8 @@ final class RedisQueue implements AutoCloseable {
 
     private void moveDue() throws InterruptedException {
         Object moved = client.eval(
-                MOVE_DUE, List.of(config.delaySet(), config.queue()), List.of(Integer.toString(DUE_AT_ONCE)));
-        if (!(moved instanceof Long count) || count < DUE_AT_ONCE) {
+                MOVE_DUE, List.of(config.delaySet(), config.queue()), List.of(Integer.toString(MOVE_BATCH_SIZE)));
+        if (!(moved instanceof Long count) || count < MOVE_BATCH_SIZE) {
             Thread.sleep(PAUSE);
         }
     }
@@ -110,14 +111,14 @@ final class RedisQueue implements AutoCloseable {
     /** A result stays in the processing list until it is stored, so a crash loses none. */
     private void takeResult() throws InterruptedException {
         String result = client.blmove(
-                config.resultList(), config.takenList(), ListDirection.RIGHT, ListDirection.LEFT, POP_SECONDS);
+                config.resultList(), config.processingList(), ListDirection.RIGHT, ListDirection.LEFT, POP_SECONDS);
         if (result == null) {
             // The list is idle, so pick up what a crashed node left unsettled.
             requeueUnsettledResult();
             return;
         }
         if (results.accept(result.getBytes(StandardCharsets.UTF_8))) {
-            client.lrem(config.takenList(), 1, result);
+            client.lrem(config.processingList(), 1, result);
         } else {
             Thread.sleep(PAUSE);
         }
@@ -139,7 +140,7 @@ final class RedisQueue implements AutoCloseable {
 
     /** Safe at any time: settling a result twice changes nothing. */
     private void requeueUnsettledResult() {
-        client.lmove(config.takenList(), config.resultList(), ListDirection.RIGHT, ListDirection.RIGHT);
+        client.lmove(config.processingList(), config.resultList(), ListDirection.RIGHT, ListDirection.RIGHT);
     }
 
     /** After a failover, pooled connections still lead to the former primary. New ones resolve the address again. */

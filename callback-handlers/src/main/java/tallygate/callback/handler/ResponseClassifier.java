@@ -18,7 +18,7 @@ final class ResponseClassifier {
     /** {@code early} on any error response: the order does not exist yet. */
     static final String WAIT_HEADER = "Tallygate-Wait";
 
-    private static final Duration NO_WISH = Duration.ZERO;
+    private static final Duration NO_DELAY = Duration.ZERO;
 
     private final HttpConfig.Answers answers;
     private final InstantSource clock;
@@ -36,7 +36,7 @@ final class ResponseClassifier {
         if (status >= 400 && !isFinal && hasHeaderValue(answer, WAIT_HEADER, "early")) {
             return new Outcome.Park(
                     "the order does not exist yet: " + describe(answer),
-                    retryAfter(answer).orElse(NO_WISH));
+                    retryAfter(answer).orElse(NO_DELAY));
         }
         return configured(answer, success).orElseGet(() -> byDefault(answer));
     }
@@ -72,7 +72,7 @@ final class ResponseClassifier {
                         : new Outcome.Permanent(describe(answer) + " without Idempotency-Status: done");
             case 425 ->
                 new Outcome.Park(
-                        "too early: " + describe(answer), retryAfter(answer).orElse(NO_WISH));
+                        "too early: " + describe(answer), retryAfter(answer).orElse(NO_DELAY));
             case 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
             case 401, 403, 404 -> new Outcome.Misconfigured(describe(answer));
             case 408 -> new Outcome.Unknown(describe(answer));

@@ -33,11 +33,11 @@ public final class ToldResults {
         return switch (ConsumerResult.of(message)) {
             case ConsumerResult.Heartbeat _ -> new Told.Unreadable("a heartbeat is not a result");
             case ConsumerResult.Unreadable(String why) -> new Told.Unreadable(why);
-            case ConsumerResult.Ended ended -> proven(ended);
+            case ConsumerResult.Ended ended -> verifyAndSettle(ended);
         };
     }
 
-    private Told proven(ConsumerResult.Ended ended) {
+    private Told verifyAndSettle(ConsumerResult.Ended ended) {
         return switch (tokens.check(ResultTokens.task(ended.taskId()), ended.token())) {
             case ResultTokens.Checked.Genuine(int handOut) -> {
                 LateResults.Taken taken = results.settle(ended.taskId(), OptionalInt.of(handOut), ended.outcome());

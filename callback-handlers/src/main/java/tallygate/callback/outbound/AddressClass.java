@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
 
-/** What kind of network an address belongs to (IANA special-purpose address registries, RFC 6890 and its updates). */
+/** The SSRF classification of an IP address (IANA special-purpose address registries, RFC 6890 and its updates). */
 enum AddressClass {
     PUBLIC,
     /** Loopback or private; allowed only where the operator configures it. */
@@ -59,30 +59,31 @@ enum AddressClass {
      * A range that embeds IPv4 addresses at a byte offset: NAT64 and 6to4. The JDK unwraps IPv4-mapped addresses
      * itself.
      */
-    private record Carrier(Range range, int offset) {}
+    private record Ipv4Embedding(Range range, int offset) {}
 
-    private static final List<Carrier> CARRIERS =
-            List.of(new Carrier(Range.of("64:ff9b::", 96, NEVER), 12), new Carrier(Range.of("2002::", 16, NEVER), 2));
+    private static final List<Ipv4Embedding> IPV4_EMBEDDINGS = List.of(
+            new Ipv4Embedding(Range.of("64:ff9b::", 96, NEVER), 12),
+            new Ipv4Embedding(Range.of("2002::", 16, NEVER), 2));
 
     static AddressClass of(InetAddress address) {
         byte[] bytes = address.getAddress();
         if (address instanceof Inet4Address) {
             return first(IPV4, bytes, PUBLIC);
         }
-        for (Carrier carrier : CARRIERS) {
-            if (carrier.range.holds(bytes)) {
-                byte[] carried = Arrays.copyOfRange(bytes, carrier.offset, carrier.offset + 4);
+        for (Ipv4Embedding embedding : IPV4_EMBEDDINGS) {
+            if (embedding.range.holds(bytes)) {
+                byte[] carried = Arrays.copyOfRange(bytes, embedding.offset, embedding.offset + 4);
                 return first(IPV4, carried, PUBLIC) == PUBLIC ? PUBLIC : NEVER;
             }
         }
         return first(IPV6, bytes, NEVER);
     }
 
-    private static AddressClass first(List<Range> ranges, byte[] address, AddressClass otherwise) {
+    private static AddressClass first(List<Range> ranges, byte[] address, AddressClass fallback) {
         return ranges.stream()
                 .filter(range -> range.holds(address))
                 .map(Range::is)
                 .findFirst()
-                .orElse(otherwise);
+                .orElse(fallback);
     }
 }

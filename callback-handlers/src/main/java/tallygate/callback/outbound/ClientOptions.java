@@ -14,7 +14,7 @@ import javax.net.ssl.TrustManagerFactory;
 import tallygate.signature.Header;
 
 /**
- * How an HTTP client reaches its server and identifies itself.
+ * The proxy, TLS and header settings of an HTTP client.
  *
  * @param headers sent with every request, replacing headers of the same name
  * @param proxy {@code http://[user:password@]host:port}

@@ -1,6 +1,6 @@
 package tallygate.callback.outbound;
 
-/** The guard refuses a URL. The message says why, without the URL's path and query. */
+/** Thrown when the SSRF guard rejects a URL. The message says why, without the URL's path and query. */
 final class ForbiddenException extends Exception {
     private static final long serialVersionUID = 1L;
 

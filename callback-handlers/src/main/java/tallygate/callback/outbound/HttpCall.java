@@ -72,7 +72,7 @@ public record HttpCall(String method, HttpTarget target, List<Header> headers, b
         }
     }
 
-    /** Nothing from a callback can begin a header or a request of its own. */
+    /** Rejects line breaks, so that forwarded values cannot inject a header or a request. */
     private static void requireOneLine(String value) {
         if (value.indexOf('\r') >= 0 || value.indexOf('\n') >= 0 || value.indexOf(0) >= 0) {
             throw new IllegalArgumentException("a line break or NUL inside an HTTP header or target");

@@ -36,6 +36,8 @@ public final class HttpCalls implements Closeable {
     private volatile boolean isClosed;
 
     /**
+     * The time and size limits of a call.
+     *
      * @param connect for the TCP connection, and again for the TLS handshake
      * @param silence the longest wait for the next byte
      * @param total for the whole call, from connecting to the last byte of the response

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.Locale;
 
 /**
- * Where an HTTP call goes.
+ * The server and resource of an HTTP call.
  *
  * @param host a name or address, IPv6 without brackets
  * @param resource raw path and query as they stand in the request line

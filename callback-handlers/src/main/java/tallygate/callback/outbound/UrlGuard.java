@@ -10,7 +10,8 @@ final class UrlGuard {
     private static final int HTTPS = 443;
 
     /** Non-canonical forms that some parsers accept as IPv4: 2130706433, 0x7f.1, 127.1. */
-    private static final Pattern ODD_ADDRESS = Pattern.compile("(0x[0-9a-f]*|[0-9]+)(\\.(0x[0-9a-f]*|[0-9]+))*\\.?");
+    private static final Pattern NON_CANONICAL_IPV4 =
+            Pattern.compile("(0x[0-9a-f]*|[0-9]+)(\\.(0x[0-9a-f]*|[0-9]+))*\\.?");
 
     private static final Pattern DOTTED_DECIMAL = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
 
@@ -24,7 +25,8 @@ final class UrlGuard {
     HttpTarget target(Destination to) throws ForbiddenException {
         HttpTarget target = HttpTarget.of(to.url());
         String host = target.host().toLowerCase(Locale.ROOT);
-        if (ODD_ADDRESS.matcher(host).matches() && !DOTTED_DECIMAL.matcher(host).matches()) {
+        if (NON_CANONICAL_IPV4.matcher(host).matches()
+                && !DOTTED_DECIMAL.matcher(host).matches()) {
             throw new ForbiddenException("the host is an ambiguous numeric address");
         }
         switch (to) {

@@ -10,7 +10,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.signature.RawRequest;
 
 /**
- * A provider's definition bound to the credentials of one endpoint: compiled once, immutable, used by many threads.
+ * Verifies and parses the callbacks of one endpoint: a provider's definition with that endpoint's credentials. Thread-safe.
  * It does no I/O and never throws for bad input.
  */
 public interface BoundProvider {
@@ -68,12 +68,12 @@ public interface BoundProvider {
         return Duration.ZERO;
     }
 
-    /** Which of the provider's environments feeds this endpoint. */
+    /** The provider environment, live or test, that calls this endpoint. */
     default EndpointOptions.Environment environment() {
         return EndpointOptions.Environment.ANY;
     }
 
-    /** A currency in the spelling of this provider's own payloads and reports, where that is not upper case. */
+    /** Formats an ISO 4217 code as the provider's payloads and reports write it, for example in lower case. */
     default String asWritten(String currency) {
         return currency;
     }

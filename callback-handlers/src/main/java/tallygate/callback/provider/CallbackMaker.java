@@ -19,7 +19,7 @@ public interface CallbackMaker {
         REPLAY
     }
 
-    /** Beyond every replay window. */
+    /** A time offset that exceeds every replay window. */
     Duration FAR = Duration.ofDays(30);
 
     /**

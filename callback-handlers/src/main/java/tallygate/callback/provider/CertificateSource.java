@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.signature.RawRequest;
 
-/** Fetches the certificates that a provider signs its callbacks with, verified. Blocks; used by one thread at a time. */
+/** Downloads and validates a provider's signing certificates. Blocking; used by one thread at a time. */
 public interface CertificateSource {
     /** The endpoint setting to which downloaded certificates are added. */
     String slot();
@@ -17,20 +17,29 @@ public interface CertificateSource {
     Optional<String> named(RawRequest refused);
 
     /**
-     * @param name what {@link #named} gave; empty: all that the provider offers
+     * @param name a result of {@link #named}, or empty for all current certificates
      * @throws InterruptedException when the thread was interrupted
      */
     Fetched fetch(String name, QueryTools tools) throws InterruptedException;
 
+    /** The result of a download. */
     sealed interface Fetched {
-        /** @param pems one entry per certificate, followed by its intermediates */
+        /**
+         * The validated certificates.
+         *
+         * @param pems one entry per certificate, followed by its intermediates
+         */
         record Certificates(List<String> pems) implements Fetched {
             public Certificates {
                 pems = List.copyOf(pems);
             }
         }
 
-        /** @param isOurs whether our credentials were rejected or the response failed verification */
+        /**
+         * The download failed.
+         *
+         * @param isOurs whether our credentials were rejected or the response failed verification
+         */
         record Failed(String why, boolean isOurs) implements Fetched {}
     }
 }

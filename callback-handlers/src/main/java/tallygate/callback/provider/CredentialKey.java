@@ -1,13 +1,13 @@
 package tallygate.callback.provider;
 
 /**
- * A configuration key that a provider's endpoint takes.
+ * Describes one provider-specific configuration key of an endpoint.
  *
- * @param isRequired true when the endpoint cannot work without it; "one of these" rules are the definition's own
+ * @param isRequired whether the key is mandatory; a definition checks alternatives between optional keys itself
  * @param meaning one line for the provider's page: what to put there and where the provider shows it
  */
 public record CredentialKey(String name, Kind kind, boolean isRequired, String meaning) {
-    /** What values the key takes. */
+    /** The type of the key's value. */
     public enum Kind {
         /** A value that is not secret. */
         PLAIN,
@@ -30,13 +30,13 @@ public record CredentialKey(String name, Kind kind, boolean isRequired, String m
         /** A private key, for making test callbacks only. */
         TEST_PRIVATE_KEY;
 
-        /** True when the values are given by id. */
+        /** Whether the value is a map from key id to key. */
         public boolean isById() {
             return this == SECRETS_BY_ID || this == PUBLIC_KEYS_BY_ID || this == CERTIFICATES_BY_ID;
         }
     }
 
-    /** True when an empty value has a meaning. */
+    /** Whether an empty value is valid. */
     public boolean mayBeEmpty() {
         return kind == Kind.SECRETS_MAYBE_EMPTY;
     }

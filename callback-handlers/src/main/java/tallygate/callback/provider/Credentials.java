@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import tallygate.signature.ProviderCertificate;
 
 /**
- * The provider-specific keys of one endpoint as configured: {@code secrets}, {@code public-keys}, {@code merchant-id} and so
+ * The provider-specific settings of one endpoint: {@code secrets}, {@code public-keys}, {@code merchant-id} and so
  * on. Everything under an endpoint that the gateway itself does not read is here.
  */
 public record Credentials(Map<String, Value> values) {
@@ -90,7 +90,7 @@ public record Credentials(Map<String, Value> values) {
         return values.keySet();
     }
 
-    /** The single text of a key; empty when the key is absent or holds several. */
+    /** The value of a setting; empty if it is absent or has several values. */
     public Optional<String> text(String key) {
         return switch (values.get(key)) {
             case null -> Optional.empty();
@@ -101,7 +101,7 @@ public record Credentials(Map<String, Value> values) {
         };
     }
 
-    /** All texts of a key in the order of the file: a single text is a list of one, a map gives its values. */
+    /** All values of a setting, whether it is a string, a list or a map. */
     public List<String> texts(String key) {
         return switch (values.get(key)) {
             case null -> List.of();
@@ -111,7 +111,7 @@ public record Credentials(Map<String, Value> values) {
         };
     }
 
-    /** The texts of a key by key id; empty when the key is absent or is no map. */
+    /** The values of a setting by key id; empty if it is absent or not a map. */
     public Map<String, String> byId(String key) {
         return values.get(key) instanceof Value.TextMap map ? map.texts() : Map.of();
     }

@@ -63,9 +63,9 @@ public record EndpointOptions(
                 appId.stream().toList());
     }
 
-    private static void checkTolerance(Duration wanted) {
-        if (wanted.compareTo(TOLERANCE_MIN) < 0 || wanted.compareTo(TOLERANCE_MAX) > 0) {
-            throw new IllegalArgumentException("tolerance must be 1s..7d, was " + wanted);
+    private static void checkTolerance(Duration tolerance) {
+        if (tolerance.compareTo(TOLERANCE_MIN) < 0 || tolerance.compareTo(TOLERANCE_MAX) > 0) {
+            throw new IllegalArgumentException("tolerance must be 1s..7d, was " + tolerance);
         }
     }
 

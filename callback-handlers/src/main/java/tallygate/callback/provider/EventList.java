@@ -11,9 +11,9 @@ public interface EventList {
     Duration retention();
 
     /**
-     * One page. A page may be in any order; the span is complete when a page has no {@link Page#next}.
+     * Fetches one page, whose events may be in any order. The range is complete when a page has no {@link Page#next}.
      *
-     * @param cursor empty for the first page, else what the page before named
+     * @param cursor empty for the first page, otherwise the previous page's {@link Page#next}
      * @throws InterruptedException when the thread was interrupted
      */
     Listed page(Span span, String cursor, QueryTools tools) throws InterruptedException;
@@ -31,9 +31,14 @@ public interface EventList {
         }
     }
 
+    /** The result of fetching a page. */
     sealed interface Listed permits Page, Failed {}
 
-    /** @param next the cursor of the next page; empty: this was the last */
+    /**
+     * One page of events.
+     *
+     * @param next the cursor of the next page; empty on the last page
+     */
     record Page(List<ListedEvent> events, Optional<String> next) implements Listed {
         public Page {
             events = List.copyOf(events);

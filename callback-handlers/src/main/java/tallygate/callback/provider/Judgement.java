@@ -5,10 +5,10 @@ import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
 import tallygate.signature.Reason;
 
-/** The result of verifying one request. */
+/** The result of verifying one callback. */
 public sealed interface Judgement {
     /**
-     * A verified and parsed request.
+     * A callback whose signature is valid, with its parsed events.
      *
      * @param events the events to store; may be empty
      * @param decrypted the decrypted content; empty if not encrypted
@@ -56,6 +56,6 @@ public sealed interface Judgement {
         }
     }
 
-    /** A handshake (GET challenge and the like): answered, nothing stored. */
+    /** A URL verification, such as a GET challenge. It gets a response, and nothing is stored. */
     record Handshake(Answer answer) implements Judgement {}
 }

@@ -1,7 +1,7 @@
 package tallygate.callback.provider;
 
 /**
- * Why an endpoint cannot be bound.
+ * A configuration error in an endpoint's credentials.
  *
  * @param key the configuration key, for example {@code secrets[0]}
  * @param message what was found and expected; never a secret

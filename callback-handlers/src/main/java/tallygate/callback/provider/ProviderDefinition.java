@@ -10,7 +10,7 @@ public interface ProviderDefinition {
     /** The display name. */
     String title();
 
-    /** The keys it takes besides those that every endpoint may have ({@code public-url}, {@code merchant-id} and so on). */
+    /** The provider's configuration keys, in addition to the common ones ({@code public-url}, {@code merchant-id} and so on). */
     List<CredentialKey> keys();
 
     /** Whether no callback is signed, so that every notification needs confirmation. */

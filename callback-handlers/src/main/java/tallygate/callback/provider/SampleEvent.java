@@ -5,12 +5,12 @@ import java.util.OptionalLong;
 /**
  * The content of a generated test callback.
  *
- * @param type the provider's own event type; empty: the definition's usual one, a finished payment
- * @param eventId made up by the caller, so that two calls with the same id on one day (UTC) make two deliveries of one
+ * @param type the provider's event type; empty for a successful payment
+ * @param eventId chosen by the caller; two calls with the same id on one UTC day generate two deliveries of one
  *     event
- * @param delivery number of the delivery from 1: what a provider changes between two deliveries changes with it
+ * @param delivery the attempt number, from 1; nonces and attempt counters depend on it
  * @param amountMinor in ISO 4217 minor units; empty where the event names no amount
- * @param currency ISO 4217 code; empty: the definition's usual one
+ * @param currency ISO 4217 code; empty for the definition's default
  * @param content replaces the sample's content before it is encrypted or signed; for a form, the fields that differ.
  *     Empty keeps the sample. Only the providers with a sample lifecycle support it
  */

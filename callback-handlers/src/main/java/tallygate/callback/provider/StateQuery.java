@@ -55,7 +55,7 @@ public interface StateQuery {
         return ask(Subject.of(paymentId, ""), tools);
     }
 
-    /** The status of a payment. */
+    /** The status of a payment according to the provider's API. */
     enum Standing {
         /** Paid and not refunded. */
         PAID,
@@ -109,7 +109,7 @@ public interface StateQuery {
         }
     }
 
-    /** Whether this signed event says too little to be booked, so that the query's result is delivered instead. */
+    /** Whether this signed event lacks data needed for booking, so that the query's result is delivered instead. */
     default boolean completes(PaymentEvent signed) {
         return false;
     }

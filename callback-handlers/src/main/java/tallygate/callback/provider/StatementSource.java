@@ -16,7 +16,7 @@ public interface StatementSource {
     /** How long after the end of a day its statement becomes available. */
     Duration readyAfter();
 
-    /** Which statements there are; the first is {@link #TRADE}. */
+    /** The available statement kinds; the first is {@link #TRADE}. */
     default List<String> kinds() {
         return List.of(TRADE);
     }
@@ -49,8 +49,13 @@ public interface StatementSource {
      */
     record Wanted(String kind, LocalDate day, ZoneId zone, String report, String going, long bytesMax) {}
 
+    /** The result of one download attempt. */
     sealed interface Fetched {
-        /** @param sha1 the provider's hex digest of the decompressed text; empty if it gives none */
+        /**
+         * The file is complete.
+         *
+         * @param sha1 the provider's hex digest of the decompressed text; empty if it gives none
+         */
         record Whole(String sha1) implements Fetched {}
 
         /** The provider reports no transactions for that day. */

@@ -22,7 +22,7 @@ import tallygate.signature.Header;
  */
 public final class HttpParticipant implements Participant {
     private static final int ANSWER_BYTES_MAX = 64 * 1024;
-    private static final Duration ASKED_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final URI base;
     private final HttpTarget server;
@@ -61,7 +61,7 @@ public final class HttpParticipant implements Participant {
         var headers = new ArrayList<Header>();
         headers.add(new Header("Content-Type", "application/json"));
         headers.addAll(headers(call, body));
-        HttpTarget target = HttpTarget.of(base.resolve(below(call.operation())));
+        HttpTarget target = HttpTarget.of(base.resolve(resolvePath(call.operation())));
         return ParticipantResponses.ofSend(calls.call(new HttpCall("POST", target, headers, body), call.timeout()));
     }
 
@@ -70,19 +70,19 @@ public final class HttpParticipant implements Participant {
         HttpTarget target;
         try {
             String place = call.status().replace("{requestId}", call.request().requestId());
-            target = HttpTarget.of(base.resolve(new URI(place.contains("://") ? place : below(place))));
+            target = HttpTarget.of(base.resolve(new URI(place.contains("://") ? place : resolvePath(place))));
         } catch (URISyntaxException | IllegalArgumentException _) {
             return new Reply.Unknown("the status URL is invalid");
         }
         if (!target.isSameServerAs(server)) {
             return new Reply.Unknown("the status URL points to another server and is not polled");
         }
-        byte[] nothing = new byte[0];
-        Called answer = calls.call(new HttpCall("GET", target, headers(call, nothing), nothing), call.timeout());
-        return ParticipantResponses.ofStatusQuery(answer, ASKED_AGAIN);
+        byte[] emptyBody = new byte[0];
+        Called answer = calls.call(new HttpCall("GET", target, headers(call, emptyBody), emptyBody), call.timeout());
+        return ParticipantResponses.ofStatusQuery(answer, POLL_INTERVAL);
     }
 
-    private static String below(String path) {
+    private static String resolvePath(String path) {
         return path.startsWith("/") ? path.substring(1) : path;
     }
 

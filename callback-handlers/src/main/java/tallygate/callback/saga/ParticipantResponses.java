@@ -22,25 +22,25 @@ final class ParticipantResponses {
 
     private static Reply answered(Called.Answered answer) {
         int status = answer.status();
-        String shown = "HTTP " + status;
+        String description = "HTTP " + status;
         return switch (status) {
-            case 202 -> new Reply.Accepted(answer.header("Location").orElse(""), longer(retryAfter(answer)));
-            case 408 -> new Reply.Unknown(shown);
-            case 425, 429, 503 -> new Reply.Later(shown, retryAfter(answer));
+            case 202 -> new Reply.Accepted(answer.header("Location").orElse(""), atLeastDefault(retryAfter(answer)));
+            case 408 -> new Reply.Unknown(description);
+            case 425, 429, 503 -> new Reply.Later(description, retryAfter(answer));
             case 401, 403, 404 ->
-                new Reply.Later(shown + ": check the participant's credentials and path", Duration.ZERO);
+                new Reply.Later(description + ": check the participant's credentials and path", Duration.ZERO);
             default ->
                 switch (status / 100) {
                     case 2 -> done(answer);
-                    case 4 -> new Reply.Failed(reason(shown, answer), json(answer));
-                    case 3 -> new Reply.Later(shown + ", redirects are not followed", Duration.ZERO);
-                    default -> new Reply.Unknown(shown);
+                    case 4 -> new Reply.Failed(reason(description, answer), json(answer));
+                    case 3 -> new Reply.Later(description + ", redirects are not followed", Duration.ZERO);
+                    default -> new Reply.Unknown(description);
                 };
         };
     }
 
-    private static Duration longer(Duration wish) {
-        return wish.isPositive() ? wish : Duration.ofSeconds(1);
+    private static Duration atLeastDefault(Duration requested) {
+        return requested.isPositive() ? requested : Duration.ofSeconds(1);
     }
 
     /** A success with an unparsable result is unknown, so it is queried or resent. */
@@ -66,13 +66,15 @@ final class ParticipantResponses {
         }
     }
 
-    /** With the participant's own word for it, where it gives one: {@code {"reason": "sold out"}}. */
-    private static String reason(String shown, Called.Answered answer) {
+    /** Includes the participant's reason, if it gives one: {@code {"reason": "sold out"}}. */
+    private static String reason(String description, Called.Answered answer) {
         try {
             String reason = JsonReader.read(answer.body()).scalarAt("/reason");
-            return reason.isEmpty() ? shown : shown + " " + reason.substring(0, Math.min(200, reason.length()));
+            return reason.isEmpty()
+                    ? description
+                    : description + " " + reason.substring(0, Math.min(200, reason.length()));
         } catch (UnreadableException _) {
-            return shown;
+            return description;
         }
     }
 
@@ -85,7 +87,7 @@ final class ParticipantResponses {
     }
 
     /** {@code {"state": "done" | "failed" | "running", "result": …, "reason": …}}, or 404 for a request never seen. */
-    static Reply ofStatusQuery(Called called, Duration again) {
+    static Reply ofStatusQuery(Called called, Duration pollInterval) {
         if (!(called instanceof Called.Answered answer)) {
             return ofSend(called) instanceof Reply.Later later ? new Reply.Unknown(later.error()) : ofSend(called);
         }
@@ -93,26 +95,26 @@ final class ParticipantResponses {
             return new Reply.NotSeen();
         }
         if (answer.status() == 202) {
-            return new Reply.Accepted("", again);
+            return new Reply.Accepted("", pollInterval);
         }
         if (answer.status() != 200) {
             return new Reply.Unknown("HTTP " + answer.status() + " to a status query");
         }
         try {
-            return told(JsonReader.read(new String(answer.body(), StandardCharsets.UTF_8)), again);
+            return parseStatus(JsonReader.read(new String(answer.body(), StandardCharsets.UTF_8)), pollInterval);
         } catch (UnreadableException _) {
             return new Reply.Unknown("HTTP 200 to a status query, with a body that is not JSON");
         }
     }
 
-    private static Reply told(JsonValue answer, Duration again) {
+    private static Reply parseStatus(JsonValue answer, Duration pollInterval) {
         String state = answer.scalarAt("/state");
         return switch (state) {
             case "done", "compensated" ->
                 new Reply.Done(JsonWriter.write(answer.members()
                         .getOrDefault("result", new JsonValue.Fields(new java.util.LinkedHashMap<>()))));
             case "failed", "refused" -> new Reply.Failed(answer.scalarAt("/reason"), "");
-            case "running" -> new Reply.Accepted("", again);
+            case "running" -> new Reply.Accepted("", pollInterval);
             case "unknown" -> new Reply.NotSeen();
             default -> new Reply.Unknown("the status query returned a state other than done, failed or running");
         };

@@ -4,7 +4,11 @@ import java.time.Duration;
 
 /** The result of a participant call or status query. */
 public sealed interface Reply {
-    /** @param response its result as JSON, empty for none */
+    /**
+     * The step succeeded.
+     *
+     * @param response its result as JSON, empty for none
+     */
     record Done(String response) implements Reply {}
 
     /** A permanent rejection with no effect, such as HTTP 409. */

@@ -9,8 +9,8 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * What a participant writes to the result queue: {@code {"requestId", "resultToken", "result": "done" | "failed", "response",
- * "reason"}}, or {@code {"heartbeat": NAME}}. The token says which sending of the request it answers.
+ * A participant's message on the result queue: {@code {"requestId", "resultToken", "result": "done" | "failed", "response",
+ * "reason"}}, or {@code {"heartbeat": NAME}}. The token identifies the attempt that it responds to.
  */
 sealed interface StepResult {
     int BYTES_MAX = 64 * 1024;

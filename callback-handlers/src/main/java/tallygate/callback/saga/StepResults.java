@@ -3,6 +3,7 @@ package tallygate.callback.saga;
 /** Accepts asynchronous step results on any node. */
 @FunctionalInterface
 public interface StepResults {
+    /** The outcome of storing a step result. */
     enum Taken {
         /** The result is committed and the saga continues. */
         APPLIED,

@@ -1,6 +1,5 @@
 package tallygate.gateway.payment;
 
-import tallygate.gateway.ledger.OrderReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Position;
 import tallygate.gateway.payment.FollowUp.Purpose;
 import tallygate.gateway.payment.TaskChange.Action;
@@ -244,7 +244,8 @@ final class RoutePlanner {
 
     private void finish(TaskDraft draft) {
         boolean isSibling = !draft.isCarrier() && draft.isUndecided && link(draft);
-        // An event that delivers no entry keeps the reference that it names, unless that is a refund's or dispute's own.
+        // An event that delivers no entry keeps the reference that it names, unless that is a refund's or dispute's
+        // own.
         boolean isNotice =
                 draft.fact.report().isEmpty() && draft.fact.reference().tier() == OrderReference.Tier.MODIFICATION;
         if (draft.isCarrier() ? !draft.has(Flag.BOOKED) : draft.order.isEmpty() || isNotice) {

@@ -44,15 +44,15 @@ public final class GuardCost {
         try (Connection connection = database.open();
                 PreparedStatement work = connection.prepareStatement(WORK)) {
             for (int round = 0; round < rounds; round++) {
-                long began = nanos.getAsLong();
+                long startNanos = nanos.getAsLong();
                 work.executeUpdate();
                 connection.commit();
-                plain[round] = nanos.getAsLong() - began;
-                began = nanos.getAsLong();
+                plain[round] = nanos.getAsLong() - startNanos;
+                startNanos = nanos.getAsLong();
                 guard.forward(connection, run + ":s" + round);
                 work.executeUpdate();
                 connection.commit();
-                guarded[round] = nanos.getAsLong() - began;
+                guarded[round] = nanos.getAsLong() - startNanos;
             }
         }
         Arrays.sort(plain);

@@ -46,8 +46,8 @@ final class GuardedWork {
     }
 
     SampleResponse undo(Connection connection, String forwardId, String request, JsonValue call) throws SQLException {
-        Guarded said = isGuarded ? guard.compensate(connection, forwardId, request) : new Guarded.Go();
-        if (said instanceof Guarded.Go) {
+        Guarded result = isGuarded ? guard.compensate(connection, forwardId, request) : new Guarded.Go();
+        if (result instanceof Guarded.Go) {
             business.undo(connection, call.scalarAt("/bizId"), input(call));
         }
         connection.commit();

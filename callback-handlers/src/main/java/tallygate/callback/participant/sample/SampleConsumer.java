@@ -62,26 +62,26 @@ public final class SampleConsumer extends DefaultConsumer {
             JsonValue task = JsonReader.read(new String(body, StandardCharsets.UTF_8));
             String request = task.scalarAt("/requestId");
             String compensates = task.scalarAt("/compensates");
-            SampleResponse said = compensates.isEmpty()
+            SampleResponse result = compensates.isEmpty()
                     ? work.run(connection, request, task)
                     : work.undo(connection, compensates, request, task);
-            publishResult(properties.getReplyTo(), task, said);
+            publishResult(properties.getReplyTo(), task, result);
             getChannel().basicAck(envelope.getDeliveryTag(), false);
         } catch (SQLException | UnreadableException _) {
             getChannel().basicReject(envelope.getDeliveryTag(), false);
         }
     }
 
-    private void publishResult(String queue, JsonValue task, SampleResponse said)
+    private void publishResult(String queue, JsonValue task, SampleResponse result)
             throws IOException, UnreadableException {
         SequencedMap<String, JsonValue> fields = new LinkedHashMap<>();
-        JsonValue response = JsonReader.read(said.body());
+        JsonValue response = JsonReader.read(result.body());
         fields.put("requestId", new JsonValue.Text(task.scalarAt("/requestId")));
         fields.put("resultToken", new JsonValue.Text(task.scalarAt("/resultToken")));
-        fields.put("result", new JsonValue.Text(said.status() == 200 ? "done" : "failed"));
+        fields.put("result", new JsonValue.Text(result.status() == 200 ? "done" : "failed"));
         fields.put("reason", new JsonValue.Text(response.scalarAt("/reason")));
         fields.put("response", response);
-        String result = JsonWriter.write(new JsonValue.Fields(fields));
-        getChannel().basicPublish("", queue, PERSISTENT, result.getBytes(StandardCharsets.UTF_8));
+        String message = JsonWriter.write(new JsonValue.Fields(fields));
+        getChannel().basicPublish("", queue, PERSISTENT, message.getBytes(StandardCharsets.UTF_8));
     }
 }

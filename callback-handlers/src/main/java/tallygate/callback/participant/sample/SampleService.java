@@ -81,7 +81,7 @@ final class SampleService implements AutoCloseable {
         try (exchange) {
             Mode mode = isForward ? forward : backward;
             byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX);
-            SampleResponse said = switch (mode) {
+            SampleResponse result = switch (mode) {
                 case OK -> work(exchange, body, isForward);
                 case FAIL -> new SampleResponse(500, "{}");
                 case REFUSE -> refuse(exchange, body, isForward);
@@ -103,8 +103,8 @@ final class SampleService implements AutoCloseable {
                     yield work(exchange, body, isForward);
                 }
             };
-            if (said.status() > 0) {
-                answer(exchange, said);
+            if (result.status() > 0) {
+                answer(exchange, result);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -198,10 +198,10 @@ final class SampleService implements AutoCloseable {
         }
     }
 
-    private static void answer(HttpExchange exchange, SampleResponse said) throws IOException {
-        byte[] bytes = said.body().getBytes(StandardCharsets.UTF_8);
+    private static void answer(HttpExchange exchange, SampleResponse result) throws IOException {
+        byte[] bytes = result.body().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(said.status(), bytes.length);
+        exchange.sendResponseHeaders(result.status(), bytes.length);
         exchange.getResponseBody().write(bytes);
     }
 

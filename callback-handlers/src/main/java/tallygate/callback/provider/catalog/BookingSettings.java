@@ -6,7 +6,7 @@ import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.ProviderDefinition;
 
-/** Validates the endpoint settings that supply what a provider's events leave open, and warns where they are unset. */
+/** Validates the endpoint settings that booking depends on, such as {@code capture}, and warns if they are unset. */
 final class BookingSettings {
     private record Setting(String key, String pattern, String expected, String whenUnset) {}
 

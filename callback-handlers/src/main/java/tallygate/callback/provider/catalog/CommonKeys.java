@@ -14,7 +14,7 @@ import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Problem;
 
-/** The keys that every endpoint may have, whatever its provider. */
+/** The configuration keys that every provider accepts. */
 final class CommonKeys {
     static final String KEY_VALIDITY = "key-validity";
     static final String REVOKE_FROM = "revoke-from";

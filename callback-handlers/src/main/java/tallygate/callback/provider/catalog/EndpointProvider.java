@@ -29,7 +29,7 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /**
- * Adds key validity periods to a bound provider. A signature by a key outside its period is rejected unless another
+ * Wraps a bound provider with the endpoint's API clients, event settings and key validity periods. A signature by a key outside its period is rejected unless another
  * valid key matches.
  */
 final class EndpointProvider implements BoundProvider {
@@ -52,7 +52,7 @@ final class EndpointProvider implements BoundProvider {
      */
     record Rules(
             EndpointOptions options,
-            KeyValidity terms,
+            KeyValidity validity,
             Duration retriesFor,
             EventSettings events,
             List<String> warnings) {}
@@ -66,7 +66,7 @@ final class EndpointProvider implements BoundProvider {
         this.rules = rules;
         this.queries = queries;
         this.without = without;
-        this.keys = provider.keys().stream().map(rules.terms()::applyTo).toList();
+        this.keys = provider.keys().stream().map(rules.validity()::applyTo).toList();
     }
 
     @Override
@@ -97,18 +97,18 @@ final class EndpointProvider implements BoundProvider {
 
     private Judgement verify(RawRequest request, Optional<Instant> at) {
         Judgement judgement = provider.judge(request, at);
-        if (rules.terms().isEmpty() || at.isEmpty() || !(judgement instanceof Judgement.Genuine genuine)) {
+        if (rules.validity().isEmpty() || at.isEmpty() || !(judgement instanceof Judgement.Genuine genuine)) {
             return judgement;
         }
-        Optional<KeyValidity.Period> term = rules.terms().ofId(provider.keys(), genuine.keyId());
-        if (term.isEmpty() || term.get().covers(at.get())) {
+        Optional<KeyValidity.Period> period = rules.validity().ofId(provider.keys(), genuine.keyId());
+        if (period.isEmpty() || period.get().covers(at.get())) {
             return judgement;
         }
         return verifyWithValidKeys(request, at)
                 .orElseGet(() -> new Judgement.Refused(
                         Reason.KEY_UNKNOWN,
                         "signed with key " + genuine.keyId() + ", which "
-                                + term.get().why(at.get()),
+                                + period.get().why(at.get()),
                         Answer.empty(REFUSED)));
     }
 
@@ -116,9 +116,9 @@ final class EndpointProvider implements BoundProvider {
     private Optional<Judgement> verifyWithValidKeys(RawRequest request, Optional<Instant> at) {
         Set<String> retired = new TreeSet<>();
         for (HeldKey key : provider.keys()) {
-            if (rules.terms()
+            if (rules.validity()
                     .of(key)
-                    .filter(term -> !term.covers(at.orElseThrow()))
+                    .filter(period -> !period.covers(at.orElseThrow()))
                     .isPresent()) {
                 retired.add(key.slot());
             }

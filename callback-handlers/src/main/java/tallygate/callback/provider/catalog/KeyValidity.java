@@ -16,7 +16,7 @@ import tallygate.callback.provider.read.Moments;
 /**
  * Key validity periods from {@code key-validity} and {@code revoke-from}.
  *
- * @param byName the terms, by id or slot
+ * @param byName the periods, by key id or slot
  */
 record KeyValidity(Map<String, Period> byName) {
     private static final String OPEN = "..";
@@ -55,11 +55,11 @@ record KeyValidity(Map<String, Period> byName) {
 
     /** Reads both settings and adds errors to the problems. */
     static KeyValidity read(Credentials credentials, List<Problem> problems) {
-        Map<String, Period> terms = new LinkedHashMap<>();
+        Map<String, Period> periods = new LinkedHashMap<>();
         credentials.byId(CommonKeys.KEY_VALIDITY).forEach((name, interval) -> {
-            Optional<Period> term = term(interval);
-            if (term.isPresent()) {
-                terms.put(name, term.get());
+            Optional<Period> period = period(interval);
+            if (period.isPresent()) {
+                periods.put(name, period.get());
             } else {
                 problems.add(new Problem(
                         CommonKeys.KEY_VALIDITY + "[" + name + "]",
@@ -69,25 +69,25 @@ record KeyValidity(Map<String, Period> byName) {
         });
         credentials.byId(CommonKeys.REVOKE_FROM).forEach((name, text) -> {
             Optional<Instant> at = Moments.iso(text);
-            Period term = terms.getOrDefault(name, Period.ALWAYS);
-            terms.put(name, new Period(term.from(), term.until(), at));
+            Period period = periods.getOrDefault(name, Period.ALWAYS);
+            periods.put(name, new Period(period.from(), period.until(), at));
             if (at.isEmpty()) {
                 problems.add(new Problem(
                         CommonKeys.REVOKE_FROM + "[" + name + "]",
                         "must be an instant, for example 2026-12-01T00:00:00Z, was '" + text + "'"));
             }
         });
-        return new KeyValidity(terms);
+        return new KeyValidity(periods);
     }
 
-    private static Optional<Period> term(String interval) {
+    private static Optional<Period> period(String interval) {
         String[] ends = interval.split("/", -1);
         if (ends.length != 2) {
             return Optional.empty();
         }
         boolean isFromRead = ends[0].equals(OPEN) || Moments.iso(ends[0]).isPresent();
-        boolean isUntilRead = ends[1].equals(OPEN) || Moments.iso(ends[1]).isPresent();
-        return isFromRead && isUntilRead
+        boolean isEndValid = ends[1].equals(OPEN) || Moments.iso(ends[1]).isPresent();
+        return isFromRead && isEndValid
                 ? Optional.of(new Period(Moments.iso(ends[0]), Moments.iso(ends[1]), Optional.empty()))
                 : Optional.empty();
     }
@@ -99,11 +99,11 @@ record KeyValidity(Map<String, Period> byName) {
     /** Reports names that match no key, since a typo would silently restrict nothing. */
     List<Problem> unknownKeyProblems(Credentials credentials, List<HeldKey> keys) {
         Set<Problem> problems = new LinkedHashSet<>();
-        for (String under : List.of(CommonKeys.KEY_VALIDITY, CommonKeys.REVOKE_FROM)) {
-            for (String name : credentials.byId(under).keySet()) {
+        for (String setting : List.of(CommonKeys.KEY_VALIDITY, CommonKeys.REVOKE_FROM)) {
+            for (String name : credentials.byId(setting).keySet()) {
                 if (keys.stream().noneMatch(key -> isNamed(key, name))) {
                     problems.add(new Problem(
-                            under + "[" + name + "]",
+                            setting + "[" + name + "]",
                             "matches no key of this endpoint; configured keys: "
                                     + String.join(
                                             ", ",
@@ -137,11 +137,11 @@ record KeyValidity(Map<String, Period> byName) {
 
     /** Narrows the key's own validity to the configured period. */
     HeldKey applyTo(HeldKey key) {
-        return of(key).map(term -> new HeldKey(
+        return of(key).map(period -> new HeldKey(
                         key.id(),
                         key.slot(),
-                        term.from().or(key::notBefore),
-                        Stream.concat(term.end().stream(), key.notAfter().stream())
+                        period.from().or(key::notBefore),
+                        Stream.concat(period.end().stream(), key.notAfter().stream())
                                 .min(Instant::compareTo)))
                 .orElse(key);
     }

@@ -29,10 +29,10 @@ import tallygate.callback.provider.recipe.ProviderNotes;
 import tallygate.callback.provider.recipe.RecipeDefinition;
 import tallygate.callback.provider.recipe.RecipeReader;
 
-/** The providers that this gateway knows, by name. To add one that needs code, add a line to {@link #NATIVE}. */
+/** The provider registry: built-in YAML recipes, providers written in Java, and the operator's own recipes, by name. */
 public final class Providers {
     /** Providers implemented in Java. */
-    private static final List<ProviderDefinition> NATIVE = CodeProviders.all();
+    private static final List<ProviderDefinition> CODED = CodeProviders.all();
 
     /** Byte order marks, zero-width characters and spaces other than U+0020, as copied from web pages. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Z}&&[^ ]]");
@@ -44,21 +44,21 @@ public final class Providers {
             CredentialKey.Kind.SECRETS_BY_ID);
 
     private final SequencedSet<String> names = new LinkedHashSet<>(BuiltInRecipes.NAMES);
-    private final Map<String, ProviderDefinition> read = new ConcurrentHashMap<>();
+    private final Map<String, ProviderDefinition> definitions = new ConcurrentHashMap<>();
 
-    private Providers(List<ProviderDefinition> own) {
-        NATIVE.forEach(this::add);
-        own.forEach(this::add);
+    private Providers(List<ProviderDefinition> custom) {
+        CODED.forEach(this::add);
+        custom.forEach(this::add);
     }
 
     private void add(ProviderDefinition definition) {
         if (!names.add(definition.name())) {
             throw new IllegalStateException("two providers are named " + definition.name());
         }
-        read.put(definition.name(), definition);
+        definitions.put(definition.name(), definition);
     }
 
-    /** All providers that come with the gateway; the recipe of one is read when it is first named. */
+    /** The built-in providers. Each recipe is parsed on first use. */
     public static Providers builtIn() {
         return new Providers(List.of());
     }
@@ -76,20 +76,20 @@ public final class Providers {
     }
 
     /**
-     * All providers that come with the gateway, and those of the operator's own files.
+     * The built-in providers together with the operator's own definitions.
      *
-     * @param yamlByFile the text of each definition file, by the name to call it by in complaints
+     * @param yamlByFile the content of each definition file, by the file name to show in errors
      */
     public static Loading withFiles(Map<String, String> yamlByFile) {
         List<String> complaints = new ArrayList<>();
-        List<ProviderDefinition> own = new ArrayList<>();
-        Set<String> taken = new HashSet<>(builtIn().names);
+        List<ProviderDefinition> custom = new ArrayList<>();
+        Set<String> usedNames = new HashSet<>(builtIn().names);
         yamlByFile.forEach((file, yaml) -> {
             switch (RecipeReader.read(file, yaml)) {
                 case RecipeReader.Reading.Usable usable -> {
                     String name = usable.definition().name();
-                    if (taken.add(name)) {
-                        own.add(usable.definition());
+                    if (usedNames.add(name)) {
+                        custom.add(usable.definition());
                     } else {
                         complaints.add(
                                 file + ":1: name: '" + name + "' is taken by another provider; choose another name");
@@ -98,7 +98,7 @@ public final class Providers {
                 case RecipeReader.Reading.Broken broken -> complaints.addAll(broken.complaints());
             }
         });
-        return complaints.isEmpty() ? new Loading.Loaded(new Providers(own)) : new Loading.Broken(complaints);
+        return complaints.isEmpty() ? new Loading.Loaded(new Providers(custom)) : new Loading.Broken(complaints);
     }
 
     public SequencedSet<String> names() {
@@ -106,7 +106,9 @@ public final class Providers {
     }
 
     public Optional<ProviderDefinition> named(String name) {
-        return names.contains(name) ? Optional.of(read.computeIfAbsent(name, BuiltInRecipes::read)) : Optional.empty();
+        return names.contains(name)
+                ? Optional.of(definitions.computeIfAbsent(name, BuiltInRecipes::read))
+                : Optional.empty();
     }
 
     /** Every provider key that an endpoint accepts: for verification, for the provider's API, and the common ones. */
@@ -130,8 +132,8 @@ public final class Providers {
     }
 
     /**
-     * Binds the provider of an endpoint to the endpoint's keys: the one way in for configuration. Reports every unknown,
-     * missing, empty and ill-shaped key at once.
+     * Validates an endpoint's credentials and creates its verifier and API clients. Reports every unknown,
+     * missing, empty and malformed key at once.
      *
      * @param credentials everything under the endpoint that the gateway itself does not read
      */
@@ -152,10 +154,10 @@ public final class Providers {
         List<Problem> problems = new ArrayList<>();
         checkShapes(definition, credentials, problems);
         EndpointOptions options = CommonKeys.options(endpoint, credentials, problems);
-        KeyValidity terms = KeyValidity.read(credentials, problems);
+        KeyValidity validity = KeyValidity.read(credentials, problems);
         var events = new EventSettings(OrderField.read(credentials, problems), options.environment());
         // An operator's own definition may give the same key names another meaning.
-        boolean isBuiltIn = BuiltInRecipes.NAMES.contains(definition.name()) || NATIVE.contains(definition);
+        boolean isBuiltIn = BuiltInRecipes.NAMES.contains(definition.name()) || CODED.contains(definition);
         List<String> warnings = isBuiltIn ? BookingSettings.check(definition, credentials, problems) : List.of();
         Queries queries = ApiQueries.bind(definition.name(), credentials, options, problems);
         if (!problems.isEmpty()) {
@@ -163,22 +165,22 @@ public final class Providers {
         }
         return switch (definition.bind(credentials, options)) {
             case Binding.Bound bound -> {
-                List<Problem> strangers =
-                        terms.unknownKeyProblems(credentials, bound.provider().keys());
-                yield strangers.isEmpty()
+                List<Problem> unknownKeys = validity.unknownKeyProblems(
+                        credentials, bound.provider().keys());
+                yield unknownKeys.isEmpty()
                         ? new Binding.Bound(new EndpointProvider(
                                 bound.provider(),
                                 new EndpointProvider.Rules(
-                                        options, terms, notes(definition).retriesFor(), events, warnings),
+                                        options, validity, notes(definition).retriesFor(), events, warnings),
                                 queries,
                                 slots -> bindWithout(definition, credentials, options, slots)))
-                        : new Binding.Refused(strangers);
+                        : new Binding.Refused(unknownKeys);
             }
             case Binding.Refused refused -> refused;
         };
     }
 
-    /** The provider without the keys in these slots; empty when it cannot be without them. */
+    /** Binds the provider without the keys in these slots; empty if the remaining keys do not suffice. */
     private static Optional<BoundProvider> bindWithout(
             ProviderDefinition definition, Credentials credentials, EndpointOptions options, Set<String> slots) {
         return definition.bind(credentials.without(slots), options) instanceof Binding.Bound bound
@@ -210,9 +212,9 @@ public final class Providers {
     private static void checkShape(CredentialKey key, Value value, List<Problem> problems) {
         boolean isMap = value instanceof Value.TextMap;
         if (key.kind().isById() != isMap) {
-            String due =
+            String expected =
                     key.kind().isById() ? "must be a map from key id to key" : "must be a string or a list, not a map";
-            problems.add(new Problem(key.name(), due));
+            problems.add(new Problem(key.name(), expected));
             return;
         }
         switch (value) {

@@ -16,7 +16,7 @@ import tallygate.signature.TrustedRoots;
 
 /** Alipay (China): forms signed with RSA2, by public key or by certificate. */
 final class Alipay implements ProviderDefinition {
-    static final Responses ANSWERS = Responses.of("text/plain", "success", "failure");
+    static final Responses RESPONSES = Responses.of("text/plain", "success", "failure");
 
     /** RSA2 only. {@code sign_type} is not signed, so accepting SHA-1 would allow a downgrade. */
     static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
@@ -79,7 +79,7 @@ final class Alipay implements ProviderDefinition {
             AlipayScheme scheme = new AlipayScheme(plain, certified, keepsSignType, options);
             Optional<CallbackMaker> maker =
                     testKey.map(key -> new AlipayGenerator(key.maker(), keepsSignType, options));
-            return CodedProvider.of(scheme, ANSWERS, reader, maker);
+            return CodedProvider.of(scheme, RESPONSES, reader, maker);
         });
     }
 
@@ -92,8 +92,8 @@ final class Alipay implements ProviderDefinition {
             if (!roots.isEmpty() && options.environment() != EndpointOptions.Environment.TEST) {
                 reader.read(ROOT, () -> TrustedRoots.of(roots))
                         .flatMap(trusted -> trusted.objection(certificate, certificates, Optional.empty()))
-                        .ifPresent(objection ->
-                                reader.problem(CERTIFICATE, objection + "; for the sandbox, set environment: test"));
+                        .ifPresent(error ->
+                                reader.problem(CERTIFICATE, error + "; for the sandbox, set environment: test"));
             }
             reader.certified(CERTIFICATE, certificate.serial(), certificate, ALGORITHM)
                     .ifPresent(key -> certified.add(AlipayCertificate.of(certificate, key)));

@@ -53,7 +53,7 @@ final class AlipayScheme implements Scheme {
                 : TestRequests.formText(TestRequests.ordered(fields), StandardCharsets.UTF_8)
                         .getBytes(StandardCharsets.UTF_8);
         return new Judgement.Genuine(
-                List.of(AlipayEvents.read(fields, content)), "", key.id(), Alipay.ANSWERS.success());
+                List.of(AlipayEvents.read(fields, content)), "", key.id(), Alipay.RESPONSES.success());
     }
 
     private KnownKey verifySignature(FormFields raw) throws VerificationException {

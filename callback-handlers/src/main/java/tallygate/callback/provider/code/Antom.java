@@ -32,7 +32,7 @@ import tallygate.signature.WireText;
 final class Antom implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
     private static final String SIGNATURE = "signature=";
-    private static final Responses ANSWERS =
+    private static final Responses RESPONSES =
             Responses.of("application/json", answer("SUCCESS", "S"), answer("FAIL", "F"));
 
     static final ProviderDefinition DEFINITION = Definition.signed(
@@ -74,7 +74,7 @@ final class Antom implements Scheme {
                     options.tolerance().isPresent(),
                     (event, url, at, signer) ->
                             generate(new Sender(clientId, key.id(), options), event, url, at, signer)));
-            return CodedProvider.of(new Antom(clientId, keys, booksCaptures, options), ANSWERS, reader, maker);
+            return CodedProvider.of(new Antom(clientId, keys, booksCaptures, options), RESPONSES, reader, maker);
         };
     }
 
@@ -108,7 +108,7 @@ final class Antom implements Scheme {
                 List.of(AntomEvents.read(notification, request.body(), booksCaptures)),
                 "",
                 key.id(),
-                ANSWERS.success());
+                RESPONSES.success());
     }
 
     /** The registered path if a proxy rewrites it, otherwise the request's. */

@@ -20,7 +20,8 @@ import tallygate.callback.provider.read.UnreadableException;
  */
 final class AntomEvents {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
-    private static final Set<String> TIMES = Set.of("paymentTime", "paymentCreateTime", "refundTime", "captureTime");
+    private static final Set<String> TIME_FIELDS =
+            Set.of("paymentTime", "paymentCreateTime", "refundTime", "captureTime");
     private static final String PAYMENT_RESULT = "PAYMENT_RESULT";
 
     private static final Set<String> OPEN_DISPUTE = Set.of("DISPUTE_CREATED", "DEFENSE_SUPPLIED", "DEFENSE_DUE_ALERT");
@@ -144,7 +145,7 @@ final class AntomEvents {
                 .type(type)
                 .order(order.isEmpty() ? notification.scalarAt("/refundRequestId") : order)
                 .status(notification.scalarAt("/result/resultCode"))
-                .counting("notice", JsonFields.without(notification, TIMES));
+                .counting("notice", JsonFields.without(notification, TIME_FIELDS));
     }
 
     static String sample(SampleEvent event, Instant at) {

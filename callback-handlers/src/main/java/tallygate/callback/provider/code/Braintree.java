@@ -29,7 +29,7 @@ import tallygate.signature.WireText;
 
 /** Braintree: base64 of XML in a form field, HMAC-SHA1 under the SHA-1 of the private key, and a challenge by GET. */
 final class Braintree implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final Pattern CHALLENGE = Pattern.compile("[a-f0-9]{20,32}");
     private static final Pattern PAYLOAD = Pattern.compile("[A-Za-z0-9+=/\n]+");
     private static final byte[] LINE_END = {'\n'};
@@ -67,7 +67,7 @@ final class Braintree implements Scheme {
                     () -> Key.of(Forger.secret(secrets.getFirst())),
                     false,
                     (event, url, at, key) -> generate(publicKey, event, url, at, key));
-            return CodedProvider.of(new Braintree(publicKey, keys), ANSWERS, reader, Optional.of(maker));
+            return CodedProvider.of(new Braintree(publicKey, keys), RESPONSES, reader, Optional.of(maker));
         };
     }
 
@@ -94,7 +94,7 @@ final class Braintree implements Scheme {
                 .decode(payload.replace("\n", ""))
                 .orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, "bt_payload is not base64"));
         return new Judgement.Genuine(
-                List.of(BraintreeEvents.read(XmlReader.read(content), content)), "", key.id(), ANSWERS.success());
+                List.of(BraintreeEvents.read(XmlReader.read(content), content)), "", key.id(), RESPONSES.success());
     }
 
     /** The endpoint proves that it holds the keys; the response is {@code public key|HMAC of the challenge}. */
@@ -108,7 +108,7 @@ final class Braintree implements Scheme {
         return new Judgement.Handshake(Answer.of(200, "text/plain", publicKey + "|" + WireText.HEX.encode(hmac)));
     }
 
-    /** The signatures that are under our public key; others are for other API keys of the merchant. */
+    /** The signatures labelled with our public key. The others belong to the merchant's other API keys. */
     private List<byte[]> candidates(String header) throws VerificationException {
         List<byte[]> found = new ArrayList<>();
         boolean isOurs = false;
@@ -129,7 +129,7 @@ final class Braintree implements Scheme {
         return found;
     }
 
-    /** Some stacks lose the line end that the payload was signed with; the official SDKs try both. */
+    /** Some web frameworks strip the trailing newline that was signed; the official SDKs try both. */
     private static boolean matches(Key key, byte[] payload, List<byte[]> candidates) {
         return candidates.stream()
                 .anyMatch(c -> key.hmac().matches(c, payload) || key.hmac().matches(c, payload, LINE_END));

@@ -34,7 +34,7 @@ final class BraintreeEvents {
 
     static PaymentEvent read(XmlElement notification, byte[] content) {
         String kind = notification.textAt("kind");
-        String made = notification.textAt("timestamp");
+        String timestamp = notification.textAt("timestamp");
         Optional<XmlElement> subject = notification.children().stream()
                 .filter(child -> child.name().equals("subject"))
                 .flatMap(child -> child.children().stream())
@@ -42,7 +42,7 @@ final class BraintreeEvents {
         String id = subject.map(s -> s.textAt("id")).orElse("");
         XmlElement body = subject.orElse(notification);
         XmlElement transaction = transaction(body);
-        String eventId = kind.isEmpty() || made.isEmpty() ? "" : kind + ":" + id + ":" + made;
+        String eventId = kind.isEmpty() || timestamp.isEmpty() ? "" : kind + ":" + id + ":" + timestamp;
         EventDraft draft = new EventDraft(EventIds.orDigest(eventId, content))
                 .type(kind)
                 .bizType(bizType(kind, body))
@@ -50,7 +50,7 @@ final class BraintreeEvents {
                 .transaction(id)
                 .status(body.textAt("status"))
                 .amount(transaction.textAt("amount"), AMOUNTS, transaction.textAt("currency-iso-code"))
-                .occurredAt(Moments.iso(made));
+                .occurredAt(Moments.iso(timestamp));
         draft.fixDigest();
         if (id.isEmpty() && !eventId.isEmpty()) {
             draft.replaceId(kind + ":" + HashAlgorithm.SHA256.hex(content));
@@ -138,7 +138,7 @@ final class BraintreeEvents {
         return subject.name().equals("transaction") ? "payment" : "notice";
     }
 
-    /** The transaction that the subject is, or the newest one inside it. */
+    /** The subject if it is a transaction, otherwise its newest transaction. */
     private static XmlElement transaction(XmlElement subject) {
         if (subject.name().equals("subscription")) {
             return subject.children().stream()

@@ -11,45 +11,45 @@ import tallygate.signature.RawRequest;
 /**
  * Generates test callbacks for one key type.
  *
- * @param own a key that the endpoint accepts
- * @param foreign one that it does not
+ * @param validKey a key that the endpoint accepts
+ * @param unknownKey one that it does not
  * @param signsTime whether the scheme checks a signed timestamp
- * @param spoiling how to tamper with the body, where an arbitrary change is not enough
+ * @param tampering how to tamper with the body, where an arbitrary change is not enough
  */
 record CallbackGenerator<K>(
-        K own,
-        Supplier<K> foreign,
+        K validKey,
+        Supplier<K> unknownKey,
         boolean signsTime,
         Build<K> build,
-        Optional<Function<RawRequest, Optional<RawRequest>>> spoiling)
+        Optional<Function<RawRequest, Optional<RawRequest>>> tampering)
         implements CallbackMaker {
     @FunctionalInterface
     interface Build<K> {
         RawRequest make(SampleEvent event, String url, Instant at, K key);
     }
 
-    CallbackGenerator(K own, Supplier<K> foreign, boolean signsTime, Build<K> build) {
-        this(own, foreign, signsTime, build, Optional.empty());
+    CallbackGenerator(K validKey, Supplier<K> unknownKey, boolean signsTime, Build<K> build) {
+        this(validKey, unknownKey, signsTime, build, Optional.empty());
     }
 
     CallbackGenerator<K> withBodyTampering(Function<RawRequest, Optional<RawRequest>> how) {
-        return new CallbackGenerator<>(own, foreign, signsTime, build, Optional.of(how));
+        return new CallbackGenerator<>(validKey, unknownKey, signsTime, build, Optional.of(how));
     }
 
     @Override
     public RawRequest genuine(SampleEvent event, String url, Instant at) {
-        return build.make(event, url, at, own);
+        return build.make(event, url, at, validKey);
     }
 
     @Override
     public RawRequest forged(SampleEvent event, String url, Instant at) {
-        return build.make(event, url, at, foreign.get());
+        return build.make(event, url, at, unknownKey.get());
     }
 
     @Override
     public Optional<RawRequest> spoiled(SampleEvent event, String url, Instant at, Spoil how) {
-        return how == Spoil.BODY && spoiling.isPresent()
-                ? spoiling.get().apply(genuine(event, url, at))
+        return how == Spoil.BODY && tampering.isPresent()
+                ? tampering.get().apply(genuine(event, url, at))
                 : CallbackMaker.super.spoiled(event, url, at, how);
     }
 

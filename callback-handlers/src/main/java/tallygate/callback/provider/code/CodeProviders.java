@@ -3,7 +3,7 @@ package tallygate.callback.provider.code;
 import java.util.List;
 import tallygate.callback.provider.ProviderDefinition;
 
-/** The providers of this package. */
+/** The registry of providers that are implemented in Java. To add one, add its definition to the list. */
 public final class CodeProviders {
     private CodeProviders() {}
 

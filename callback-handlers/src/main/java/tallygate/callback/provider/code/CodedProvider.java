@@ -23,7 +23,7 @@ import tallygate.signature.Reason;
  */
 record CodedProvider(
         Scheme scheme,
-        Responses answers,
+        Responses responses,
         List<HeldKey> keys,
         Optional<CallbackMaker> maker,
         boolean isSlow,
@@ -34,17 +34,17 @@ record CodedProvider(
     }
 
     /** A provider that verifies on the event loop and uses alphabetic currency codes. */
-    static CodedProvider of(Scheme scheme, Responses answers, KeyReader keys, Optional<CallbackMaker> maker) {
-        return new CodedProvider(scheme, answers, keys.held(), maker, false, UnaryOperator.identity());
+    static CodedProvider of(Scheme scheme, Responses responses, KeyReader keys, Optional<CallbackMaker> maker) {
+        return new CodedProvider(scheme, responses, keys.held(), maker, false, UnaryOperator.identity());
     }
 
     /** A copy that verifies off the event loop. */
     CodedProvider slow() {
-        return new CodedProvider(scheme, answers, keys, maker, true, spelling);
+        return new CodedProvider(scheme, responses, keys, maker, true, spelling);
     }
 
     CodedProvider spelling(UnaryOperator<String> written) {
-        return new CodedProvider(scheme, answers, keys, maker, isSlow, written);
+        return new CodedProvider(scheme, responses, keys, maker, isSlow, written);
     }
 
     @Override
@@ -52,9 +52,9 @@ record CodedProvider(
         try {
             return scheme.verify(request, at);
         } catch (VerificationException e) {
-            return new Judgement.Refused(e.reason(), e.detail(), answers.refused());
+            return new Judgement.Refused(e.reason(), e.detail(), responses.refused());
         } catch (UnreadableException e) {
-            return new Judgement.Refused(Reason.BODY_MALFORMED, String.valueOf(e.getMessage()), answers.refused());
+            return new Judgement.Refused(Reason.BODY_MALFORMED, String.valueOf(e.getMessage()), responses.refused());
         }
     }
 
@@ -65,7 +65,7 @@ record CodedProvider(
 
     @Override
     public Answer tryAgain() {
-        return answers.tryAgain();
+        return responses.tryAgain();
     }
 
     @Override

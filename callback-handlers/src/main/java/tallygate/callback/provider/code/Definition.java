@@ -10,7 +10,7 @@ import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.ProviderDefinition;
 
 /**
- * A provider whose scheme is written in code.
+ * The definition of a provider that is implemented in Java instead of a recipe.
  *
  * @param hasHints whether some callbacks are unsigned and need confirmation
  * @param binder validates the keys and builds the provider

@@ -32,7 +32,7 @@ import tallygate.signature.WireText;
 
 /** Douyin mini-program guarantee payments: SHA-1 over the sorted values and a token; the content is JSON inside JSON. */
 final class DouyinMini implements Scheme {
-    private static final Responses ANSWERS = Responses.of(
+    private static final Responses RESPONSES = Responses.of(
             "application/json",
             "{\"err_no\":0,\"err_tips\":\"success\"}",
             "{\"err_no\":400,\"err_tips\":\"business fail\"}");
@@ -61,7 +61,7 @@ final class DouyinMini implements Scheme {
                     () -> Forger.secret(tokens.getFirst()),
                     options.tolerance().isPresent(),
                     (event, url, at, token) -> generate(options, event, url, at, token));
-            return CodedProvider.of(new DouyinMini(tokens, options), ANSWERS, reader, Optional.of(maker));
+            return CodedProvider.of(new DouyinMini(tokens, options), RESPONSES, reader, Optional.of(maker));
         };
     }
 
@@ -90,7 +90,7 @@ final class DouyinMini implements Scheme {
         Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
         Require.identity("seller_uid", options.merchantId(), content.scalarAt("/seller_uid"));
         PaymentEvent event = event(outer.scalarAt("/type"), content, message.getBytes(StandardCharsets.UTF_8));
-        return new Judgement.Genuine(List.of(event), "", KeyReader.secretId(token), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event), "", KeyReader.secretId(token), RESPONSES.success());
     }
 
     private static byte[] digest(String timestamp, String nonce, String message, String token) {

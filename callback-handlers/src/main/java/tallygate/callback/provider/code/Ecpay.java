@@ -34,7 +34,7 @@ import tallygate.signature.WireText;
 
 /** ECPay (Taiwan): forms with a CheckMacValue, or JSON whose Data is encrypted (developers.ecpay.com.tw). */
 final class Ecpay implements Scheme {
-    private static final Responses ANSWERS = Responses.of("text/plain", "1|OK", "0|FAIL");
+    private static final Responses RESPONSES = Responses.of("text/plain", "1|OK", "0|FAIL");
     private static final String MAC = "CheckMacValue";
 
     static final ProviderDefinition DEFINITION = Definition.signed(
@@ -79,7 +79,7 @@ final class Ecpay implements Scheme {
                     false,
                     (event, url, at, own) -> generate(options, event, url, at, own));
             return CodedProvider.of(
-                    new Ecpay(keys, cipher.orElseThrow(), options), ANSWERS, reader, Optional.of(maker));
+                    new Ecpay(keys, cipher.orElseThrow(), options), RESPONSES, reader, Optional.of(maker));
         };
     }
 
@@ -97,17 +97,17 @@ final class Ecpay implements Scheme {
     private Judgement form(RawRequest request) throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request);
         String mac = Forms.signature(fields, MAC);
-        byte[] given = Require.decoded(WireText.HEX, mac, "field " + MAC);
+        byte[] received = Require.decoded(WireText.HEX, mac, "field " + MAC);
         Require.signatureMatches(
-                MessageDigest.isEqual(mac(TestRequests.ordered(fields), keys), given),
+                MessageDigest.isEqual(mac(TestRequests.ordered(fields), keys), received),
                 "HashKey and HashIV did not sign these " + fields.fields().size() + " fields with " + keys.hash());
-        FormFields named = Forms.normalizeNames(fields, EcpayEvents.READ);
+        FormFields named = Forms.normalizeNames(fields, EcpayEvents.KNOWN_FIELDS);
         Require.identity("MerchantID", options.merchantId(), named.text("MerchantID"));
         PaymentEvent event = EcpayEvents.form(named, request.body());
-        return new Judgement.Genuine(List.of(event), "", keys.id(), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event), "", keys.id(), RESPONSES.success());
     }
 
-    /** The digest of all fields as .NET would encode them, between key and IV; empty values count. */
+    /** The digest of key, fields and IV, URL-encoded as .NET does. Empty values are included. */
     static byte[] mac(Map<String, String> fields, Keys keys) {
         String text = fields.entrySet().stream()
                 .filter(field -> !field.getKey().equals(MAC))
@@ -142,7 +142,7 @@ final class Ecpay implements Scheme {
         }
         Require.identity("MerchantID", options.merchantId(), inner.scalarAt("/MerchantID"));
         PaymentEvent event = EcpayEvents.json(inner, bytes(content));
-        return new Judgement.Genuine(List.of(event), content, keys.id(), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event), content, keys.id(), RESPONSES.success());
     }
 
     private static Optional<String> urlDecoded(String text) {

@@ -18,7 +18,7 @@ import tallygate.callback.provider.read.JsonValue;
 final class EcpayEvents {
     static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     /** The fields we read. The MAC ignores the case of their names. */
-    static final List<String> READ = List.of(
+    static final List<String> KNOWN_FIELDS = List.of(
             "CheckMacValue",
             "MerchantID",
             "MerchantTradeNo",
@@ -33,7 +33,7 @@ final class EcpayEvents {
             "PaymentDate",
             "ProcessDate");
 
-    private static final Set<String> VOLATILE = Set.of("CheckMacValue", "PaymentDate", "ProcessDate");
+    private static final Set<String> EXCLUDED_FROM_DIGEST = Set.of("CheckMacValue", "PaymentDate", "ProcessDate");
     private static final String PAID = "1";
 
     private EcpayEvents() {}
@@ -53,7 +53,7 @@ final class EcpayEvents {
                 .occurredAt(Times.local(fields.text("PaymentDate"), Times.SLASHED, Times.CHINA))
                 .hold(isSimulated ? Judgement.Genuine.PROBE : "");
         fields.fields().stream()
-                .filter(field -> !VOLATILE.contains(field.name()))
+                .filter(field -> !EXCLUDED_FROM_DIGEST.contains(field.name()))
                 .forEach(field -> draft.counting(field.name(), field.value()));
         draft.fixDigest();
 

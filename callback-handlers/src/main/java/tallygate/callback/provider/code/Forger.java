@@ -17,7 +17,7 @@ final class Forger {
         private static final SigningKey SM2 = SigningKey.generate(Family.SM2);
     }
 
-    /** A secret of the same length that is not this one. */
+    /** A different secret of the same length. */
     static String secret(String own) {
         String digest = HashAlgorithm.SHA512.hex(("not " + own).getBytes(StandardCharsets.UTF_8));
         StringBuilder other = new StringBuilder(digest);

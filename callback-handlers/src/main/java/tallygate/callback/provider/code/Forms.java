@@ -28,7 +28,7 @@ final class Forms {
         return parseUnique(request, StandardCharsets.UTF_8);
     }
 
-    /** The fields with one character for each byte, whatever their charset: for signatures over the decoded bytes. */
+    /** Decodes the fields as ISO 8859-1, which preserves their bytes, for signatures over the decoded bytes. */
     static FormFields bytes(RawRequest request) throws VerificationException, UnreadableException {
         return parseUnique(request, StandardCharsets.ISO_8859_1);
     }
@@ -42,7 +42,7 @@ final class Forms {
         return fields;
     }
 
-    /** A field that carries the signature. */
+    /** Returns the field that holds the signature. */
     static String signature(FormFields fields, String name) throws VerificationException {
         String value = fields.text(name);
         if (value.isEmpty()) {
@@ -71,7 +71,7 @@ final class Forms {
                 .toList()));
     }
 
-    /** {@code name=value} of the fields that count, sorted by name, joined with {@code &}. */
+    /** {@code name=value} of the selected fields, sorted by name, joined with {@code &}. */
     static String sortedPairs(FormFields fields, Predicate<FormFields.Field> counts) {
         Map<String, String> sorted = new TreeMap<>();
         fields.fields().stream().filter(counts).forEach(field -> sorted.put(field.name(), field.value()));

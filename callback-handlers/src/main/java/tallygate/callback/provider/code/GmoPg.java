@@ -18,14 +18,14 @@ import tallygate.signature.Reason;
 
 /** GMO Payment Gateway (Japan): result notifications in Shift_JIS, unsigned; the body of the response is one digit. */
 final class GmoPg implements Scheme {
-    private static final Responses ANSWERS = Responses.of("text/plain", "0", "1");
+    private static final Responses RESPONSES = Responses.of("text/plain", "0", "1");
     private static final Charset SHIFT_JIS = Charset.forName("Windows-31J");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
 
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "gmo-pg",
             "GMO Payment Gateway",
-            (reader, options) -> () -> CodedProvider.of(new GmoPg(options), ANSWERS, reader, Optional.empty()));
+            (reader, options) -> () -> CodedProvider.of(new GmoPg(options), RESPONSES, reader, Optional.empty()));
 
     private final EndpointOptions options;
 
@@ -55,6 +55,6 @@ final class GmoPg implements Scheme {
                 .counting("ErrCode", fields.text("ErrCode"))
                 .occurredAt(Times.local(fields.text("TranDate"), Times.DENSE, Times.KOREA))
                 .build(request.body());
-        return new Judgement.NeedsConfirmation(access + ":" + claimed.bizId(), List.of(claimed), ANSWERS.success());
+        return new Judgement.NeedsConfirmation(access + ":" + claimed.bizId(), List.of(claimed), RESPONSES.success());
     }
 }

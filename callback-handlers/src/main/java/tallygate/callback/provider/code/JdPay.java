@@ -41,7 +41,7 @@ import tallygate.signature.WireText;
  */
 final class JdPay implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_BARE;
-    private static final Responses ANSWERS = Responses.of("text/plain", "success", "fail");
+    private static final Responses RESPONSES = Responses.of("text/plain", "success", "fail");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Pattern SIGN = Pattern.compile("<sign>([^<]*)</sign>");
     private static final Pattern BETWEEN_TAGS = Pattern.compile(">\\s+<");
@@ -77,7 +77,7 @@ final class JdPay implements Scheme {
                     () -> Forger.of(ALGORITHM),
                     false,
                     (event, url, at, signer) -> generate(cipher.orElseThrow(), options, event, at, signer, url)));
-            return CodedProvider.of(new JdPay(keys, cipher.orElseThrow(), options), ANSWERS, reader, maker)
+            return CodedProvider.of(new JdPay(keys, cipher.orElseThrow(), options), RESPONSES, reader, maker)
                     .slow(); // Two triple DES passes over the body; see JudgeBenchmark.
         };
     }
@@ -91,11 +91,11 @@ final class JdPay implements Scheme {
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         XmlElement outer = XmlReader.read(Require.signedBody(request));
-        String sealed = outer.textAt("encrypt");
-        if (sealed.isEmpty()) {
+        String ciphertext = outer.textAt("encrypt");
+        if (ciphertext.isEmpty()) {
             throw new VerificationException(Reason.SIGNATURE_MISSING, "element encrypt is missing");
         }
-        String content = decrypt(sealed);
+        String content = decrypt(ciphertext);
         Matcher sign = SIGN.matcher(content);
         if (!sign.find()) {
             throw new VerificationException(Reason.SIGNATURE_MISSING, "element sign is missing in the decrypted XML");
@@ -110,13 +110,13 @@ final class JdPay implements Scheme {
         XmlElement notification = XmlReader.read(readable.getBytes(StandardCharsets.UTF_8));
         Require.identity("merchant", options.merchantId(), notification.textAt("merchant"));
         byte[] bytes = readable.getBytes(StandardCharsets.UTF_8);
-        return new Judgement.Genuine(List.of(event(notification, bytes)), readable, key.id(), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event(notification, bytes)), readable, key.id(), RESPONSES.success());
     }
 
-    /** Base64 of hexadecimal digits of blocks: a length in four bytes, the XML, zeros. */
-    private String decrypt(String sealed) throws VerificationException {
+    /** The ciphertext is hex inside base64. The plaintext is a four-byte length, the XML and zero padding. */
+    private String decrypt(String ciphertext) throws VerificationException {
         Optional<byte[]> blocks = WireText.BASE64
-                .decode(sealed.replaceAll("\\s", ""))
+                .decode(ciphertext.replaceAll("\\s", ""))
                 .flatMap(digits -> WireText.HEX.decode(new String(digits, StandardCharsets.US_ASCII)))
                 .flatMap(cipher::decrypt)
                 .filter(plain -> plain.length > Integer.BYTES);

@@ -9,7 +9,7 @@ import tallygate.callback.provider.read.JsonValue;
 final class JsonFields {
     private JsonFields() {}
 
-    /** The object without some of its own members: times and counters that may differ between deliveries. */
+    /** A copy without the named members, such as times and counters that differ between deliveries. */
     static JsonValue without(JsonValue tree, Set<String> names) {
         if (!(tree instanceof JsonValue.Fields fields)) {
             return tree;
@@ -19,7 +19,7 @@ final class JsonFields {
         return new JsonValue.Fields(kept);
     }
 
-    /** The text at the first of several places that has one. */
+    /** The first non-empty scalar at these pointers. */
     static String first(JsonValue tree, String... pointers) {
         for (String pointer : pointers) {
             String found = tree.scalarAt(pointer);
@@ -30,7 +30,7 @@ final class JsonFields {
         return "";
     }
 
-    /** A member of the tree, empty where it has none. */
+    /** The named member, or JSON null if it is absent. */
     static JsonValue member(JsonValue tree, String name) {
         return tree.members().getOrDefault(name, new JsonValue.Nothing());
     }

@@ -18,7 +18,7 @@ import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
 import tallygate.signature.VerificationKey;
 
-/** Reads the keys of one endpoint and gathers every problem, so that an operator sees all of them at once. */
+/** Reads an endpoint's credentials and collects all errors, to report them together. */
 final class KeyReader {
     /** The setting that holds the private key for test callbacks. */
     static final String TEST_PRIVATE_KEY = "test-private-key";
@@ -57,7 +57,7 @@ final class KeyReader {
         return found;
     }
 
-    /** One of the given words; the first when nothing is configured. */
+    /** Reads a setting with fixed values. The first value is the default. */
     String word(String key, List<String> words) {
         String found = text(key);
         if (found.isEmpty() || words.contains(found)) {
@@ -83,7 +83,7 @@ final class KeyReader {
         return secrets;
     }
 
-    /** An id that names a secret without helping to guess it. */
+    /** A short id for a secret that does not reveal it. */
     static String secretId(String secret) {
         return SecretIds.of(secret);
     }
@@ -134,7 +134,7 @@ final class KeyReader {
         return certificates;
     }
 
-    /** The key of a certificate, held for as long as the certificate is valid. */
+    /** Extracts a certificate's key and registers it with the certificate's validity period. */
     Optional<KnownKey> certified(
             String slot, String id, ProviderCertificate certificate, PublicKeyAlgorithm algorithm) {
         Optional<KnownKey> known = read(slot, () -> KnownKey.of(id, certificate.key(algorithm.family()), algorithm));
@@ -187,7 +187,7 @@ final class KeyReader {
         return new HeldKey(id, slot, Optional.empty(), Optional.empty());
     }
 
-    /** The bound provider when there was no problem. */
+    /** Returns the provider, or the collected problems if there are any. */
     Binding bind(Supplier<BoundProvider> provider) {
         return problems.isEmpty() ? new Binding.Bound(provider.get()) : new Binding.Refused(problems);
     }

@@ -15,12 +15,12 @@ import tallygate.signature.Reason;
 
 /** LINE Pay: the confirm URL is called with a transaction and an order, by the buyer's browser or by LINE; nothing is signed. */
 final class LinePay implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
 
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "linepay",
             "LINE Pay",
-            (reader, options) -> () -> CodedProvider.of(new LinePay(), ANSWERS, reader, Optional.empty()));
+            (reader, options) -> () -> CodedProvider.of(new LinePay(), RESPONSES, reader, Optional.empty()));
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
@@ -37,6 +37,6 @@ final class LinePay implements Scheme {
                 .transaction(transaction)
                 .build(request.query().getBytes(StandardCharsets.UTF_8));
         return new Judgement.NeedsConfirmation(
-                transaction + ":" + claimed.bizId(), List.of(claimed), ANSWERS.success());
+                transaction + ":" + claimed.bizId(), List.of(claimed), RESPONSES.success());
     }
 }

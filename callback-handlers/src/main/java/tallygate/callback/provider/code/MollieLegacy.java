@@ -11,14 +11,14 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
-/** Mollie's classic webhook: an id and nothing else; every change of the object's state makes the same call. */
+/** Mollie's classic webhook. It is unsigned and carries only an id, so every state change looks the same. */
 final class MollieLegacy implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
 
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "mollie-legacy",
             "Mollie (classic webhook)",
-            (reader, options) -> () -> CodedProvider.of(new MollieLegacy(), ANSWERS, reader, Optional.empty()));
+            (reader, options) -> () -> CodedProvider.of(new MollieLegacy(), RESPONSES, reader, Optional.empty()));
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
@@ -29,6 +29,6 @@ final class MollieLegacy implements Scheme {
         }
         PaymentEvent claimed =
                 new EventDraft(id).type("changed").transaction(id).build(request.body());
-        return new Judgement.NeedsConfirmation(id, List.of(claimed), ANSWERS.success());
+        return new Judgement.NeedsConfirmation(id, List.of(claimed), RESPONSES.success());
     }
 }

@@ -35,11 +35,12 @@ import tallygate.signature.WireText;
 
 /** NewebPay (Taiwan): TradeInfo is AES-encrypted and signed with a digest. Other fields are not trusted. */
 final class NewebPay implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
 
     /** {@code PayTime} of forms lacks the blank between date and time in some product lines. */
-    private static final DateTimeFormatter JOINED = DateTimeFormatter.ofPattern("uuuu-MM-ddHH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter TIME_WITHOUT_BLANK =
+            DateTimeFormatter.ofPattern("uuuu-MM-ddHH:mm:ss", Locale.ROOT);
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "newebpay",
@@ -86,7 +87,7 @@ final class NewebPay implements Scheme {
                     () -> Keys.of(Forger.secret(key), iv),
                     false,
                     (event, url, at, own) -> generate(options, event, url, at, own));
-            return CodedProvider.of(new NewebPay(keys.orElseThrow(), options), ANSWERS, reader, Optional.of(maker));
+            return CodedProvider.of(new NewebPay(keys.orElseThrow(), options), RESPONSES, reader, Optional.of(maker));
         };
     }
 
@@ -96,9 +97,9 @@ final class NewebPay implements Scheme {
         FormFields fields = Forms.parseUnique(request);
         String sha = Forms.signature(fields, "TradeSha");
         String info = Forms.signature(fields, "TradeInfo");
-        byte[] given = Require.decoded(WireText.HEX, sha, "field TradeSha");
+        byte[] received = Require.decoded(WireText.HEX, sha, "field TradeSha");
         Require.signatureMatches(
-                MessageDigest.isEqual(keys.sha(info), given),
+                MessageDigest.isEqual(keys.sha(info), received),
                 "HashKey and HashIV did not sign TradeInfo of " + info.length() + " characters");
         if (fields.text("EncryptType").equals("1")) {
             throw new VerificationException(
@@ -115,7 +116,7 @@ final class NewebPay implements Scheme {
                 List.of(event(read, content)),
                 new String(content, StandardCharsets.UTF_8),
                 keys.id(),
-                ANSWERS.success());
+                RESPONSES.success());
     }
 
     /** Content is JSON, or a query string when the shop asked for it. */
@@ -146,8 +147,8 @@ final class NewebPay implements Scheme {
                 .amount(read.apply("Amt"), AMOUNTS, "TWD")
                 .counting("MerchantID", read.apply("MerchantID"))
                 .counting("RespondCode", read.apply("RespondCode"))
-                .occurredAt(
-                        Times.local(paid, Times.DASHED, Times.CHINA).or(() -> Times.local(paid, JOINED, Times.CHINA)));
+                .occurredAt(Times.local(paid, Times.DASHED, Times.CHINA)
+                        .or(() -> Times.local(paid, TIME_WITHOUT_BLANK, Times.CHINA)));
         if (!trade.isEmpty() && !status.equals("SUCCESS")) {
             draft.replaceId(trade + ":" + status);
         }

@@ -5,19 +5,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** ISO 4217 currencies by their three digits, which some card systems use. */
+/** Converts between alphabetic and numeric ISO 4217 codes. */
 final class NumericCurrency {
     /** Withdrawn ISO 4217 codes may share a number with a current code, which takes precedence. */
-    private static final Set<String> USUAL = Set.of("EUR", "USD", "GBP", "CNY", "JPY", "HKD", "TWD", "KRW", "RUB");
+    private static final Set<String> PREFERRED = Set.of("EUR", "USD", "GBP", "CNY", "JPY", "HKD", "TWD", "KRW", "RUB");
 
-    private static final Map<String, String> LETTERS = Currency.getAvailableCurrencies().stream()
+    private static final Map<String, String> ALPHABETIC_BY_NUMERIC = Currency.getAvailableCurrencies().stream()
             .filter(currency -> currency.getNumericCode() > 0)
             .collect(Collectors.toUnmodifiableMap(
                     NumericCurrency::digitsOf,
                     Currency::getCurrencyCode,
-                    (one, other) -> USUAL.contains(other) ? other : one));
+                    (one, other) -> PREFERRED.contains(other) ? other : one));
 
-    private static final Map<String, String> DIGITS = LETTERS.entrySet().stream()
+    private static final Map<String, String> DIGITS = ALPHABETIC_BY_NUMERIC.entrySet().stream()
             .collect(Collectors.toUnmodifiableMap(Map.Entry::getValue, Map.Entry::getKey, (one, other) -> one));
 
     private NumericCurrency() {}
@@ -27,13 +27,13 @@ final class NumericCurrency {
         return digits.substring(digits.length() - 3);
     }
 
-    /** {@code EUR} for {@code 978}; letters stay what they are, unknown digits are no currency. */
+    /** {@code EUR} for {@code 978}; an alphabetic code is unchanged, and an unknown number gives no currency. */
     static String letters(String code) {
         boolean isNumeric = !code.isEmpty() && code.chars().allMatch(c -> c >= '0' && c <= '9');
-        return isNumeric ? LETTERS.getOrDefault(code, "") : code;
+        return isNumeric ? ALPHABETIC_BY_NUMERIC.getOrDefault(code, "") : code;
     }
 
-    /** {@code 978} for {@code EUR}; unknown letters stay what they are. */
+    /** {@code 978} for {@code EUR}; an unknown code is unchanged. */
     static String digits(String letters) {
         return DIGITS.getOrDefault(letters, letters);
     }

@@ -108,9 +108,9 @@ final class Opayo implements Scheme {
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request);
-        byte[] given = Require.decoded(WireText.HEX, Forms.signature(fields, "VPSSignature"), "field VPSSignature");
+        byte[] received = Require.decoded(WireText.HEX, Forms.signature(fields, "VPSSignature"), "field VPSSignature");
         Require.signatureMatches(
-                MessageDigest.isEqual(signature(fields::text, vendor, key), given),
+                MessageDigest.isEqual(signature(fields::text, vendor, key), received),
                 "vendor and security-key did not sign these " + fields.fields().size()
                         + " fields; each transaction has its own security key");
         return new Judgement.Genuine(

@@ -31,10 +31,10 @@ import tallygate.signature.Reason;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
-/** Paddle Classic alerts: RSA with SHA-1 over what PHP's serialize() makes of the sorted fields. */
+/** Paddle Classic alerts: RSA with SHA-1 over the sorted fields in the format of PHP's serialize(). */
 final class PaddleClassic implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA1;
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final String SIGNATURE = "p_signature";
     private static final Set<String> PAID = Set.of("payment_succeeded", "subscription_payment_succeeded");
@@ -63,7 +63,7 @@ final class PaddleClassic implements Scheme {
             Optional<CallbackMaker> maker = testKey.map(key -> new CallbackGenerator<>(
                             key.maker(), () -> Forger.of(ALGORITHM), false, PaddleClassic::generate)
                     .withBodyTampering(form -> TestRequests.withLonger("passthrough", form)));
-            return CodedProvider.of(new PaddleClassic(keys), ANSWERS, reader, maker);
+            return CodedProvider.of(new PaddleClassic(keys), RESPONSES, reader, maker);
         };
     }
 
@@ -77,7 +77,7 @@ final class PaddleClassic implements Scheme {
                 .orElseThrow(() -> new VerificationException(
                         Reason.SIGNATURE_MISMATCH,
                         "no key signed these " + fields.fields().size() + " fields"));
-        return new Judgement.Genuine(List.of(event(fields, request.body())), "", key.id(), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event(fields, request.body())), "", key.id(), RESPONSES.success());
     }
 
     /** PHP's serialize() of an array of texts, sorted by name; lengths count bytes. */

@@ -40,7 +40,7 @@ import tallygate.signature.WireText;
  */
 final class PayPal implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final Set<String> CERTIFICATE_HOSTS =
             Set.of("api.paypal.com", "api.sandbox.paypal.com", "api-m.paypal.com", "api-m.sandbox.paypal.com");
 
@@ -67,13 +67,13 @@ final class PayPal implements Scheme {
 
     private final String webhookId;
     private final List<Signer> signers;
-    private final Optional<String> objection;
+    private final Optional<String> trustError;
     private final EndpointOptions options;
 
-    private PayPal(String webhookId, List<Signer> signers, Optional<String> objection, EndpointOptions options) {
+    private PayPal(String webhookId, List<Signer> signers, Optional<String> trustError, EndpointOptions options) {
         this.webhookId = webhookId;
         this.signers = List.copyOf(signers);
-        this.objection = objection;
+        this.trustError = trustError;
         this.options = options;
     }
 
@@ -89,14 +89,14 @@ final class PayPal implements Scheme {
         Optional<TrustedRoots> trusted =
                 roots.isEmpty() ? Optional.empty() : reader.read("root-certificate", () -> TrustedRoots.of(roots));
         List<Signer> signers = new ArrayList<>();
-        List<String> objections = new ArrayList<>();
+        List<String> trustErrors = new ArrayList<>();
         for (ProviderCertificate certificate : leaves(all, roots)) {
-            Optional<String> objection = trusted.flatMap(t -> t.objection(certificate, all, Optional.empty()))
-                    .or(() -> isPayPals(certificate.commonName())
+            Optional<String> trustError = trusted.flatMap(t -> t.objection(certificate, all, Optional.empty()))
+                    .or(() -> isPayPalSigner(certificate.commonName())
                             ? Optional.empty()
                             : Optional.of("'" + certificate.commonName() + "' is not PayPal's signing certificate"));
-            if (objection.isPresent()) {
-                objections.add(objection.get());
+            if (trustError.isPresent()) {
+                trustErrors.add(trustError.get());
             } else {
                 reader.certified("certificate", certificate.serial(), certificate, ALGORITHM)
                         .ifPresent(key -> signers.add(new Signer(certificate, key)));
@@ -110,8 +110,8 @@ final class PayPal implements Scheme {
                     () -> Forger.of(ALGORITHM),
                     options.tolerance().isPresent(),
                     (event, url, at, signer) -> generate(webhookId, event, url, at, signer)));
-            Optional<String> objection = objections.stream().findFirst();
-            return CodedProvider.of(new PayPal(webhookId, signers, objection, options), ANSWERS, reader, maker);
+            Optional<String> trustError = trustErrors.stream().findFirst();
+            return CodedProvider.of(new PayPal(webhookId, signers, trustError, options), RESPONSES, reader, maker);
         };
     }
 
@@ -120,11 +120,11 @@ final class PayPal implements Scheme {
         return all.stream()
                 .filter(certificate -> !roots.contains(certificate))
                 .filter(certificate ->
-                        all.size() == 1 || isPayPals(certificate.commonName()) || all.indexOf(certificate) == 0)
+                        all.size() == 1 || isPayPalSigner(certificate.commonName()) || all.indexOf(certificate) == 0)
                 .toList();
     }
 
-    private static boolean isPayPals(String commonName) {
+    private static boolean isPayPalSigner(String commonName) {
         return commonName.startsWith("messageverificationcerts") && commonName.endsWith(".paypal.com");
     }
 
@@ -164,7 +164,7 @@ final class PayPal implements Scheme {
                 List.of(PayPalEvents.read(JsonReader.read(request.body()), request.body(), isSimulated, options)),
                 "",
                 known.id(),
-                ANSWERS.success());
+                RESPONSES.success());
     }
 
     @Override
@@ -181,14 +181,14 @@ final class PayPal implements Scheme {
     }
 
     private static void checkUrl(Optional<String> url) throws VerificationException {
-        if (url.isPresent() && !isPayPalsUrl(url.get())) {
+        if (url.isPresent() && !isPayPalUrl(url.get())) {
             throw new VerificationException(
                     Reason.CERTIFICATE_UNTRUSTED,
                     "the certificate URL '" + Require.sanitized(url.get()) + "' is not PayPal's");
         }
     }
 
-    private static boolean isPayPalsUrl(String url) {
+    private static boolean isPayPalUrl(String url) {
         try {
             URI uri = URI.create(url);
             String host = uri.getHost();
@@ -209,7 +209,7 @@ final class PayPal implements Scheme {
                 .toList();
         if (valid.isEmpty()) {
             throw new VerificationException(
-                    Reason.CERTIFICATE_UNTRUSTED, objection.orElse("no configured certificate is valid at this time"));
+                    Reason.CERTIFICATE_UNTRUSTED, trustError.orElse("no configured certificate is valid at this time"));
         }
         return valid;
     }

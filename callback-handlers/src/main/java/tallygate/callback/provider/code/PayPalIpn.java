@@ -24,8 +24,8 @@ import tallygate.signature.RawRequest;
 
 /** PayPal IPN is unsigned and is validated by posting the body back unchanged. The response is an empty 200. */
 final class PayPalIpn implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
-    private static final Charset USUAL = Charset.forName("windows-1252");
+    private static final Responses RESPONSES = Responses.statusOnly();
+    private static final Charset DEFAULT_CHARSET = Charset.forName("windows-1252");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss MMM d, uuuu", Locale.ENGLISH);
     private static final int ZONE_LETTERS = 3;
@@ -36,7 +36,7 @@ final class PayPalIpn implements Scheme {
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "paypal-ipn",
             "PayPal IPN",
-            (reader, options) -> () -> CodedProvider.of(new PayPalIpn(options), ANSWERS, reader, Optional.empty()));
+            (reader, options) -> () -> CodedProvider.of(new PayPalIpn(options), RESPONSES, reader, Optional.empty()));
 
     private final EndpointOptions options;
 
@@ -47,14 +47,14 @@ final class PayPalIpn implements Scheme {
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
-        FormFields fields = Forms.requireUnique(FormFields.decodeBy(request.body(), "charset", USUAL));
+        FormFields fields = Forms.requireUnique(FormFields.decodeBy(request.body(), "charset", DEFAULT_CHARSET));
         Require.identity("receiver_id", options.merchantId(), fields.text("receiver_id"));
         byte[] content = TestRequests.formText(TestRequests.ordered(fields), StandardCharsets.UTF_8)
                 .getBytes(StandardCharsets.UTF_8);
         PaymentEvent claimed = claim(fields, content);
         // PayPal validates one body, not a transaction, so only identical notifications can share an inquiry.
         String hint = claimed.providerTxnId() + ":" + HashAlgorithm.SHA256.hex(request.body());
-        return new Judgement.NeedsConfirmation(hint, List.of(claimed), ANSWERS.success());
+        return new Judgement.NeedsConfirmation(hint, List.of(claimed), RESPONSES.success());
     }
 
     /** One transaction reports several states under one id, Pending and later Completed: the state is part of the identity. */

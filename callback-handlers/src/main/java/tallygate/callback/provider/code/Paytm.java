@@ -39,7 +39,7 @@ import tallygate.signature.WireText;
  * sorted values in forms.
  */
 final class Paytm implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final byte[] IV = "@@@@&&&&####$$$$".getBytes(StandardCharsets.US_ASCII);
     private static final String CHECKSUM = "CHECKSUMHASH";
@@ -72,7 +72,7 @@ final class Paytm implements Scheme {
                     false,
                     (event, url, at, own) -> generate(options, event, url, at, own));
             Paytm scheme = new Paytm(KeyReader.secretId(key), cipher.orElseThrow(), options);
-            return CodedProvider.of(scheme, ANSWERS, reader, Optional.of(maker));
+            return CodedProvider.of(scheme, RESPONSES, reader, Optional.of(maker));
         };
     }
 
@@ -85,7 +85,7 @@ final class Paytm implements Scheme {
             throws VerificationException, UnreadableException {
         boolean isJson = request.body().length > 0 && request.body()[0] == '{';
         PaymentEvent event = isJson ? json(request.body()) : form(Forms.parseUnique(request), request.body());
-        return new Judgement.Genuine(List.of(event), "", keyId, ANSWERS.success());
+        return new Judgement.Genuine(List.of(event), "", keyId, RESPONSES.success());
     }
 
     private PaymentEvent json(byte[] body) throws VerificationException, UnreadableException {
@@ -125,17 +125,18 @@ final class Paytm implements Scheme {
 
     /** The checksum decrypts to a digest and its salt. A decryption failure means a different key. */
     private void check(String checksum, byte[] signed) throws VerificationException {
-        byte[] sealed = Require.decoded(WireText.BASE64, checksum, "the checksum");
-        String opened = cipher.decrypt(sealed)
+        byte[] ciphertext = Require.decoded(WireText.BASE64, checksum, "the checksum");
+        String opened = cipher.decrypt(ciphertext)
                 .map(plain -> new String(plain, StandardCharsets.ISO_8859_1))
                 .filter(text -> text.length() == DIGEST_DIGITS + SALT_CHARACTERS)
                 .orElseThrow(() -> new VerificationException(
                         Reason.SIGNATURE_MISMATCH, "the merchant-key cannot decrypt the checksum"));
         String salt = opened.substring(DIGEST_DIGITS);
-        byte[] due = digest(signed, salt).getBytes(StandardCharsets.US_ASCII);
-        byte[] given = opened.substring(0, DIGEST_DIGITS).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] expected = digest(signed, salt).getBytes(StandardCharsets.US_ASCII);
+        byte[] received = opened.substring(0, DIGEST_DIGITS).getBytes(StandardCharsets.ISO_8859_1);
         Require.signatureMatches(
-                MessageDigest.isEqual(due, given), "the checksum does not match these " + signed.length + " bytes");
+                MessageDigest.isEqual(expected, received),
+                "the checksum does not match these " + signed.length + " bytes");
     }
 
     private static String digest(byte[] signed, String salt) {

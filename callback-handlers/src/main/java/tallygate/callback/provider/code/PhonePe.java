@@ -30,7 +30,7 @@ import tallygate.signature.WireText;
  * callbacks sign a base64 text with a numbered salt key.
  */
 final class PhonePe implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final String SALTS = "salt-keys";
     private static final String TRUST = "trust-unsigned-fields";
     private static final String SEPARATOR = "###";
@@ -89,7 +89,7 @@ final class PhonePe implements Scheme {
                             salts,
                             options,
                             reader.text(TRUST).equals("true")),
-                    ANSWERS,
+                    RESPONSES,
                     reader,
                     Optional.of(maker(authorization, salts)));
         };
@@ -115,14 +115,16 @@ final class PhonePe implements Scheme {
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
-        boolean isOlder = !request.headerValues("X-VERIFY").isEmpty();
-        return isOlder || authorization.isEmpty() ? bySalt(request) : byPassword(request, authorization.get());
+        boolean isLegacyCallback = !request.headerValues("X-VERIFY").isEmpty();
+        return isLegacyCallback || authorization.isEmpty() ? bySalt(request) : byPassword(request, authorization.get());
     }
 
-    private Judgement byPassword(RawRequest request, String due) throws VerificationException, UnreadableException {
-        String given = Require.header(request, "Authorization", Reason.SIGNATURE_MISSING);
+    private Judgement byPassword(RawRequest request, String expected)
+            throws VerificationException, UnreadableException {
+        String received = Require.header(request, "Authorization", Reason.SIGNATURE_MISSING);
         Require.signatureMatches(
-                MessageDigest.isEqual(due.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8)),
+                MessageDigest.isEqual(
+                        expected.getBytes(StandardCharsets.UTF_8), received.getBytes(StandardCharsets.UTF_8)),
                 "the Authorization header is not the digest of username and password");
         JsonValue notification = JsonReader.read(request.body());
         if (JsonFields.member(notification, "payload").members().isEmpty()) {
@@ -130,7 +132,7 @@ final class PhonePe implements Scheme {
         }
         Require.identity("merchantId", options.merchantId(), notification.scalarAt("/payload/merchantId"));
         PaymentEvent event = PhonePeEvents.webhook(notification, request.body(), trustsBody);
-        return new Judgement.Genuine(List.of(event), "", passwordId, ANSWERS.success());
+        return new Judgement.Genuine(List.of(event), "", passwordId, RESPONSES.success());
     }
 
     private Judgement bySalt(RawRequest request) throws VerificationException, UnreadableException {
@@ -145,10 +147,10 @@ final class PhonePe implements Scheme {
             throw new VerificationException(
                     Reason.KEY_UNKNOWN, "no salt key with index '" + Require.sanitized(index) + "' is configured");
         }
-        byte[] given = Require.decoded(WireText.HEX, header.substring(0, separator), "X-VERIFY");
+        byte[] received = Require.decoded(WireText.HEX, header.substring(0, separator), "X-VERIFY");
         String response = JsonReader.read(request.body()).scalarAt("/response");
         Require.signatureMatches(
-                MessageDigest.isEqual(digest(response, salt), given),
+                MessageDigest.isEqual(digest(response, salt), received),
                 "salt key " + Require.sanitized(index) + " did not sign the response of " + response.length()
                         + " characters");
         byte[] content = WireText.BASE64
@@ -157,7 +159,7 @@ final class PhonePe implements Scheme {
         JsonValue notification = JsonReader.read(content);
         Require.identity("merchantId", options.merchantId(), notification.scalarAt("/data/merchantId"));
         return new Judgement.Genuine(
-                List.of(PhonePeEvents.callback(notification, content)), "", index, ANSWERS.success());
+                List.of(PhonePeEvents.callback(notification, content)), "", index, RESPONSES.success());
     }
 
     private static byte[] digest(String response, String salt) {

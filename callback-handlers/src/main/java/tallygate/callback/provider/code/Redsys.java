@@ -39,7 +39,7 @@ import tallygate.signature.WireText;
 
 /** Redsys (Spain): base64 of JSON, signed with a key that is derived from the order number. */
 final class Redsys implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final ZoneId SPAIN = ZoneId.of("Europe/Madrid");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm", Locale.ROOT);
@@ -106,7 +106,7 @@ final class Redsys implements Scheme {
                             Forger.secret("x".repeat(KEY_BYTES)).getBytes(StandardCharsets.US_ASCII))),
                     false,
                     (event, url, at, key) -> generate(options, event, url, at, key));
-            return CodedProvider.of(new Redsys(keys, options), ANSWERS, reader, Optional.of(maker))
+            return CodedProvider.of(new Redsys(keys, options), RESPONSES, reader, Optional.of(maker))
                     .spelling(NumericCurrency::digits);
         };
     }
@@ -124,7 +124,7 @@ final class Redsys implements Scheme {
                     "the signature version is '" + Require.sanitized(version) + "', " + VERSION
                             + " or HMAC_SHA512_V2 is required");
         }
-        byte[] given = Require.decoded(WireText.BASE64URL, urlSafe(signature), "field Ds_Signature");
+        byte[] received = Require.decoded(WireText.BASE64URL, urlSafe(signature), "field Ds_Signature");
         String parameters = fields.text("ds_merchantparameters");
         byte[] content = WireText.BASE64URL
                 .decode(urlSafe(parameters))
@@ -137,14 +137,14 @@ final class Redsys implements Scheme {
         }
         byte[] signed = parameters.getBytes(StandardCharsets.US_ASCII);
         Key key = keys.stream()
-                .filter(k -> (isSha512 ? k.sha512ForOrder(order) : k.forOrder(order)).matches(given, signed))
+                .filter(k -> (isSha512 ? k.sha512ForOrder(order) : k.forOrder(order)).matches(received, signed))
                 .findFirst()
                 .orElseThrow(() -> new VerificationException(
                         Reason.SIGNATURE_MISMATCH,
                         "none of " + keys.size() + " keys, derived for this order, signed these " + signed.length
                                 + " characters"));
         Require.identity("Ds_MerchantCode", options.merchantId(), values.getOrDefault("ds_merchantcode", ""));
-        return new Judgement.Genuine(List.of(event(values, content)), "", key.id(), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event(values, content)), "", key.id(), RESPONSES.success());
     }
 
     /** Both alphabets are in use, with and without padding. */

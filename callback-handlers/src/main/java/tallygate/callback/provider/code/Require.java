@@ -26,7 +26,7 @@ final class Require {
         return values.getFirst();
     }
 
-    /** The only value of a header that may be left out. */
+    /** Returns an optional header. A duplicate is rejected as ambiguous. */
     static Optional<String> optionalHeader(RawRequest request, String name) throws VerificationException {
         List<String> values = request.headerValues(name);
         if (values.size() > 1) {
@@ -57,7 +57,7 @@ final class Require {
         }
     }
 
-    /** A text in a JSON body that carries the signature. */
+    /** Returns the JSON member that holds the signature. */
     static String signature(JsonValue body, String pointer) throws VerificationException {
         String value = body.scalarAt(pointer);
         if (value.isEmpty()) {
@@ -77,8 +77,8 @@ final class Require {
      * Requires the configured merchant or application. A notification that names none passes, since its key identifies
      * the account.
      */
-    static void identity(String field, Optional<String> due, String found) throws VerificationException {
-        identity(field, due.stream().toList(), found);
+    static void identity(String field, Optional<String> expected, String found) throws VerificationException {
+        identity(field, expected.stream().toList(), found);
     }
 
     static void identity(String field, List<String> accepted, String found) throws VerificationException {
@@ -89,7 +89,7 @@ final class Require {
         }
     }
 
-    /** A sender's text cut to a length that is safe to show, without control characters. */
+    /** Truncates untrusted text and replaces control characters, so that it can be logged. */
     static String sanitized(String text) {
         String cut = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "…" : text;
         return cut.replaceAll("\\p{Cntrl}", "?");

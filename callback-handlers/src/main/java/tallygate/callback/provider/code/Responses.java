@@ -7,7 +7,7 @@ record Responses(Answer success, Answer refused, Answer tryAgain) {
     private static final int REFUSED_STATUS = 401;
     private static final int TRY_AGAIN_STATUS = 503;
 
-    /** 200 with one text, 401 and 503 with another. */
+    /** Responds 200 with the success body, and 401 or 503 with the failure body. */
     static Responses of(String contentType, String success, String failure) {
         return new Responses(
                 Answer.of(200, contentType, success),
@@ -15,7 +15,7 @@ record Responses(Answer success, Answer refused, Answer tryAgain) {
                 Answer.of(TRY_AGAIN_STATUS, contentType, failure));
     }
 
-    /** For providers that look at the status alone. */
+    /** For providers that ignore the response body. */
     static Responses statusOnly() {
         return new Responses(Answer.empty(200), Answer.empty(REFUSED_STATUS), Answer.empty(TRY_AGAIN_STATUS));
     }

@@ -23,7 +23,7 @@ interface Scheme {
         return List.of();
     }
 
-    /** Reads events from content that the provider's own API gave. */
+    /** Parses events from an API response, which needs no signature check. */
     default List<PaymentEvent> readProven(RawRequest request) throws VerificationException, UnreadableException {
         return List.of();
     }

@@ -3,7 +3,7 @@ package tallygate.callback.provider.code;
 import java.nio.charset.StandardCharsets;
 import tallygate.signature.HashAlgorithm;
 
-/** Names for secrets that have no id of their own. */
+/** Derives ids for secrets, to use in metrics and messages. */
 final class SecretIds {
     private static final int DIGITS = 8;
 

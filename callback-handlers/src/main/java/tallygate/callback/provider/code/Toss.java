@@ -31,7 +31,7 @@ import tallygate.signature.WireText;
  * unsigned and need confirmation (docs.tosspayments.com, webhook events).
  */
 final class Toss implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final Set<String> SIGNED = Set.of("payout.changed", "seller.changed");
     private static final String DEPOSIT = "DEPOSIT_CALLBACK";
     private static final String SIGNATURE = "tosspayments-webhook-signature";
@@ -74,7 +74,7 @@ final class Toss implements Scheme {
                     .findFirst()
                     .map(secret -> new CallbackGenerator<>(
                             Key.of(secret), () -> Key.of(Forger.secret(secret)), false, Toss::generate));
-            return CodedProvider.of(new Toss(keys, depositSecrets), ANSWERS, reader, maker);
+            return CodedProvider.of(new Toss(keys, depositSecrets), RESPONSES, reader, maker);
         };
     }
 
@@ -87,7 +87,7 @@ final class Toss implements Scheme {
         if (SIGNED.contains(type) || !request.headerValues(SIGNATURE).isEmpty()) {
             String key = signedBy(request);
             return new Judgement.Genuine(
-                    List.of(TossEvents.entity(notification, request.body(), id)), "", key, ANSWERS.success());
+                    List.of(TossEvents.entity(notification, request.body(), id)), "", key, RESPONSES.success());
         }
         if (type.equals(DEPOSIT) && !depositSecrets.isEmpty()) {
             String secret = depositSecret(notification);
@@ -95,11 +95,11 @@ final class Toss implements Scheme {
                     List.of(TossEvents.deposit(notification, request.body(), id)),
                     "",
                     KeyReader.secretId(secret),
-                    ANSWERS.success());
+                    RESPONSES.success());
         }
         PaymentEvent claimed = TossEvents.claim(notification, request.body());
         String hint = claimed.providerTxnId().isEmpty() ? claimed.eventId() : claimed.providerTxnId();
-        return new Judgement.NeedsConfirmation(hint, List.of(claimed), ANSWERS.success());
+        return new Judgement.NeedsConfirmation(hint, List.of(claimed), RESPONSES.success());
     }
 
     private String signedBy(RawRequest request) throws VerificationException {
@@ -127,10 +127,10 @@ final class Toss implements Scheme {
     }
 
     private String depositSecret(JsonValue notification) throws VerificationException {
-        String given = notification.scalarAt("/secret").isEmpty()
+        String received = notification.scalarAt("/secret").isEmpty()
                 ? Require.signature(notification, "/data/secret")
                 : notification.scalarAt("/secret");
-        byte[] bytes = given.getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = received.getBytes(StandardCharsets.UTF_8);
         return depositSecrets.stream()
                 .filter(secret -> MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), bytes))
                 .findFirst()

@@ -44,7 +44,7 @@ final class Tpay implements Scheme {
     private static final ZoneId POLAND = ZoneId.of("Europe/Warsaw");
 
     /** Never respond FALSE: it triggers a refund for merchants with two-step payments. */
-    private static final Responses ANSWERS =
+    private static final Responses RESPONSES =
             new Responses(Answer.of(200, "text/plain", "TRUE"), Answer.empty(401), Answer.empty(503));
 
     static final ProviderDefinition DEFINITION = Definition.signed(
@@ -77,7 +77,7 @@ final class Tpay implements Scheme {
         List<KnownKey> keys = reader.publicKeys("public-key", ALGORITHM);
         List<String> codes = reader.secrets("secrets");
         String configured = reader.text("x5u-prefix");
-        // Without the slash another host that begins with the same letters would pass.
+        // The trailing slash prevents a match with a longer host name.
         String prefix = configured.isEmpty() ? PREFIX : configured.endsWith("/") ? configured : configured + "/";
         if (!prefix.startsWith("https://")) {
             reader.problem("x5u-prefix", "must be an https URL");
@@ -87,7 +87,7 @@ final class Tpay implements Scheme {
             Tpay scheme = new Tpay(keys, codes, prefix, options);
             Optional<CallbackMaker> maker = testKey.map(
                     key -> new CallbackGenerator<>(key.maker(), () -> Forger.of(ALGORITHM), false, scheme::generate));
-            return CodedProvider.of(scheme, ANSWERS, reader, maker);
+            return CodedProvider.of(scheme, RESPONSES, reader, maker);
         };
     }
 
@@ -105,7 +105,7 @@ final class Tpay implements Scheme {
                         "no key signed the JWS over these " + request.body().length + " bytes"));
         boolean isJson = request.body().length > 0 && request.body()[0] == '{';
         PaymentEvent event = isJson ? notice(request.body()) : payment(Forms.parseUnique(request), request.body());
-        return new Judgement.Genuine(List.of(event), "", key.id(), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event), "", key.id(), RESPONSES.success());
     }
 
     /** The algorithm is what the endpoint expects, never what the header asks for. */
@@ -131,9 +131,9 @@ final class Tpay implements Scheme {
     private PaymentEvent payment(FormFields fields, byte[] body) throws VerificationException {
         String transaction = fields.text("tr_id");
         if (!transaction.isEmpty() && !codes.isEmpty()) {
-            byte[] given = Require.decoded(WireText.HEX, Forms.signature(fields, "md5sum"), "field md5sum");
+            byte[] received = Require.decoded(WireText.HEX, Forms.signature(fields, "md5sum"), "field md5sum");
             Require.signatureMatches(
-                    codes.stream().anyMatch(code -> MessageDigest.isEqual(md5(fields::text, code), given)),
+                    codes.stream().anyMatch(code -> MessageDigest.isEqual(md5(fields::text, code), received)),
                     "none of " + codes.size() + " security codes matches md5sum");
         }
         Require.identity("id", options.merchantId(), fields.text("id"));

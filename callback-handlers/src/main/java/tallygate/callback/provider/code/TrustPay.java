@@ -30,7 +30,7 @@ import tallygate.signature.WireText;
 
 /** TrustPay: all scalar values of the JSON, sorted, joined with slashes, under HMAC-SHA256. */
 final class TrustPay implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final int NUMBER_DECIMALS = 2;
 
@@ -58,7 +58,7 @@ final class TrustPay implements Scheme {
             List<Key> keys = secrets.stream().map(Key::of).toList();
             CallbackMaker maker = new CallbackGenerator<>(
                     keys.getFirst(), () -> Key.of(Forger.secret(secrets.getFirst())), false, TrustPay::generate);
-            return CodedProvider.of(new TrustPay(keys), ANSWERS, reader, Optional.of(maker));
+            return CodedProvider.of(new TrustPay(keys), RESPONSES, reader, Optional.of(maker));
         };
     }
 
@@ -76,7 +76,7 @@ final class TrustPay implements Scheme {
                         Reason.SIGNATURE_MISMATCH,
                         "none of " + keys.size() + " keys signed these " + signed.length + " bytes of values"));
         checkComplete(notification);
-        return new Judgement.Genuine(List.of(event(notification, request.body())), "", key.id(), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event(notification, request.body())), "", key.id(), RESPONSES.success());
     }
 
     /** Field names are not signed, so a renamed field must not pass as an absent one. */
@@ -120,8 +120,8 @@ final class TrustPay implements Scheme {
     /** Numbers are signed with two decimals, whatever the JSON writes. */
     private static String twoDecimals(String literal) {
         BigDecimal number = new BigDecimal(literal);
-        boolean isSane = Math.abs((long) number.scale()) <= 64 && number.precision() <= 64;
-        return isSane && number.scale() <= NUMBER_DECIMALS
+        boolean isWithinLimits = Math.abs((long) number.scale()) <= 64 && number.precision() <= 64;
+        return isWithinLimits && number.scale() <= NUMBER_DECIMALS
                 ? number.setScale(NUMBER_DECIMALS).toPlainString()
                 : literal;
     }

@@ -30,7 +30,7 @@ import tallygate.signature.WireText;
  * HMAC; the response must be signed too.
  */
 final class TwoCheckout implements Scheme {
-    private static final Responses ANSWERS = Responses.statusOnly();
+    private static final Responses RESPONSES = Responses.statusOnly();
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "2checkout",
@@ -70,7 +70,7 @@ final class TwoCheckout implements Scheme {
         return () -> {
             CallbackMaker maker = new CallbackGenerator<>(
                     secrets.getFirst(), () -> Forger.secret(secrets.getFirst()), false, TwoCheckout::generate);
-            return CodedProvider.of(new TwoCheckout(secrets), ANSWERS, reader, Optional.of(maker));
+            return CodedProvider.of(new TwoCheckout(secrets), RESPONSES, reader, Optional.of(maker));
         };
     }
 
@@ -98,7 +98,7 @@ final class TwoCheckout implements Scheme {
                 answer(form, secret, fields, at));
     }
 
-    /** Lists come as repeated names that end in brackets; no other name may repeat. */
+    /** Array fields repeat a name that ends in brackets. Any other duplicate is rejected. */
     private static void checkRepeated(FormFields fields) throws VerificationException {
         Forms.requireUnique(new FormFields(fields.fields().stream()
                 .filter(field -> !field.name().endsWith("]"))
@@ -118,7 +118,7 @@ final class TwoCheckout implements Scheme {
         return form.hash.keyed(secret.getBytes(StandardCharsets.UTF_8)).matches(signature, text);
     }
 
-    /** Every value with its length in bytes in front, in the order received. */
+    /** Concatenates the values in the order received, each prefixed with its length in bytes. */
     private static byte[] signedText(FormFields fields, boolean stripsSlashes) {
         StringBuilder text = new StringBuilder();
         for (FormFields.Field field : fields.fields()) {
@@ -133,7 +133,7 @@ final class TwoCheckout implements Scheme {
         text.append(value.getBytes(StandardCharsets.UTF_8).length).append(value);
     }
 
-    /** As PHP's stripslashes(): a backslash goes, what follows it stays. */
+    /** Like PHP's stripslashes(): removes each backslash and keeps the character after it. */
     private static String unslashed(String value) {
         return value.replaceAll("(?s)\\\\(.?)", "$1");
     }

@@ -35,9 +35,9 @@ final class UnionPay implements Scheme {
     static final String OWNER = "中国银联股份有限公司";
 
     static final String SIGNATURE = "signature";
-    private static final Responses ANSWERS = Responses.of("text/plain", "ok", "fail");
+    private static final Responses RESPONSES = Responses.of("text/plain", "ok", "fail");
     private static final String ROOT = "root-certificate";
-    private static final String MIDDLE = "intermediate-certificate";
+    private static final String INTERMEDIATE = "intermediate-certificate";
     private static final String SECURE_KEY = "secure-key";
     private static final String TEST_CERTIFICATE = "test-certificate";
 
@@ -51,7 +51,9 @@ final class UnionPay implements Scheme {
                             "UnionPay's root (acp_prod_root.cer); without it only test events are accepted, and they"
                                     + " are held"),
                     CredentialKey.optional(
-                            MIDDLE, Kind.CERTIFICATE, "UnionPay's intermediate certificates (acp_prod_middle.cer)"),
+                            INTERMEDIATE,
+                            Kind.CERTIFICATE,
+                            "UnionPay's intermediate certificates (acp_prod_middle.cer)"),
                     CredentialKey.optional(
                             "expected-sign-cert-cn-org",
                             Kind.PLAIN,
@@ -75,13 +77,13 @@ final class UnionPay implements Scheme {
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<ProviderCertificate> roots = reader.certificates(ROOT);
-        List<ProviderCertificate> middle = reader.certificates(MIDDLE);
+        List<ProviderCertificate> middle = reader.certificates(INTERMEDIATE);
         String secureKey = reader.secret(SECURE_KEY);
         String owner = reader.text("expected-sign-cert-cn-org");
         Optional<TrustedRoots> trusted =
                 roots.isEmpty() ? Optional.empty() : reader.read(ROOT, () -> TrustedRoots.of(roots));
         roots.forEach(root -> reader.hold(ROOT, root));
-        middle.forEach(certificate -> reader.hold(MIDDLE, certificate));
+        middle.forEach(certificate -> reader.hold(INTERMEDIATE, certificate));
         String rootId =
                 roots.stream().map(ProviderCertificate::serial).findFirst().orElse("");
         boolean takesCertificates = !roots.isEmpty() || secureKey.isEmpty();
@@ -93,7 +95,7 @@ final class UnionPay implements Scheme {
             Optional<UnionPayTrust> trust = takesCertificates
                     ? Optional.of(new UnionPayTrust(trusted, rootId, middle, owner.isEmpty() ? OWNER : owner))
                     : Optional.empty();
-            return CodedProvider.of(new UnionPay(trust, secureKey, options), ANSWERS, reader, maker)
+            return CodedProvider.of(new UnionPay(trust, secureKey, options), RESPONSES, reader, maker)
                     .slow();
         };
     }
@@ -139,7 +141,7 @@ final class UnionPay implements Scheme {
         FormFields fields = FormFields.decodeBy(request.body(), "encoding", StandardCharsets.UTF_8);
         Require.identity("merId", options.merchantId(), fields.text("merId"));
         PaymentEvent event = UnionPayEvents.read(fields, content(request.body(), fields), signer.hold());
-        return new Judgement.Genuine(List.of(event), "", signer.id(), ANSWERS.success());
+        return new Judgement.Genuine(List.of(event), "", signer.id(), RESPONSES.success());
     }
 
     private UnionPayTrust.Signer byCertificate(FormFields bytes, String signature, Optional<Instant> at)
@@ -151,9 +153,9 @@ final class UnionPay implements Scheme {
                     Reason.ALGORITHM_NOT_ALLOWED, "version 5.0 signs with SHA-1: 5.1.0 is required");
         }
         UnionPayTrust.Signer signer = trusted.signer(bytes.text("signPubKeyCert"), at);
-        byte[] given = Require.decoded(WireText.BASE64, signature, "field signature");
-        boolean matches = signer.key().verifier().verify(message(bytes, false), given)
-                || (hasEmpty(bytes) && signer.key().verifier().verify(message(bytes, true), given));
+        byte[] received = Require.decoded(WireText.BASE64, signature, "field signature");
+        boolean matches = signer.key().verifier().verify(message(bytes, false), received)
+                || (hasEmpty(bytes) && signer.key().verifier().verify(message(bytes, true), received));
         Require.signatureMatches(matches, "the certificate's key did not sign these fields");
         return signer;
     }
@@ -164,9 +166,9 @@ final class UnionPay implements Scheme {
             throw new VerificationException(
                     Reason.ALGORITHM_NOT_ALLOWED, "signMethod is 11 or 12, and no secure-key is configured");
         }
-        byte[] given = Require.decoded(WireText.HEX, signature, "field signature");
-        boolean matches = MessageDigest.isEqual(keyed(bytes, false, hash, secureKey), given)
-                || (hasEmpty(bytes) && MessageDigest.isEqual(keyed(bytes, true, hash, secureKey), given));
+        byte[] received = Require.decoded(WireText.HEX, signature, "field signature");
+        boolean matches = MessageDigest.isEqual(keyed(bytes, false, hash, secureKey), received)
+                || (hasEmpty(bytes) && MessageDigest.isEqual(keyed(bytes, true, hash, secureKey), received));
         Require.signatureMatches(matches, "the secure-key did not sign these fields");
         return UnionPayTrust.Signer.secret(KeyReader.secretId(secureKey));
     }

@@ -13,7 +13,7 @@ import tallygate.signature.UnusableKeyException;
 
 /** Validates UnionPay's signing certificates. Only accepted ones are cached, so forgeries cannot fill the cache. */
 final class UnionPayTrust {
-    private static final int REMEMBERED_MAX = 16;
+    private static final int CACHE_SIZE = 16;
     private static final int OWNER_PART = 2;
 
     /** The test CA. Its certificates are accepted without a root, for test events only. */
@@ -31,7 +31,7 @@ final class UnionPayTrust {
     private final String rootId;
     private final List<ProviderCertificate> intermediates;
     private final String owner;
-    private final Map<String, Trusted> remembered = new LinkedHashMap<>();
+    private final Map<String, Trusted> cache = new LinkedHashMap<>();
 
     /** @param rootId the key id reported for verified requests, since only the root is configured */
     UnionPayTrust(Optional<TrustedRoots> roots, String rootId, List<ProviderCertificate> intermediates, String owner) {
@@ -62,13 +62,13 @@ final class UnionPayTrust {
             throw untrusted("the certificate is not UnionPay's own: '"
                     + Require.sanitized(trusted.certificate().commonName()) + "'");
         }
-        Optional<String> objection = roots.isPresent()
+        Optional<String> error = roots.isPresent()
                 ? roots.get().objection(trusted.certificate(), intermediates, at)
                 : withoutRoot(trusted.certificate());
-        if (objection.isPresent()) {
-            throw untrusted(objection.get());
+        if (error.isPresent()) {
+            throw untrusted(error.get());
         }
-        remember(text, trusted);
+        addToCache(text, trusted);
         return trusted;
     }
 
@@ -95,13 +95,13 @@ final class UnionPayTrust {
     }
 
     private synchronized Optional<Trusted> cached(String text) {
-        return Optional.ofNullable(remembered.get(text));
+        return Optional.ofNullable(cache.get(text));
     }
 
-    private synchronized void remember(String text, Trusted trusted) {
-        if (remembered.size() >= REMEMBERED_MAX) {
-            remembered.remove(remembered.keySet().iterator().next());
+    private synchronized void addToCache(String text, Trusted trusted) {
+        if (cache.size() >= CACHE_SIZE) {
+            cache.remove(cache.keySet().iterator().next());
         }
-        remembered.put(text, trusted);
+        cache.put(text, trusted);
     }
 }

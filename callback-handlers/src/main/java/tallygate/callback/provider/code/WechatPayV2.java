@@ -34,7 +34,7 @@ final class WechatPayV2 implements Scheme {
     static final String MD5 = "MD5";
     static final String HMAC = "HMAC-SHA256";
 
-    private static final Responses ANSWERS =
+    private static final Responses RESPONSES =
             Responses.of("text/xml", response("SUCCESS", "OK"), response("FAIL", "FAIL"));
     private static final String SIGN_TYPE = "sign-type";
 
@@ -76,7 +76,7 @@ final class WechatPayV2 implements Scheme {
                     false,
                     new WechatPayV2Generator(signType, options)::make);
             WechatPayV2 scheme = new WechatPayV2(secrets.stream().map(Key::of).toList(), signType, options);
-            return CodedProvider.of(scheme, ANSWERS, reader, Optional.of(maker));
+            return CodedProvider.of(scheme, RESPONSES, reader, Optional.of(maker));
         };
     }
 
@@ -95,9 +95,9 @@ final class WechatPayV2 implements Scheme {
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         XmlElement notification = XmlReader.read(Require.signedBody(request));
-        String sealed = notification.textAt("req_info");
-        return notification.textAt("sign").isEmpty() && !sealed.isEmpty()
-                ? refund(notification, sealed)
+        String encrypted = notification.textAt("req_info");
+        return notification.textAt("sign").isEmpty() && !encrypted.isEmpty()
+                ? refund(notification, encrypted)
                 : payment(notification, request.body());
     }
 
@@ -121,13 +121,13 @@ final class WechatPayV2 implements Scheme {
                         Reason.SIGNATURE_MISMATCH,
                         "none of " + keys.size() + " keys signed these " + signed.length() + " characters"));
         identify(notification);
-        return new Judgement.Genuine(WechatPayV2Events.payments(notification, body), "", key.id(), ANSWERS.success());
+        return new Judgement.Genuine(WechatPayV2Events.payments(notification, body), "", key.id(), RESPONSES.success());
     }
 
     private boolean matches(Key key, String fields, byte[] signature) {
         byte[] text = (fields + "&key=" + key.secret()).getBytes(StandardCharsets.UTF_8);
-        byte[] due = signType.equals(HMAC) ? key.hmac().of(text) : HashAlgorithm.MD5.of(text);
-        return MessageDigest.isEqual(due, signature);
+        byte[] expected = signType.equals(HMAC) ? key.hmac().of(text) : HashAlgorithm.MD5.of(text);
+        return MessageDigest.isEqual(expected, signature);
     }
 
     /** All non-empty elements except the signature, including unknown ones, sorted by name. */
@@ -151,9 +151,9 @@ final class WechatPayV2 implements Scheme {
         return WireText.HEX.encode(signature).toUpperCase(Locale.ROOT);
     }
 
-    private Judgement refund(XmlElement notification, String sealed) throws VerificationException {
+    private Judgement refund(XmlElement notification, String encrypted) throws VerificationException {
         byte[] ciphertext = WireText.BASE64
-                .decode(sealed.replaceAll("\\s", ""))
+                .decode(encrypted.replaceAll("\\s", ""))
                 .orElseThrow(() -> new VerificationException(Reason.DECRYPT_FAILED, "req_info is not base64"));
         identify(notification);
         for (Key key : keys) {
@@ -164,7 +164,7 @@ final class WechatPayV2 implements Scheme {
                         List.of(WechatPayV2Events.refund(opened.get(), content.get())),
                         new String(content.get(), StandardCharsets.UTF_8),
                         key.id(),
-                        ANSWERS.success());
+                        RESPONSES.success());
             }
         }
         throw new VerificationException(

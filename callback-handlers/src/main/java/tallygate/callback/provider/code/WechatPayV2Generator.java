@@ -53,9 +53,9 @@ record WechatPayV2Generator(String signType, EndpointOptions options) {
         content.put("refund_status", "SUCCESS");
         content.put("success_time", Times.text(at, Times.DASHED, Times.CHINA));
         Map<String, String> fields = head(event);
-        byte[] sealed = WechatPayV2.refundCipher(secret)
+        byte[] ciphertext = WechatPayV2.refundCipher(secret)
                 .encrypt(event.contentOr(xml("root", content)).getBytes(StandardCharsets.UTF_8));
-        fields.put("req_info", WireText.BASE64.encode(sealed));
+        fields.put("req_info", WireText.BASE64.encode(ciphertext));
         return xml("xml", fields);
     }
 

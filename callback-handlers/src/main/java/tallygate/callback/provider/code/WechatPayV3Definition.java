@@ -28,7 +28,7 @@ record WechatPayV3Definition(
     static final WechatPayV3Definition DOUYIN =
             new WechatPayV3Definition("douyinpay", "Douyin Pay", WechatPayV3Variant.DOUYIN, "api-key", false);
 
-    static final Responses ANSWERS = Responses.of(
+    static final Responses RESPONSES = Responses.of(
             "application/json", "{\"code\":\"SUCCESS\",\"message\":\"成功\"}", "{\"code\":\"FAIL\",\"message\":\"失败\"}");
 
     private static final String PUBLIC_KEYS = "public-keys";
@@ -82,7 +82,7 @@ record WechatPayV3Definition(
             Optional<CallbackMaker> maker =
                     testKey.map(key -> new WechatPayV3Generator(dialect, key, resource, options));
             WechatPayV3Scheme scheme = new WechatPayV3Scheme(dialect, keys, resource, options);
-            CodedProvider provider = CodedProvider.of(scheme, ANSWERS, reader, maker);
+            CodedProvider provider = CodedProvider.of(scheme, RESPONSES, reader, maker);
             return dialect.algorithm() == PublicKeyAlgorithm.SM2_SM3 ? provider.slow() : provider;
         });
     }
@@ -98,8 +98,8 @@ record WechatPayV3Definition(
             reader.problem(slot, "the certificate has serial " + certificate.serial());
             return Optional.empty();
         }
-        boolean isMerchants = certificate.commonName().matches("[0-9]{8,12}");
-        if (isMerchants && dialect.equals(WechatPayV3Variant.WECHAT_RSA)) {
+        boolean isMerchantCertificate = certificate.commonName().matches("[0-9]{8,12}");
+        if (isMerchantCertificate && dialect.equals(WechatPayV3Variant.WECHAT_RSA)) {
             reader.problem(
                     slot,
                     "this is the merchant's own API certificate (" + certificate.commonName()

@@ -21,12 +21,12 @@ final class WechatPayV3Events {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
 
     /** Refund notifications carry no currency: they exist for domestic payments only. */
-    private static final String CURRENCY_UNSAID = "CNY";
+    private static final String DEFAULT_CURRENCY = "CNY";
 
     private static final String SUCCESS = "SUCCESS";
 
     /** The provider's correctly signed self-test, which is only acknowledged. */
-    private static final String ECHO = "SECURITY_ECHO.";
+    private static final String SELF_TEST_PREFIX = "SECURITY_ECHO.";
 
     private WechatPayV3Events() {}
 
@@ -94,7 +94,7 @@ final class WechatPayV3Events {
         if (type.startsWith("PROFITSHARING") || type.contains("TRANSFER.")) {
             return transfer(draft, content);
         }
-        return type.startsWith(ECHO) ? draft.hold(Judgement.Genuine.PROBE) : draft;
+        return type.startsWith(SELF_TEST_PREFIX) ? draft.hold(Judgement.Genuine.PROBE) : draft;
     }
 
     private static EventDraft payScore(EventDraft draft, JsonValue content) {
@@ -107,7 +107,7 @@ final class WechatPayV3Events {
                 .amount(
                         JsonFields.first(content, "/collection/paid_amount", "/total_amount"),
                         AMOUNTS,
-                        CURRENCY_UNSAID);
+                        DEFAULT_CURRENCY);
         return content.scalarAt("/collection/state").equals("USER_PAID")
                 ? draft.effect(EffectKind.PAID, transaction)
                 : draft;
@@ -117,7 +117,7 @@ final class WechatPayV3Events {
         return draft.amount(
                 JsonFields.first(content, "/transfer_amount", "/receiver/amount", "/success_amount", "/total_amount"),
                 AMOUNTS,
-                CURRENCY_UNSAID);
+                DEFAULT_CURRENCY);
     }
 
     private static EventDraft payment(EventDraft draft, JsonValue content) {
@@ -155,6 +155,6 @@ final class WechatPayV3Events {
     private static String currency(JsonValue content) {
         return Optional.of(content.scalarAt("/amount/currency"))
                 .filter(c -> !c.isEmpty())
-                .orElse(CURRENCY_UNSAID);
+                .orElse(DEFAULT_CURRENCY);
     }
 }

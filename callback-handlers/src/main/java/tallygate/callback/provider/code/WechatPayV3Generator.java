@@ -59,7 +59,7 @@ record WechatPayV3Generator(WechatPayV3Variant dialect, TestKey key, AeadCipher 
         String original = type.startsWith("REFUND.") ? "refund" : "transaction";
         String content = event.contentOr(original.equals("refund") ? refund(event) : payment(event));
         String nonce = TestRequests.nonce(event, content, RESOURCE_NONCE_LENGTH);
-        byte[] sealed = cipher.encrypt(
+        byte[] ciphertext = cipher.encrypt(
                 nonce.getBytes(StandardCharsets.UTF_8),
                 original.getBytes(StandardCharsets.UTF_8),
                 content.getBytes(StandardCharsets.UTF_8));
@@ -68,7 +68,7 @@ record WechatPayV3Generator(WechatPayV3Variant dialect, TestKey key, AeadCipher 
                 + "\",\"resource_type\":\"encrypt-resource\",\"event_type\":" + TestRequests.quoted(type)
                 + ",\"summary\":\"tallygate\",\"resource\":{\"original_type\":\"" + original
                 + "\",\"algorithm\":\"" + dialect.resourceAlgorithm()
-                + "\",\"ciphertext\":\"" + WireText.BASE64.encode(sealed)
+                + "\",\"ciphertext\":\"" + WireText.BASE64.encode(ciphertext)
                 + "\",\"associated_data\":\"" + original + "\",\"nonce\":\"" + nonce + "\"}}";
     }
 

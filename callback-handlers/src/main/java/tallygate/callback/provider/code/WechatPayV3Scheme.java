@@ -62,7 +62,7 @@ final class WechatPayV3Scheme implements Scheme, Resigner {
                 WechatPayV3Events.read(notification, content, options),
                 new String(content, StandardCharsets.UTF_8),
                 keyId,
-                WechatPayV3Definition.ANSWERS.success());
+                WechatPayV3Definition.RESPONSES.success());
     }
 
     private String verifySignature(RawRequest request, Optional<Instant> at) throws VerificationException {

@@ -22,22 +22,28 @@ public final class BodyForms {
 
     private BodyForms() {}
 
-    /** @param words describes this variant in a finding */
+    /**
+     * One candidate for the original body.
+     *
+     * @param words describes this variant in a finding
+     */
     public record Form(String words, byte[] body) {}
 
     /** All variants that differ from the received body. */
-    public static List<Form> of(byte[] came) {
+    public static List<Form> of(byte[] received) {
         List<Form> forms = new ArrayList<>();
-        ends(came, forms);
-        charsets(came, forms);
-        String text = new String(came, StandardCharsets.UTF_8);
-        json(came, text, forms);
+        ends(received, forms);
+        charsets(received, forms);
+        String text = new String(received, StandardCharsets.UTF_8);
+        json(received, text, forms);
         form(text, forms);
-        return forms.stream().filter(form -> !Arrays.equals(form.body(), came)).toList();
+        return forms.stream()
+                .filter(form -> !Arrays.equals(form.body(), received))
+                .toList();
     }
 
-    private static void ends(byte[] came, List<Form> forms) {
-        String latin = new String(came, StandardCharsets.ISO_8859_1);
+    private static void ends(byte[] received, List<Form> forms) {
+        String latin = new String(received, StandardCharsets.ISO_8859_1);
         UnaryOperator<String> unix = t -> t.replace("\r\n", "\n");
         add(forms, "the body with a trailing line feed: it was trimmed in transit", latin + "\n");
         add(forms, "the body with a trailing CR LF: it was trimmed in transit", latin + "\r\n");
@@ -47,11 +53,11 @@ public final class BodyForms {
                 forms,
                 "the body with CR LF line breaks: they were converted in transit",
                 unix.apply(latin).replace("\n", "\r\n"));
-        boolean hasBom = came.length > BOM.length && Arrays.equals(Arrays.copyOf(came, BOM.length), BOM);
+        boolean hasBom = received.length > BOM.length && Arrays.equals(Arrays.copyOf(received, BOM.length), BOM);
         if (hasBom) {
             forms.add(new Form(
                     "the body without a byte-order mark: one was added in transit",
-                    Arrays.copyOfRange(came, BOM.length, came.length)));
+                    Arrays.copyOfRange(received, BOM.length, received.length)));
         } else {
             add(
                     forms,
@@ -64,30 +70,30 @@ public final class BodyForms {
         forms.add(new Form(words, latin.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
-    private static void charsets(byte[] came, List<Form> forms) {
+    private static void charsets(byte[] received, List<Form> forms) {
         for (String name : List.of("ISO-8859-1", "windows-1252", "GBK")) {
             Charset charset = Charset.forName(name);
             forms.add(new Form(
                     "the body in UTF-8: it was decoded as " + name + " and re-encoded in transit",
-                    new String(came, StandardCharsets.UTF_8).getBytes(charset)));
+                    new String(received, StandardCharsets.UTF_8).getBytes(charset)));
             forms.add(new Form(
                     "the body in UTF-8: it was converted to " + name,
-                    new String(came, charset).getBytes(StandardCharsets.UTF_8)));
+                    new String(received, charset).getBytes(StandardCharsets.UTF_8)));
             forms.add(new Form(
                     "the body in " + name + ": it was converted to UTF-8",
-                    new String(came, StandardCharsets.UTF_8).getBytes(charset)));
+                    new String(received, StandardCharsets.UTF_8).getBytes(charset)));
         }
     }
 
-    private static void json(byte[] came, String text, List<Form> forms) {
+    private static void json(byte[] received, String text, List<Form> forms) {
         JsonValue value;
         try {
-            value = JsonReader.read(came);
+            value = JsonReader.read(received);
         } catch (UnreadableException e) {
             return;
         }
         String words = "the same JSON ";
-        forms.add(new Form(words + "without spaces: it was re-serialised in transit", Minifier.minify(came)));
+        forms.add(new Form(words + "without spaces: it was re-serialised in transit", Minifier.minify(received)));
         for (JsonStyle style : JsonStyle.ALL) {
             forms.add(new Form(
                     words + style.words() + ": it was re-serialised in transit",
@@ -103,17 +109,17 @@ public final class BodyForms {
             return;
         }
         String words = "the same form ";
-        String again = ": it was re-encoded in transit";
-        addText(forms, words + "with %20 for spaces" + again, text.replace("+", "%20"));
-        addText(forms, words + "with + for spaces" + again, text.replace("%20", "+"));
-        addText(forms, words + "with %2B for plus signs" + again, text.replace("+", "%2B"));
-        addText(forms, words + "with upper-case escapes" + again, escapes(text, true));
-        addText(forms, words + "with lower-case escapes" + again, escapes(text, false));
+        String explanation = ": it was re-encoded in transit";
+        addText(forms, words + "with %20 for spaces" + explanation, text.replace("+", "%20"));
+        addText(forms, words + "with + for spaces" + explanation, text.replace("%20", "+"));
+        addText(forms, words + "with %2B for plus signs" + explanation, text.replace("+", "%2B"));
+        addText(forms, words + "with upper-case escapes" + explanation, escapes(text, true));
+        addText(forms, words + "with lower-case escapes" + explanation, escapes(text, false));
         try {
-            addText(forms, words + "decoded once more" + again, URLDecoder.decode(text, StandardCharsets.UTF_8));
-            addText(forms, words + "re-encoded" + again, reencoded(text));
+            addText(forms, words + "decoded once more" + explanation, URLDecoder.decode(text, StandardCharsets.UTF_8));
+            addText(forms, words + "re-encoded" + explanation, reencoded(text));
         } catch (IllegalArgumentException e) {
-            addText(forms, words + "as it is" + again, text);
+            addText(forms, words + "as it is" + explanation, text);
         }
     }
 
@@ -130,12 +136,12 @@ public final class BodyForms {
             int equals = pair.indexOf('=');
             String name = equals < 0 ? pair : pair.substring(0, equals);
             String value = equals < 0 ? "" : pair.substring(equals + 1);
-            pairs.add(anew(name) + (equals < 0 ? "" : "=" + anew(value)));
+            pairs.add(reencode(name) + (equals < 0 ? "" : "=" + reencode(value)));
         }
         return String.join("&", pairs);
     }
 
-    private static String anew(String text) {
+    private static String reencode(String text) {
         return URLEncoder.encode(URLDecoder.decode(text, StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 

@@ -14,14 +14,14 @@ import tallygate.signature.RawRequest;
 /**
  * Candidate originals of headers that a proxy renamed, duplicated or dropped.
  *
- * @param isProven true when the signature of a request is right
+ * @param hasValidSignature tests whether a request's signature is valid
  */
-record HeaderVariants(Predicate<RawRequest> isProven) {
+record HeaderVariants(Predicate<RawRequest> hasValidSignature) {
     private static final List<String> PREFIXES = List.of("X-", "HTTP-", "X-Original-", "X-Forwarded-");
 
     /** @param isOneMissing whether a header is missing; only then are other prefixes tried */
     Optional<Finding> finding(RawRequest request, boolean isOneMissing) {
-        return renamed(request, isOneMissing).or(() -> doubled(request));
+        return renamed(request, isOneMissing).or(() -> withoutDuplicate(request));
     }
 
     /** A Content-Length mismatch means that the body changed in transit. */
@@ -41,22 +41,22 @@ record HeaderVariants(Predicate<RawRequest> isProven) {
     }
 
     private Optional<Finding> renamed(RawRequest request, boolean isOneMissing) {
-        List<List<Header>> tries = new ArrayList<>();
-        tries.add(request.headers().stream()
+        List<List<Header>> candidates = new ArrayList<>();
+        candidates.add(request.headers().stream()
                 .map(header -> new Header(header.name().replace('_', '-'), header.value()))
                 .toList());
         for (String prefix : isOneMissing ? PREFIXES : List.<String>of()) {
-            tries.add(request.headers().stream()
+            candidates.add(request.headers().stream()
                     .map(header -> new Header(without(prefix, header.name().replace('_', '-')), header.value()))
                     .toList());
         }
         if (isOneMissing) {
-            tries.add(request.headers().stream()
+            candidates.add(request.headers().stream()
                     .map(header -> new Header("X-" + header.name(), header.value()))
                     .toList());
         }
-        for (List<Header> headers : tries) {
-            if (!headers.equals(request.headers()) && isProven.test(withHeaders(request, headers))) {
+        for (List<Header> headers : candidates) {
+            if (!headers.equals(request.headers()) && hasValidSignature.test(withHeaders(request, headers))) {
                 return Optional.of(new Finding(
                         Cause.HEADER_MISSING,
                         "the signature matches when " + difference(request.headers(), headers)
@@ -70,21 +70,21 @@ record HeaderVariants(Predicate<RawRequest> isProven) {
         return name.regionMatches(true, 0, prefix, 0, prefix.length()) ? name.substring(prefix.length()) : name;
     }
 
-    private static String difference(List<Header> came, List<Header> meant) {
+    private static String difference(List<Header> received, List<Header> restored) {
         List<String> pairs = new ArrayList<>();
-        for (int i = 0; i < came.size(); i++) {
-            if (!came.get(i).name().equals(meant.get(i).name())) {
-                pairs.add(came.get(i).name() + " is " + meant.get(i).name());
+        for (int i = 0; i < received.size(); i++) {
+            if (!received.get(i).name().equals(restored.get(i).name())) {
+                pairs.add(received.get(i).name() + " is " + restored.get(i).name());
             }
         }
         return String.join(", ", pairs);
     }
 
-    private Optional<Finding> doubled(RawRequest request) {
+    private Optional<Finding> withoutDuplicate(RawRequest request) {
         for (String name : repeated(request)) {
             List<String> values = request.headerValues(name);
             for (int kept = 0; kept < values.size(); kept++) {
-                if (isProven.test(withHeaders(request, keeping(request.headers(), name, kept)))) {
+                if (hasValidSignature.test(withHeaders(request, keepOnly(request.headers(), name, kept)))) {
                     return Optional.of(new Finding(
                             Cause.HEADER_AMBIGUOUS,
                             name + " appears " + values.size() + " times, and the signature matches with occurrence "
@@ -106,7 +106,7 @@ record HeaderVariants(Predicate<RawRequest> isProven) {
         return names;
     }
 
-    private static List<Header> keeping(List<Header> headers, String name, int kept) {
+    private static List<Header> keepOnly(List<Header> headers, String name, int kept) {
         List<Header> left = new ArrayList<>();
         int seen = 0;
         for (Header header : headers) {

@@ -10,7 +10,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 
 /**
- * A way in which common libraries print JSON.
+ * The JSON formatting of a common library, used to reconstruct a body that was re-serialised.
  *
  * @param indent spaces a level, 0 for one line
  * @param afterColon what follows a colon
@@ -29,7 +29,7 @@ record JsonStyle(
         boolean padsDecimals) {
     private static final JsonStyle COMPACT = new JsonStyle("without spaces", 0, "", "", false, false, false);
 
-    /** Libraries by their usual output. */
+    /** The default formats of common libraries. */
     static final List<JsonStyle> ALL = List.of(
             COMPACT,
             new JsonStyle("without spaces, in ASCII", 0, "", "", true, false, false),

@@ -29,21 +29,21 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
             return List.of();
         }
         Optional<Finding> header =
-                mayBeHeaders(refused.reason()) ? changedHeader(request, refused.reason()) : Optional.empty();
+                mayBeCausedByHeaders(refused.reason()) ? changedHeader(request, refused.reason()) : Optional.empty();
         if (header.isPresent()) {
             return List.of(header.get());
         }
-        List<Finding> own = provider.explain(request, at);
-        return own.isEmpty() ? diagnose(request, refused) : own;
+        List<Finding> schemeFindings = provider.explain(request, at);
+        return schemeFindings.isEmpty() ? diagnose(request, refused) : schemeFindings;
     }
 
     private Optional<Finding> changedHeader(RawRequest request, Reason reason) {
         boolean isOneMissing = reason == Reason.SIGNATURE_MISSING || reason == Reason.TIMESTAMP_MISSING;
-        return new HeaderVariants(this::isProven).finding(request, isOneMissing);
+        return new HeaderVariants(this::hasValidSignature).finding(request, isOneMissing);
     }
 
-    /** A signature that is right after a header was changed back needs no further explanation. */
-    private static boolean mayBeHeaders(Reason reason) {
+    /** Whether a renamed, duplicated or dropped header can cause this rejection. */
+    private static boolean mayBeCausedByHeaders(Reason reason) {
         return switch (reason) {
             case SIGNATURE_MISSING,
                     SIGNATURE_MALFORMED,
@@ -66,17 +66,17 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
     private List<Finding> diagnose(RawRequest request, Judgement.Refused refused) {
         return switch (refused.reason()) {
             case TIMESTAMP_EXPIRED, TIMESTAMP_IN_FUTURE ->
-                one(
+                singleFinding(
                         Cause.CLOCK_SKEW,
                         "the signature is valid; " + refused.detail() + ": a replayed request or clock skew");
-            case SIGNATURE_MISSING, TIMESTAMP_MISSING -> changedBack(request, lost(refused));
-            case SIGNATURE_MISMATCH, SIGNATURE_MALFORMED -> changedBack(request, noKey(request, refused));
-            case BODY_MALFORMED -> changedBack(request, List.of());
+            case SIGNATURE_MISSING, TIMESTAMP_MISSING -> diagnoseChanges(request, missingSignature(refused));
+            case SIGNATURE_MISMATCH, SIGNATURE_MALFORMED -> diagnoseChanges(request, noMatchingKey(request, refused));
+            case BODY_MALFORMED -> diagnoseChanges(request, List.of());
             case DECRYPT_FAILED, KEY_UNKNOWN, CERTIFICATE_UNTRUSTED ->
-                changedBack(request, one(Cause.WRONG_KEY, refused.detail() + held()));
-            case ALGORITHM_NOT_ALLOWED -> one(Cause.WRONG_MODE, refused.detail());
+                diagnoseChanges(request, singleFinding(Cause.WRONG_KEY, refused.detail() + describeKeys()));
+            case ALGORITHM_NOT_ALLOWED -> singleFinding(Cause.WRONG_MODE, refused.detail());
             case MERCHANT_MISMATCH ->
-                one(
+                singleFinding(
                         Cause.OTHER_MERCHANT,
                         "the signature is valid; " + refused.detail()
                                 + ": this endpoint's URL is registered at another merchant, or merchant-id or app-id"
@@ -85,26 +85,26 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
         };
     }
 
-    private static List<Finding> one(Cause cause, String detail) {
+    private static List<Finding> singleFinding(Cause cause, String detail) {
         return List.of(new Finding(cause, detail));
     }
 
-    private static List<Finding> lost(Judgement.Refused refused) {
+    private static List<Finding> missingSignature(Judgement.Refused refused) {
         return refused.detail().startsWith("header ")
-                ? one(Cause.HEADER_MISSING, refused.detail() + "; a proxy may have dropped it")
-                : one(Cause.FIELD_MISSING, refused.detail());
+                ? singleFinding(Cause.HEADER_MISSING, refused.detail() + "; a proxy may have dropped it")
+                : singleFinding(Cause.FIELD_MISSING, refused.detail());
     }
 
-    private List<Finding> noKey(RawRequest request, Judgement.Refused refused) {
-        return one(
+    private List<Finding> noMatchingKey(RawRequest request, Judgement.Refused refused) {
+        return singleFinding(
                 Cause.NO_KEY_FITS,
                 refused.detail() + "; tried the request as received and with common proxy changes undone; body of "
-                        + bytes(request.body()) + held()
+                        + bytes(request.body()) + describeKeys()
                         + ": most likely the key is another endpoint's or environment's, or your own in place of the"
                         + " provider's");
     }
 
-    private String held() {
+    private String describeKeys() {
         List<HeldKey> keys = provider.keys();
         return keys.isEmpty()
                 ? ""
@@ -115,20 +115,20 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
                                 .collect(Collectors.joining(", "));
     }
 
-    private List<Finding> changedBack(RawRequest request, List<Finding> otherwise) {
+    private List<Finding> diagnoseChanges(RawRequest request, List<Finding> fallback) {
         Optional<Finding> found = alteredBody(request).or(() -> rewrittenUrl(request));
         if (found.isPresent()) {
             return List.of(found.get());
         }
         List<Finding> all = new ArrayList<>();
         HeaderVariants.otherLength(request).ifPresent(all::add);
-        all.addAll(otherwise);
+        all.addAll(fallback);
         return all;
     }
 
     private Optional<Finding> alteredBody(RawRequest request) {
         return BodyForms.of(request.body()).stream()
-                .filter(form -> isProven(withBody(request, form.body())))
+                .filter(form -> hasValidSignature(withBody(request, form.body())))
                 .findFirst()
                 .map(form -> new Finding(
                         Cause.BODY_ALTERED,
@@ -138,7 +138,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
 
     private Optional<Finding> rewrittenUrl(RawRequest request) {
         return UrlForms.of(request, publicUrl).stream()
-                .filter(url -> isProven(at(request, url)))
+                .filter(url -> hasValidSignature(at(request, url)))
                 .findFirst()
                 .map(url -> new Finding(
                         Cause.URL_REWRITTEN,
@@ -147,7 +147,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
     }
 
     /** Whether the signature is valid, ignoring timestamp and merchant. */
-    private boolean isProven(RawRequest changed) {
+    private boolean hasValidSignature(RawRequest changed) {
         return switch (provider.judge(changed, Optional.empty())) {
             case Judgement.Genuine _ -> true;
             case Judgement.Refused refused -> refused.reason() == Reason.MERCHANT_MISMATCH;

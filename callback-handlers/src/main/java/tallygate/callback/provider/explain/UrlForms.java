@@ -9,7 +9,7 @@ import tallygate.signature.RawRequest;
 
 /** Candidate originals of a URL that a proxy rewrote. */
 public final class UrlForms {
-    /** Where proxies note the path and query they were called with. */
+    /** Headers in which proxies record the original path and query. */
     private static final List<String> ORIGINAL_TARGETS =
             List.of("X-Original-URI", "X-Original-URL", "X-Forwarded-Uri", "X-Rewrite-URL", "X-Envoy-Original-Path");
 

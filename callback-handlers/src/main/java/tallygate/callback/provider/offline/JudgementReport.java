@@ -53,7 +53,7 @@ public final class JudgementReport {
                 answer(json, genuine.success());
             }
             case Judgement.Refused refused -> {
-                List<Finding> findings = new ArrayList<>(takers(request, provider, others));
+                List<Finding> findings = new ArrayList<>(findOtherEndpoints(request, provider, others));
                 findings.addAll(provider.explain(request, at));
                 json.raw("valid", "false")
                         .text("reason", refused.reason().code())
@@ -81,15 +81,16 @@ public final class JudgementReport {
         return json.end();
     }
 
-    private static List<Finding> takers(RawRequest request, BoundProvider asked, Map<String, BoundProvider> others) {
+    private static List<Finding> findOtherEndpoints(
+            RawRequest request, BoundProvider addressed, Map<String, BoundProvider> others) {
         return others.entrySet().stream()
                 .filter(other -> other.getValue().judge(request, Optional.empty()) instanceof Judgement.Genuine)
-                .map(other -> taker(asked, other.getKey(), other.getValue()))
+                .map(other -> acceptedElsewhere(addressed, other.getKey(), other.getValue()))
                 .toList();
     }
 
-    private static Finding taker(BoundProvider asked, String name, BoundProvider other) {
-        boolean isOtherMode = asked.environment() != other.environment() && other.environment() != Environment.ANY;
+    private static Finding acceptedElsewhere(BoundProvider addressed, String name, BoundProvider other) {
+        boolean isOtherMode = addressed.environment() != other.environment() && other.environment() != Environment.ANY;
         return isOtherMode
                 ? new Finding(
                         Finding.Cause.WRONG_MODE,

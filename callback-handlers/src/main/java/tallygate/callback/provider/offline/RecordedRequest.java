@@ -18,7 +18,7 @@ import tallygate.signature.RawRequest;
 /**
  * One request as it was recorded: method, absolute URL, headers in order, exact body.
  *
- * @param endpoint whom it was sent to, empty when the record does not say
+ * @param endpoint the endpoint's name; empty if it is not recorded
  * @param at arrival time; if empty, the replay window is not checked
  */
 public record RecordedRequest(String endpoint, Optional<Instant> at, RawRequest request) {

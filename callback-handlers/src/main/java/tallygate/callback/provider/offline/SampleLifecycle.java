@@ -28,6 +28,7 @@ import tallygate.callback.provider.read.Amounts;
 
 /** The sample webhooks of one payment with a partial refund and a dispute, from {@code lifecycles.yaml}. */
 public final class SampleLifecycle {
+    /** A stage of the sample payment. */
     public enum Step {
         CHECKOUT,
         REFUND,

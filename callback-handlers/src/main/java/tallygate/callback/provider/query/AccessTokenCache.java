@@ -12,13 +12,13 @@ import tallygate.callback.provider.read.UnreadableException;
 
 /** Caches OAuth 2 access tokens and renews them before expiry. Never printed. */
 final class AccessTokenCache {
-    private static final Duration EARLY = Duration.ofMinutes(1);
+    private static final Duration RENEWAL_MARGIN = Duration.ofMinutes(1);
     private static final long SECONDS_MAX = Duration.ofDays(1).toSeconds();
 
     private final Function<Instant, OutboundRequest> request;
     private final ReentrantLock lock = new ReentrantLock();
     private String token = "";
-    private Instant until = Instant.MIN;
+    private Instant renewAt = Instant.MIN;
 
     /** @param request the client-credentials call (RFC 6749, 4.4) */
     AccessTokenCache(OutboundRequest request) {
@@ -44,11 +44,11 @@ final class AccessTokenCache {
     Grant current(QueryTools tools) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            if (tools.clock().instant().isBefore(until)) {
+            if (tools.clock().instant().isBefore(renewAt)) {
                 return new Grant.Token(token);
             }
             return switch (ApiResult.send(request.apply(tools.clock().instant()), tools)) {
-                case ApiResult.Failure nothing -> new Grant.None(nothing);
+                case ApiResult.Failure failure -> new Grant.None(failure);
                 case ApiResult.Response response -> parseGrant(response, tools);
             };
         } finally {
@@ -63,8 +63,8 @@ final class AccessTokenCache {
             String seconds = answer.scalarAt("/expires_in");
             if (response.isFound() && !found.isEmpty() && seconds.matches("[0-9]{1,9}")) {
                 token = found;
-                long term = Math.min(Long.parseLong(seconds), SECONDS_MAX);
-                until = tools.clock().instant().plusSeconds(term).minus(EARLY);
+                long lifetimeSeconds = Math.min(Long.parseLong(seconds), SECONDS_MAX);
+                renewAt = tools.clock().instant().plusSeconds(lifetimeSeconds).minus(RENEWAL_MARGIN);
                 return new Grant.Token(token);
             }
         } catch (UnreadableException e) {
@@ -79,7 +79,7 @@ final class AccessTokenCache {
     void invalidate() {
         lock.lock();
         try {
-            until = Instant.MIN;
+            renewAt = Instant.MIN;
         } finally {
             lock.unlock();
         }

@@ -77,10 +77,10 @@ record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<S
      *
      * @param node for example {@code alipay_trade_query_response}
      */
-    Optional<byte[]> signedNode(ApiResult.Response got, String node) throws UnreadableException {
+    Optional<byte[]> signedNode(ApiResult.Response response, String node) throws UnreadableException {
         // Run the strict parser first, to reject duplicate names.
-        Charset charset = charset(got);
-        byte[] utf8 = recode(got.body(), charset, StandardCharsets.UTF_8);
+        Charset charset = charset(response);
+        byte[] utf8 = recode(response.body(), charset, StandardCharsets.UTF_8);
         String sign = JsonReader.read(utf8).scalarAt("/sign");
         Optional<byte[]> content = JsonSlice.member(utf8, node);
         Optional<byte[]> signature = WireText.BASE64.decode(sign);
@@ -88,25 +88,26 @@ record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<S
             return Optional.empty();
         }
         byte[] signed = recode(content.get(), StandardCharsets.UTF_8, charset);
-        boolean isAlipays = verifiers.stream().anyMatch(v -> v.verify(signed, signature.get()));
-        return isAlipays ? content : Optional.empty();
+        boolean isVerified = verifiers.stream().anyMatch(v -> v.verify(signed, signature.get()));
+        return isVerified ? content : Optional.empty();
     }
 
     /** The error in a response whose signature is absent or wrong. It is for diagnosis only. */
-    static ApiResult.Failure unverified(ApiResult.Response got, String node) throws UnreadableException {
-        JsonValue response = JsonReader.read(recode(got.body(), charset(got), StandardCharsets.UTF_8));
-        String code = JsonFields.first(response, "/error_response/code", "/" + node + "/code");
-        String detail = JsonFields.first(response, "/error_response/sub_code", "/" + node + "/sub_code");
+    static ApiResult.Failure unverified(ApiResult.Response response, String node) throws UnreadableException {
+        JsonValue json = JsonReader.read(recode(response.body(), charset(response), StandardCharsets.UTF_8));
+        String code = JsonFields.first(json, "/error_response/code", "/" + node + "/code");
+        String detail = JsonFields.first(json, "/error_response/sub_code", "/" + node + "/sub_code");
         return new ApiResult.Failure(
-                "Alipay's response (HTTP " + got.status() + ", code " + JsonFields.errorCode(code) + " "
+                "Alipay's response (HTTP " + response.status() + ", code " + JsonFields.errorCode(code) + " "
                         + JsonFields.errorCode(detail) + ") has no valid signature",
                 CREDENTIAL_ERRORS.contains(code),
                 Optional.empty());
     }
 
     /** Errors come in GBK even if UTF-8 was requested. */
-    private static Charset charset(ApiResult.Response got) {
-        boolean isUtf8 = Arrays.equals(got.body(), recode(got.body(), StandardCharsets.UTF_8, StandardCharsets.UTF_8));
+    private static Charset charset(ApiResult.Response response) {
+        boolean isUtf8 =
+                Arrays.equals(response.body(), recode(response.body(), StandardCharsets.UTF_8, StandardCharsets.UTF_8));
         return isUtf8 ? StandardCharsets.UTF_8 : Charset.forName("GBK");
     }
 
@@ -114,7 +115,7 @@ record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<S
         return new String(bytes, from).getBytes(to);
     }
 
-    /** How requests and answers name a certificate: MD5 over issuer and serial (AntCertificationUtil). */
+    /** The number that identifies a certificate in requests and responses: MD5 over issuer and serial (AntCertificationUtil). */
     static String number(ProviderCertificate certificate) {
         String text = certificate.issuer() + new BigInteger(certificate.serial(), HEX);
         return HashAlgorithm.MD5.hex(text.getBytes(StandardCharsets.UTF_8));

@@ -26,8 +26,9 @@ record AlipayStatements(AlipayApi alipay) implements StatementSource {
     private static final String NODE = "alipay_data_dataservice_bill_downloadurl_query_response";
     private static final String FUND = "fund";
     private static final Set<String> HOSTS = Set.of("dwbillcenter.alipay.com", "dwbillcenter.alipaydev.com");
-    private static final Set<String> NOT_YET = Set.of("isp.bill_not_exist", "isv.bill_not_exist", "bill_not_exist");
-    private static final Duration AGAIN = Duration.ofMinutes(30);
+    private static final Set<String> NOT_READY_CODES =
+            Set.of("isp.bill_not_exist", "isv.bill_not_exist", "bill_not_exist");
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(30);
 
     @Override
     public Duration readyAfter() {
@@ -61,8 +62,8 @@ record AlipayStatements(AlipayApi alipay) implements StatementSource {
         if (detail.toUpperCase(Locale.ROOT).endsWith("NO_BILL_DATA")) {
             return new Fetched.NothingThatDay("Alipay has no bill data for " + wanted.day());
         }
-        if (NOT_YET.contains(detail.toLowerCase(Locale.ROOT))) {
-            return new Fetched.NotYet("Alipay has no bill for " + wanted.day() + " (yet)", "", AGAIN);
+        if (NOT_READY_CODES.contains(detail.toLowerCase(Locale.ROOT))) {
+            return new Fetched.NotYet("Alipay has no bill for " + wanted.day() + " (yet)", "", POLL_INTERVAL);
         }
         if (!code.equals("10000")) {
             return new Fetched.Failed(
@@ -77,15 +78,16 @@ record AlipayStatements(AlipayApi alipay) implements StatementSource {
     }
 
     private Optional<Destination> file(String link) {
-        Optional<String> ownResource = alipay.api().isOperators() ? alipay.api().resourceOf(link) : Optional.empty();
+        Optional<String> ownResource =
+                alipay.api().isConfigured() ? alipay.api().resourceOf(link) : Optional.empty();
         if (ownResource.isPresent()) {
             return ownResource.map(alipay.api()::at);
         }
         try {
             URI url = URI.create(link.startsWith("http://") ? "https://" + link.substring(7) : link);
-            boolean isTheirs =
+            boolean isAlipayHost =
                     "https".equals(url.getScheme()) && url.getHost() != null && HOSTS.contains(url.getHost());
-            return isTheirs ? Optional.of(new Destination.Listed(url, HOSTS)) : Optional.empty();
+            return isAlipayHost ? Optional.of(new Destination.Listed(url, HOSTS)) : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -12,9 +12,9 @@ import tallygate.callback.outbound.Destination;
  * The base URL of a provider's API.
  *
  * @param base without a slash at its end
- * @param isOperators true if the operator configured it, which allows any address
+ * @param isConfigured true if the operator configured it, which allows any address
  */
-record Api(URI base, boolean isOperators) {
+record Api(URI base, boolean isConfigured) {
     Api {
         boolean isHttp = "https".equalsIgnoreCase(base.getScheme()) || "http".equalsIgnoreCase(base.getScheme());
         if (!isHttp || base.getHost() == null || base.getRawQuery() != null || base.getRawFragment() != null) {
@@ -26,7 +26,7 @@ record Api(URI base, boolean isOperators) {
         return new Api(base, false);
     }
 
-    static Api ofOperator(URI base) {
+    static Api configured(URI base) {
         return new Api(base, true);
     }
 
@@ -37,12 +37,12 @@ record Api(URI base, boolean isOperators) {
      */
     Destination at(String resource) {
         URI url = URI.create(base + resource);
-        return isOperators
+        return isConfigured
                 ? new Destination.Configured(url)
                 : new Destination.Listed(url, Set.of(base.getHost().toLowerCase(Locale.ROOT)));
     }
 
-    /** The path and query that a request for the resource carries: what some providers sign. */
+    /** The full path and query of a resource, which some providers require to be signed. */
     String signedPath(String resource) {
         String path = base.getRawPath() == null ? "" : base.getRawPath();
         return path + resource;

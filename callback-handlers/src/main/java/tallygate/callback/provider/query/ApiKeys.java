@@ -65,14 +65,14 @@ final class ApiKeys {
         return api(url, url);
     }
 
-    /** The API's address: the operator's, else that of the endpoint's environment. */
+    /** The API's address: {@code api-url} if it is set, otherwise the one for the endpoint's environment. */
     Api api(String live, String test) {
-        String own = text(API_URL);
-        if (own.isEmpty()) {
+        String override = text(API_URL);
+        if (override.isEmpty()) {
             return Api.ofProvider(URI.create(options.environment() == Environment.TEST ? test : live));
         }
         try {
-            return Api.ofOperator(URI.create(own.replaceAll("/+$", "")));
+            return Api.configured(URI.create(override.replaceAll("/+$", "")));
         } catch (IllegalArgumentException e) {
             problem(API_URL, "must be an absolute http or https URL without query and fragment");
             return Api.ofProvider(URI.create(live));
@@ -80,8 +80,8 @@ final class ApiKeys {
     }
 
     boolean downloadsCertificates() {
-        String word = text(CertificateDownload.KEY);
-        if (!word.isEmpty() && !word.equals("on") && !word.equals("off")) {
+        String value = text(CertificateDownload.KEY);
+        if (!value.isEmpty() && !value.equals("on") && !value.equals("off")) {
             problem(CertificateDownload.KEY, "must be on or off");
         }
         return CertificateDownload.isOn(credentials);

@@ -74,7 +74,7 @@ sealed interface ApiResult {
 
     static Found state(OutboundRequest request, QueryTools tools, Reader reader) throws InterruptedException {
         return switch (send(request, tools)) {
-            case Failure nothing -> nothing.found();
+            case Failure failure -> failure.found();
             case Response response -> {
                 Found found = read(response, reader);
                 yield response.isMissing() && found instanceof Found.Failed failed && !failed.isOurs()
@@ -95,7 +95,7 @@ sealed interface ApiResult {
     static EventList.Listed page(OutboundRequest request, QueryTools tools, PageReader reader)
             throws InterruptedException {
         return switch (send(request.within(PAGE_LIMITS), tools)) {
-            case Failure nothing -> nothing.listed();
+            case Failure failure -> failure.listed();
             case Response response
             when !response.isFound() ->
                 new EventList.Failed("the list returned HTTP " + response.status(), true, Optional.empty());
@@ -121,18 +121,18 @@ sealed interface ApiResult {
 
     private static ApiResult of(Answered answer) {
         int status = answer.status();
-        String said = "the provider returned HTTP " + status;
+        String message = "the provider returned HTTP " + status;
         if (status == 401 || status == 403) {
             return new Failure(
-                    said + ": it rejects these credentials, their permissions or this IP address",
+                    message + ": it rejects these credentials, their permissions or this IP address",
                     true,
                     Optional.empty());
         }
         if (status == 429 || status == 408 || status == 425 || status >= 500) {
-            return new Failure(said, false, retryAfter(answer));
+            return new Failure(message, false, retryAfter(answer));
         }
         if (status >= 300 && status < 400) {
-            return new Failure(said + ", which is not followed", true, Optional.empty());
+            return new Failure(message + ", which is not followed", true, Optional.empty());
         }
         return new Response(status, answer.headers(), answer.body());
     }

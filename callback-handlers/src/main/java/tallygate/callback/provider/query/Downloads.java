@@ -45,21 +45,23 @@ final class Downloads {
         Fetched of(ApiResult.Response response) throws UnreadableException, IOException, InterruptedException;
     }
 
-    /** @param whose the provider's name, for error messages */
-    static Fetched read(ApiResult asked, String whose, Reading reading) throws IOException, InterruptedException {
-        return switch (asked) {
-            case ApiResult.Failure nothing -> failed(nothing);
+    /** @param providerName the provider's name, for error messages */
+    static Fetched read(ApiResult result, String providerName, Reading reading)
+            throws IOException, InterruptedException {
+        return switch (result) {
+            case ApiResult.Failure failure -> failed(failure);
             case ApiResult.Response response -> {
                 try {
                     yield reading.of(response);
                 } catch (UnreadableException e) {
-                    yield Fetched.Failed.later(whose + "'s response (HTTP " + response.status() + ") cannot be read");
+                    yield Fetched.Failed.later(
+                            providerName + "'s response (HTTP " + response.status() + ") cannot be read");
                 }
             }
         };
     }
 
-    static Fetched.Failed failed(ApiResult.Failure nothing) {
-        return new Fetched.Failed(nothing.why(), nothing.isOurs(), nothing.notBefore());
+    static Fetched.Failed failed(ApiResult.Failure failure) {
+        return new Fetched.Failed(failure.why(), failure.isOurs(), failure.notBefore());
     }
 }

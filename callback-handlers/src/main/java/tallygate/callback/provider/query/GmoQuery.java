@@ -69,14 +69,14 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
         } catch (UnreadableException e) {
             return new Found.NotAskable("the notification is not a form");
         }
-        String means = notification.text("PayType");
-        boolean isCard = means.isEmpty() || means.equals(CARD);
+        String method = notification.text("PayType");
+        boolean isCard = method.isEmpty() || method.equals(CARD);
         String resource = isCard ? "/payment/SearchTrade.idPass" : "/payment/SearchTradeMulti.idPass";
         String body =
                 Map.of("ShopID", shopId, "ShopPass", shopPassword, "OrderID", subject.orderId()).entrySet().stream()
                                 .map(field -> field.getKey() + "=" + Api.encoded(field.getValue()))
                                 .collect(Collectors.joining("&"))
-                        + (isCard ? "" : "&PayType=" + Api.encoded(means));
+                        + (isCard ? "" : "&PayType=" + Api.encoded(method));
         return ApiResult.state(
                 OutboundRequest.post(api.at(resource), "application/x-www-form-urlencoded", body),
                 tools,
@@ -109,10 +109,10 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
         String amount = trade.text("Amount");
         String reference = access + ":" + amount;
         Standing standing = STANDINGS.getOrDefault(status, Standing.IN_PROGRESS);
-        boolean isBack = standing == Standing.PAID_THEN_REFUNDED;
+        boolean isReturned = standing == Standing.PAID_THEN_REFUNDED;
         EventDraft draft = new EventDraft(access + ":" + status + ":" + amount)
                 .type(status)
-                .bizType(isBack ? "refund" : "payment")
+                .bizType(isReturned ? "refund" : "payment")
                 .order(order)
                 .transaction(trade.text("TranID"))
                 .status(status)
@@ -125,7 +125,7 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
         if (standing == Standing.PAID) {
             // A changed amount replaces the earlier one.
             draft.effect(EffectKind.PAID, reference).basis(PaymentFacts.Basis.RUNNING_TOTAL);
-        } else if (isBack) {
+        } else if (isReturned) {
             // Cancelling a mere authorisation has the same status.
             draft.effect(EffectKind.REFUNDED, reference).reverses(EffectKind.PAID, reference);
         } else if (status.equals("CANCEL")) {

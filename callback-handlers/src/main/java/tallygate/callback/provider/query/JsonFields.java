@@ -8,7 +8,7 @@ import tallygate.callback.provider.read.UnreadableException;
 final class JsonFields {
     private JsonFields() {}
 
-    /** The elements of a list that must be there. */
+    /** The elements of a required array. */
     static List<JsonValue> list(JsonValue object, String name) throws UnreadableException {
         JsonValue list = object.members().get(name);
         if (!(list instanceof JsonValue.Items)) {
@@ -17,7 +17,7 @@ final class JsonFields {
         return list.elements();
     }
 
-    /** The elements of a list that may be left out or null. */
+    /** The elements of an optional array. */
     static List<JsonValue> listOrNone(JsonValue object, String name) {
         JsonValue list = object.members().get(name);
         return list == null ? List.of() : list.elements();

@@ -42,7 +42,7 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
             Standing.PAID);
 
     private static final Set<String> NO_SUCH = Set.of("1150", "1155", "1159");
-    private static final Set<String> OUR_FAULTS = Set.of("1104", "1105", "1106");
+    private static final Set<String> CREDENTIAL_ERRORS = Set.of("1104", "1105", "1106");
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "linepay",
@@ -113,7 +113,7 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
     private static Found failed(ApiResult.Response response, String code) {
         return new Found.Failed(
                 "LINE Pay returned HTTP " + response.status() + ", returnCode " + code,
-                OUR_FAULTS.contains(code),
+                CREDENTIAL_ERRORS.contains(code),
                 Optional.empty());
     }
 
@@ -171,8 +171,8 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
     /** The sum over all payment methods, including points. */
     private static String total(JsonValue payment) throws UnreadableException {
         BigDecimal sum = BigDecimal.ZERO;
-        for (JsonValue means : JsonFields.list(payment, "payInfo")) {
-            String amount = means.scalarAt("/amount");
+        for (JsonValue method : JsonFields.list(payment, "payInfo")) {
+            String amount = method.scalarAt("/amount");
             if (!amount.matches("[0-9]{1,15}(\\.[0-9]{1,4})?")) {
                 throw JsonFields.missing("amount");
             }

@@ -235,8 +235,8 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
                 .test(payment.scalarAt("/mode").equals("test"));
     }
 
-    private static void amount(EventDraft draft, JsonValue thing, String at) {
-        draft.amount(thing.scalarAt(at + "/value"), AMOUNTS, thing.scalarAt(at + "/currency"));
+    private static void amount(EventDraft draft, JsonValue object, String at) {
+        draft.amount(object.scalarAt(at + "/value"), AMOUNTS, object.scalarAt(at + "/currency"));
     }
 
     private static List<JsonValue> embedded(JsonValue payment, String name) {

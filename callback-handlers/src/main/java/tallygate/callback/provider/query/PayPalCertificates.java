@@ -87,7 +87,7 @@ record PayPalCertificates(Set<String> hosts, List<ProviderCertificate> roots) im
         OutboundRequest request = OutboundRequest.get(new Destination.Listed(URI.create(name), hosts))
                 .within(OutboundLimits.STANDARD.withTotal(TOTAL).withBodyBytesMax(BYTES_MAX));
         return switch (ApiResult.send(request, tools)) {
-            case ApiResult.Failure nothing -> new Fetched.Failed(nothing.why(), false);
+            case ApiResult.Failure failure -> new Fetched.Failed(failure.why(), false);
             case ApiResult.Response response
             when !response.isFound() ->
                 new Fetched.Failed("PayPal returned HTTP " + response.status() + " instead of a certificate", false);
@@ -102,18 +102,17 @@ record PayPalCertificates(Set<String> hosts, List<ProviderCertificate> roots) im
         try {
             List<ProviderCertificate> chain = ProviderCertificate.readAll(pem);
             ProviderCertificate leaf = chain.getFirst();
-            Optional<String> objection = isPayPals(leaf.commonName())
+            Optional<String> error = isPayPalSigner(leaf.commonName())
                     ? TrustedRoots.of(roots.isEmpty() ? jvmRoots() : roots).objection(leaf, chain, Optional.of(now))
                     : Optional.of("it is issued to '" + leaf.commonName() + "'");
-            return objection
-                    .<Fetched>map(why -> new Fetched.Failed("PayPal's certificate was rejected: " + why, true))
+            return error.<Fetched>map(why -> new Fetched.Failed("PayPal's certificate was rejected: " + why, true))
                     .orElseGet(() -> new Fetched.Certificates(List.of(pem)));
         } catch (UnusableKeyException | GeneralSecurityException e) {
             return new Fetched.Failed("PayPal's certificate cannot be read: " + e.getMessage(), false);
         }
     }
 
-    private static boolean isPayPals(String commonName) {
+    private static boolean isPayPalSigner(String commonName) {
         return commonName.startsWith("messageverificationcerts") && commonName.endsWith(".paypal.com");
     }
 

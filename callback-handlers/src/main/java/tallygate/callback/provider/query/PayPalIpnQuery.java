@@ -12,7 +12,7 @@ import tallygate.callback.provider.StateQuery;
  * (developer.paypal.com/api/nvp-soap/ipn; paypal/ipn-code-samples). PayPal confirms the content but not the recipient,
  * and anyone can get a valid IPN for their own account, so the receiver must be configured.
  */
-record PayPalIpnQuery(Api api, boolean knowsReceiver) implements StateQuery {
+record PayPalIpnQuery(Api api, boolean hasMerchantId) implements StateQuery {
     private static final byte[] COMMAND = "cmd=_notify-validate&".getBytes(StandardCharsets.US_ASCII);
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
@@ -24,7 +24,7 @@ record PayPalIpnQuery(Api api, boolean knowsReceiver) implements StateQuery {
 
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
-        if (!knowsReceiver) {
+        if (!hasMerchantId) {
             return new Found.Failed(
                     "set merchant-id (receiver_id of your notifications): PayPal verifies notifications to other"
                             + " accounts too",

@@ -165,14 +165,14 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }
 
-    private static EventDraft draft(JsonValue thing, String eventId) {
+    private static EventDraft draft(JsonValue object, String eventId) {
         EventDraft draft = new EventDraft(eventId);
-        PayPalLinks.isSandbox(thing).ifPresent(draft::test);
-        return draft.firstOrder(PayPalLinks.orderReferences(thing))
-                .transaction(thing.scalarAt("/id"))
-                .status(thing.scalarAt("/status"))
-                .amount(thing.scalarAt("/amount/value"), AMOUNTS, thing.scalarAt("/amount/currency_code"))
-                .occurredAt(Moments.iso(thing.scalarAt("/create_time")));
+        PayPalLinks.isSandbox(object).ifPresent(draft::test);
+        return draft.firstOrder(PayPalLinks.orderReferences(object))
+                .transaction(object.scalarAt("/id"))
+                .status(object.scalarAt("/status"))
+                .amount(object.scalarAt("/amount/value"), AMOUNTS, object.scalarAt("/amount/currency_code"))
+                .occurredAt(Moments.iso(object.scalarAt("/create_time")));
     }
 
     /** The cursor is the page's own {@code next} link, followed only below this API's address. */

@@ -40,7 +40,7 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
     private static final Duration REFRESH = Duration.ofMinutes(30);
     private static final Pattern POSITION = Pattern.compile(
             "page=([0-9]{1,5}) rows=([0-9]{1,8}) bytes=([0-9]{1,12})(?: window=([0-9]{1,6})\\+([0-9]{1,6}))?");
-    private static final Pattern MOMENT = Pattern.compile(
+    private static final Pattern TIMESTAMP = Pattern.compile(
             "([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}:[0-9]{2}:[0-9]{2})(?:\\.[0-9]+)?(Z|[+-][0-9]{2}:?[0-9]{2})");
     private static final DateTimeFormatter QUERY = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxx", Locale.ROOT);
     private static final List<String> COLUMNS = List.of(
@@ -222,7 +222,7 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
         BigDecimal gross = new BigDecimal(detail.scalarAt(info + "transaction_amount/value"));
         String feeText = detail.scalarAt(info + "fee_amount/value");
         BigDecimal fee = feeText.isEmpty() ? BigDecimal.ZERO : new BigDecimal(feeText);
-        String at = moment(detail.scalarAt(info + "transaction_initiation_date"));
+        String at = timestamp(detail.scalarAt(info + "transaction_initiation_date"));
         line(
                 text,
                 "SB",
@@ -247,13 +247,15 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
         return major.abs().movePointRight(2).toBigIntegerExact().toString();
     }
 
-    private static String moment(String text) throws UnreadableException {
-        Matcher moment = MOMENT.matcher(text);
-        if (!moment.matches()) {
+    private static String timestamp(String text) throws UnreadableException {
+        Matcher timestamp = TIMESTAMP.matcher(text);
+        if (!timestamp.matches()) {
             throw JsonFields.missing("transaction_initiation_date");
         }
-        String offset = moment.group(5).equals("Z") ? "+0000" : moment.group(5).replace(":", "");
-        return moment.group(1) + "/" + moment.group(2) + "/" + moment.group(3) + " " + moment.group(4) + " " + offset;
+        String offset =
+                timestamp.group(5).equals("Z") ? "+0000" : timestamp.group(5).replace(":", "");
+        return timestamp.group(1) + "/" + timestamp.group(2) + "/" + timestamp.group(3) + " " + timestamp.group(4) + " "
+                + offset;
     }
 
     /** PayPal writes {@code +0000}, without a colon. */

@@ -9,9 +9,9 @@ import tallygate.callback.provider.CredentialKey.Kind;
 /**
  * Defines the API client of one provider.
  *
- * @param own its settings besides {@code api-url}
+ * @param ownKeys its settings besides {@code api-url}
  */
-record QueryDefinition(String provider, List<CredentialKey> own, Binder binder) {
+record QueryDefinition(String provider, List<CredentialKey> ownKeys, Binder binder) {
     private static final CredentialKey API_URL = CredentialKey.optional(
             ApiKeys.API_URL, Kind.PLAIN, "overrides the provider's API address; may be an internal host");
 
@@ -21,14 +21,14 @@ record QueryDefinition(String provider, List<CredentialKey> own, Binder binder) 
             Kind.PLAIN,
             "on: the provider's certificates are fetched, verified, kept and renewed, besides those given here");
 
-    /** Reads the API's keys of an endpoint; without them {@link Queries#NONE}. */
+    /** Creates the clients from an endpoint's API credentials, or returns {@link Queries#NONE} if it has none. */
     @FunctionalInterface
     interface Binder {
         Queries bind(ApiKeys keys);
     }
 
     QueryDefinition {
-        own = List.copyOf(own);
+        ownKeys = List.copyOf(ownKeys);
     }
 
     static CredentialKey secret(String name, String meaning) {
@@ -40,7 +40,7 @@ record QueryDefinition(String provider, List<CredentialKey> own, Binder binder) 
     }
 
     List<CredentialKey> keys() {
-        List<CredentialKey> all = new ArrayList<>(own);
+        List<CredentialKey> all = new ArrayList<>(ownKeys);
         all.add(API_URL);
         return all;
     }

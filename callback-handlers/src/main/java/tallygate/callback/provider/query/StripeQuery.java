@@ -182,8 +182,9 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
 
     private static Standing standing(JsonValue intent, String status) {
         if (status.equals("succeeded")) {
-            boolean isWhole = intent.scalarAt("/latest_charge/amount_refunded").matches("0?");
-            return isWhole ? Standing.PAID : Standing.PAID_THEN_REFUNDED;
+            boolean isUnrefunded =
+                    intent.scalarAt("/latest_charge/amount_refunded").matches("0?");
+            return isUnrefunded ? Standing.PAID : Standing.PAID_THEN_REFUNDED;
         }
         if (status.equals("canceled")) {
             return Standing.ENDED_UNPAID;

@@ -22,7 +22,7 @@ import tallygate.callback.provider.read.UnreadableException;
  */
 record StripeReports(Api api, String apiKey, List<String> orderFields) implements StatementSource {
     private static final Set<String> FILES = Set.of("files.stripe.com");
-    private static final Duration AGAIN = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
     private static final Duration NO_DATA_YET = Duration.ofMinutes(30);
     private static final List<String> COLUMNS = List.of(
             "balance_transaction_id",
@@ -46,8 +46,8 @@ record StripeReports(Api api, String apiKey, List<String> orderFields) implement
 
     @Override
     public Fetched fetch(Wanted wanted, Path into, QueryTools tools) throws IOException, InterruptedException {
-        boolean isOrdered = wanted.going().matches("frr_[A-Za-z0-9_]{1,200}");
-        OutboundRequest request = isOrdered
+        boolean isRequested = wanted.going().matches("frr_[A-Za-z0-9_]{1,200}");
+        OutboundRequest request = isRequested
                 ? OutboundRequest.get(api.at("/v1/reporting/report_runs/" + Api.encoded(wanted.going())))
                 : OutboundRequest.post(
                         api.at("/v1/reporting/report_runs"), "application/x-www-form-urlencoded", order(wanted));
@@ -83,12 +83,12 @@ record StripeReports(Api api, String apiKey, List<String> orderFields) implement
             String why = "Stripe returned HTTP " + response.status() + " " + run.scalarAt("/error/code");
             return wanted.going().isEmpty() && response.status() == 400
                     ? new Fetched.NotYet(why + ": the day's data may not be available yet", "", NO_DATA_YET)
-                    : new Fetched.NotYet(why + " for the report; requesting a new one", "", AGAIN);
+                    : new Fetched.NotYet(why + " for the report; requesting a new one", "", POLL_INTERVAL);
         }
         return switch (run.scalarAt("/status")) {
             case "succeeded" -> whole(run.scalarAt("/result/url"), wanted, into, tools);
             case "failed" -> new Fetched.NotYet("the Stripe report run failed; requesting a new one", "", NO_DATA_YET);
-            default -> new Fetched.NotYet("Stripe is generating the report", id, AGAIN);
+            default -> new Fetched.NotYet("Stripe is generating the report", id, POLL_INTERVAL);
         };
     }
 
@@ -104,17 +104,17 @@ record StripeReports(Api api, String apiKey, List<String> orderFields) implement
 
     /** The API key is sent only to Stripe or the configured API address. */
     private Optional<Destination> file(String link) {
-        Optional<String> here = api.resourceOf(link);
-        if (here.isPresent()) {
-            return here.map(api::at);
+        Optional<String> apiResource = api.resourceOf(link);
+        if (apiResource.isPresent()) {
+            return apiResource.map(api::at);
         }
         try {
             URI url = URI.create(link);
-            boolean isTheirs = !api.isOperators()
+            boolean isStripeHost = !api.isConfigured()
                     && "https".equals(url.getScheme())
                     && url.getHost() != null
                     && FILES.contains(url.getHost());
-            return isTheirs ? Optional.of(new Destination.Listed(url, FILES)) : Optional.empty();
+            return isStripeHost ? Optional.of(new Destination.Listed(url, FILES)) : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

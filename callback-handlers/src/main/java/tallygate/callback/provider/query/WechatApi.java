@@ -65,10 +65,10 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
                 .findFirst();
     }
 
-    private static String nonce(RandomGenerator dice) {
+    private static String nonce(RandomGenerator random) {
         StringBuilder nonce = new StringBuilder(NONCE_LENGTH);
         for (int i = 0; i < NONCE_LENGTH; i++) {
-            nonce.append(NONCE_LETTERS.charAt(dice.nextInt(NONCE_LETTERS.length())));
+            nonce.append(NONCE_LETTERS.charAt(random.nextInt(NONCE_LETTERS.length())));
         }
         return nonce.toString();
     }
@@ -94,10 +94,10 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
         if (!timestamp.matches("[0-9]{1,11}") || nonce.isEmpty() || signature.isEmpty()) {
             return Optional.of("the response is not signed");
         }
-        Duration apart = Duration.between(Instant.ofEpochSecond(Long.parseLong(timestamp)), now)
+        Duration skew = Duration.between(Instant.ofEpochSecond(Long.parseLong(timestamp)), now)
                 .abs();
-        if (apart.compareTo(WINDOW) > 0) {
-            return Optional.of("the response was signed " + apart.toSeconds() + " s away from this node's time");
+        if (skew.compareTo(WINDOW) > 0) {
+            return Optional.of("the response was signed " + skew.toSeconds() + " s away from this node's time");
         }
         return verifier.verify(signedText(timestamp, nonce, response.body()), signature.get())
                 ? Optional.empty()

@@ -27,7 +27,7 @@ import tallygate.signature.WireText;
 record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCipher cipher, String resource)
         implements CertificateSource {
     /** The official SDK refreshes hourly. New certificates are published a day before use. */
-    private static final Duration EVERY = Duration.ofHours(1);
+    private static final Duration REFRESH_INTERVAL = Duration.ofHours(1);
 
     @Override
     public String slot() {
@@ -36,7 +36,7 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
 
     @Override
     public Optional<Duration> every() {
-        return Optional.of(EVERY);
+        return Optional.of(REFRESH_INTERVAL);
     }
 
     @Override
@@ -50,7 +50,7 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
     @Override
     public Fetched fetch(String name, QueryTools tools) throws InterruptedException {
         return switch (ApiResult.send(wechat.get(resource, tools), tools)) {
-            case ApiResult.Failure nothing -> new Fetched.Failed(nothing.why(), nothing.isOurs());
+            case ApiResult.Failure failure -> new Fetched.Failed(failure.why(), failure.isOurs());
             case ApiResult.Response response
             when !response.isFound() ->
                 new Fetched.Failed("WeChat Pay returned HTTP " + response.status() + " instead of certificates", true);
@@ -66,7 +66,7 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
 
     private Fetched verified(ApiResult.Response response, Instant now) throws UnreadableException {
         Map<String, String> pems = new HashMap<>();
-        Map<String, SignatureVerifier> brought = new HashMap<>(wechat.platform());
+        Map<String, SignatureVerifier> knownAndIncluded = new HashMap<>(wechat.platform());
         for (JsonValue item : JsonFields.list(response.json(), "data")) {
             String pem = decrypt(item);
             ProviderCertificate certificate = ProviderCertificate.read(pem);
@@ -75,26 +75,25 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
             }
             if (now.isBefore(certificate.notAfter())) {
                 pems.put(certificate.serial(), pem);
-                brought.put(certificate.serial(), algorithm.verifier(certificate.key(algorithm.family())));
+                knownAndIncluded.put(certificate.serial(), algorithm.verifier(certificate.key(algorithm.family())));
             }
         }
-        SignatureVerifier signer = brought.get(WechatApi.normalizeKeyId(response.header("Wechatpay-Serial")));
-        Optional<String> objection = signer == null
+        SignatureVerifier signer = knownAndIncluded.get(WechatApi.normalizeKeyId(response.header("Wechatpay-Serial")));
+        Optional<String> error = signer == null
                 ? Optional.of("the response is signed by a key that is neither configured nor included")
                 : WechatApi.verificationError(response, now, signer);
-        return objection
-                .<Fetched>map(why -> new Fetched.Failed("WeChat Pay's certificates were rejected: " + why, true))
+        return error.<Fetched>map(why -> new Fetched.Failed("WeChat Pay's certificates were rejected: " + why, true))
                 .orElseGet(() -> new Fetched.Certificates(List.copyOf(pems.values())));
     }
 
     private String decrypt(JsonValue item) throws UnreadableException {
-        byte[] sealed = WireText.BASE64
+        byte[] ciphertext = WireText.BASE64
                 .decode(item.scalarAt("/encrypt_certificate/ciphertext"))
                 .orElseThrow(() -> JsonFields.missing("ciphertext"));
         byte[] nonce = item.scalarAt("/encrypt_certificate/nonce").getBytes(StandardCharsets.UTF_8);
         byte[] associated =
                 item.scalarAt("/encrypt_certificate/associated_data").getBytes(StandardCharsets.UTF_8);
-        return cipher.decrypt(nonce, associated, sealed)
+        return cipher.decrypt(nonce, associated, ciphertext)
                 .map(pem -> new String(pem, StandardCharsets.UTF_8))
                 .orElseThrow(() -> UnreadableException.notThisForm("api-v3-key cannot decrypt a certificate"));
     }

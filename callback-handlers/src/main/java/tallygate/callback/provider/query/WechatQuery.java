@@ -242,9 +242,9 @@ record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersT
 
     private Found query(String resource, QueryTools tools, ApiResult.Reader reader) throws InterruptedException {
         return ApiResult.state(wechat.get(resource, tools), tools, response -> {
-            Optional<String> objection =
+            Optional<String> error =
                     wechat.verificationError(response, tools.clock().instant());
-            return objection.isPresent() ? Found.Failed.later("WeChat Pay: " + objection.get()) : reader.read(response);
+            return error.isPresent() ? Found.Failed.later("WeChat Pay: " + error.get()) : reader.read(response);
         });
     }
 

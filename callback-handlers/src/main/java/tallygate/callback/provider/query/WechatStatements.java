@@ -25,7 +25,7 @@ import tallygate.callback.provider.read.UnreadableException;
  */
 record WechatStatements(WechatApi wechat) implements StatementSource {
     private static final String FUND = "fund";
-    private static final Duration AGAIN = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMinutes(10);
 
     @Override
     public Duration readyAfter() {
@@ -50,10 +50,10 @@ record WechatStatements(WechatApi wechat) implements StatementSource {
 
     private Fetched handleResponse(ApiResult.Response response, Wanted wanted, Path into, QueryTools tools)
             throws UnreadableException, IOException, InterruptedException {
-        Optional<String> objection =
+        Optional<String> error =
                 wechat.verificationError(response, tools.clock().instant());
-        if (objection.isPresent()) {
-            return Fetched.Failed.later("WeChat Pay: " + objection.get());
+        if (error.isPresent()) {
+            return Fetched.Failed.later("WeChat Pay: " + error.get());
         }
         JsonValue answer = response.json();
         String code = answer.scalarAt("/code");
@@ -61,7 +61,7 @@ record WechatStatements(WechatApi wechat) implements StatementSource {
             return new Fetched.NothingThatDay("WeChat Pay has no bill for " + wanted.day());
         }
         if (code.equals("STATEMENT_CREATING")) {
-            return new Fetched.NotYet("WeChat Pay is generating the statement", "", AGAIN);
+            return new Fetched.NotYet("WeChat Pay is generating the statement", "", POLL_INTERVAL);
         }
         Optional<String> file = wechat.api().resourceOf(answer.scalarAt("/download_url"));
         String sha1 = answer.scalarAt("/hash_value").toLowerCase(Locale.ROOT);

@@ -1,6 +1,6 @@
 package tallygate.callback.provider.read;
 
-/** In which unit a provider writes amounts. */
+/** The unit of a provider's amounts. */
 public enum AmountUnit {
     /** The currency's smallest unit, as an integer: 1099 for 10.99 EUR, 500 for 500 JPY. */
     MINOR,

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param decimals the provider's exponents that differ from ISO 4217, by currency
  */
 public record Amounts(AmountUnit unit, Map<String, Integer> decimals) {
-    private static final int DECIMALS_USUAL = 2;
+    private static final int DEFAULT_DECIMALS = 2;
 
     /** {@code 1.000} may mean a thousand, whereas {@code 1.000000} is only padded. */
     private static final int THOUSANDS_GROUP = 3;
@@ -31,7 +31,7 @@ public record Amounts(AmountUnit unit, Map<String, Integer> decimals) {
         return new Amounts(unit, Map.of());
     }
 
-    /** The code in upper case when it has the shape of one, else empty. */
+    /** Normalises a three-letter currency code to upper case; empty for anything else. */
     public static String currency(String written) {
         String code = written.strip().toUpperCase(Locale.ROOT);
         return code.length() == 3 && isLetter(code.charAt(0)) && isLetter(code.charAt(1)) && isLetter(code.charAt(2))
@@ -75,7 +75,7 @@ public record Amounts(AmountUnit unit, Map<String, Integer> decimals) {
         return switch (unit) {
             case MINOR -> written.scale() == 0 ? shifted(written, iso.getAsInt() - own) : OptionalLong.empty();
             case HUNDREDTHS ->
-                written.scale() == 0 ? shifted(written, iso.getAsInt() - DECIMALS_USUAL) : OptionalLong.empty();
+                written.scale() == 0 ? shifted(written, iso.getAsInt() - DEFAULT_DECIMALS) : OptionalLong.empty();
             case MAJOR ->
                 written.scale() != THOUSANDS_GROUP || iso.getAsInt() >= THOUSANDS_GROUP
                         ? shifted(written, iso.getAsInt())
@@ -93,15 +93,15 @@ public record Amounts(AmountUnit unit, Map<String, Integer> decimals) {
         return !text.isEmpty() && text.length() <= LONG_DIGITS;
     }
 
-    /** The text that this provider would write for an amount in minor units. */
+    /** Formats an amount in minor units as the provider writes it. */
     public String text(long minor, String currency) {
-        int iso = isoDecimals(currency).orElse(DECIMALS_USUAL);
+        int iso = isoDecimals(currency).orElse(DEFAULT_DECIMALS);
         int own = decimals.getOrDefault(currency, iso);
         BigDecimal major = BigDecimal.valueOf(minor, iso);
         return switch (unit) {
             case MINOR -> major.movePointRight(own).toBigInteger().toString();
             case HUNDREDTHS ->
-                major.movePointRight(DECIMALS_USUAL).toBigInteger().toString();
+                major.movePointRight(DEFAULT_DECIMALS).toBigInteger().toString();
             case MAJOR -> major.toPlainString();
         };
     }

@@ -11,12 +11,12 @@ import java.util.Objects;
  * equal. Fields are length-prefixed to keep their boundaries unambiguous.
  */
 public final class BusinessDigest {
-    private static final int GATHERED_BYTES = 256;
+    private static final int BUFFER_BYTES = 256;
 
     private final MessageDigest digest = sha256();
 
-    /** Short parts are gathered and hashed at once: one long update costs far less than many short ones. */
-    private final byte[] parts = new byte[GATHERED_BYTES];
+    /** Short parts are buffered, because one long digest update costs far less than many short ones. */
+    private final byte[] parts = new byte[BUFFER_BYTES];
 
     private int length;
 
@@ -33,7 +33,7 @@ public final class BusinessDigest {
         return this;
     }
 
-    /** The digest; ends this calculation. */
+    /** Finishes the calculation and returns the digest. */
     public byte[] bytes() {
         flush();
         return digest.digest();
@@ -80,13 +80,13 @@ public final class BusinessDigest {
     }
 
     private void mark(char kind) {
-        room(1);
+        ensureCapacity(1);
         parts[length++] = (byte) kind;
     }
 
     private void part(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        room(Integer.BYTES);
+        ensureCapacity(Integer.BYTES);
         for (int shift = Integer.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
             parts[length++] = (byte) (bytes.length >>> shift);
         }
@@ -99,7 +99,7 @@ public final class BusinessDigest {
         }
     }
 
-    private void room(int more) {
+    private void ensureCapacity(int more) {
         if (length + more > parts.length) {
             flush();
         }

@@ -40,7 +40,7 @@ public final class EventDraft {
     private boolean movesNoMoney;
     private boolean mayMoveMoney;
 
-    /** @param eventId the provider's name for the event, or the composite that replaces it */
+    /** @param eventId the provider's event id, or one derived from other fields */
     public EventDraft(String eventId) {
         this.eventId = clean(eventId);
     }

@@ -19,6 +19,7 @@ import java.util.Set;
 public record FormFields(List<Field> fields) {
     private static final int FIELDS_MAX = 2_000;
 
+    /** A decoded name and value. */
     public record Field(String name, String value) {}
 
     public FormFields {

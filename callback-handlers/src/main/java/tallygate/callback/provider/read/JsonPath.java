@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A JSON pointer (RFC 6901), taken apart once. One extension: a step {@code *} takes the only or first member of an object or
+ * A parsed JSON pointer (RFC 6901). One extension: a step {@code *} takes the only or first member of an object or
  * the first element of a list, and {@code -} the last element of a list.
  */
 public record JsonPath(List<String> steps) {
@@ -30,15 +30,15 @@ public record JsonPath(List<String> steps) {
 
     /** The value that the path leads to. */
     public Optional<JsonValue> in(JsonValue root) {
-        JsonValue here = root;
+        JsonValue current = root;
         for (String step : steps) {
-            Optional<JsonValue> next = child(here, step);
+            Optional<JsonValue> next = child(current, step);
             if (next.isEmpty()) {
                 return next;
             }
-            here = next.get();
+            current = next.get();
         }
-        return Optional.of(here);
+        return Optional.of(current);
     }
 
     private static Optional<JsonValue> child(JsonValue value, String step) {

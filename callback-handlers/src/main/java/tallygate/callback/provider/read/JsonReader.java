@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * The one JSON parser: UTF-8 only, depth and lengths bounded, a repeated key is rejected, numbers keep their text.
+ * A strict JSON parser for untrusted input: UTF-8 only, depth and lengths bounded, a repeated key is rejected, numbers keep their text.
  * Nothing may follow the value.
  */
 public final class JsonReader {

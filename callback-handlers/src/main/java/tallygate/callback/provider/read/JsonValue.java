@@ -8,22 +8,34 @@ import java.util.SequencedMap;
 
 /** A JSON value whose numbers keep their text: {@code 72.00} stays {@code 72.00} and a 19-digit id stays exact. */
 public sealed interface JsonValue {
+    /** A JSON string. */
     record Text(String value) implements JsonValue {}
 
-    /** @param literal exactly as written */
+    /**
+     * A JSON number.
+     *
+     * @param literal exactly as written
+     */
     record Numeral(String literal) implements JsonValue {}
 
+    /** A JSON boolean. */
     record Truth(boolean value) implements JsonValue {}
 
+    /** JSON null. */
     record Nothing() implements JsonValue {}
 
+    /** A JSON array. */
     record Items(List<JsonValue> values) implements JsonValue {
         public Items {
             values = List.copyOf(values);
         }
     }
 
-    /** @param values in document order; not copied, so the caller must not modify it */
+    /**
+     * A JSON object.
+     *
+     * @param values in document order; not copied, so the caller must not modify it
+     */
     record Fields(SequencedMap<String, JsonValue> values) implements JsonValue {
         public Fields {
             values = Collections.unmodifiableSequencedMap(values);

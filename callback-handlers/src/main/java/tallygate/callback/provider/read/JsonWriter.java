@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Map;
 
-/** Writes a JSON value without spaces: members in their order, numbers in their own text. */
+/** Writes compact JSON, preserving member order and the original digits of numbers. */
 public final class JsonWriter {
     private JsonWriter() {}
 

@@ -2,7 +2,7 @@ package tallygate.callback.provider.read;
 
 import java.io.ByteArrayOutputStream;
 
-/** Drops the spaces between JSON tokens and nothing else: spaces inside strings stay. */
+/** Removes the whitespace between JSON tokens and changes nothing else. */
 public final class Minifier {
     private Minifier() {}
 

@@ -69,10 +69,10 @@ public final class Moments {
     }
 
     private static Optional<Long> whole(String text) {
-        boolean isWhole = !text.isEmpty() && text.length() <= EPOCH_DIGITS_MAX;
-        for (int i = 0; isWhole && i < text.length(); i++) {
-            isWhole = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        boolean isInteger = !text.isEmpty() && text.length() <= EPOCH_DIGITS_MAX;
+        for (int i = 0; isInteger && i < text.length(); i++) {
+            isInteger = text.charAt(i) >= '0' && text.charAt(i) <= '9';
         }
-        return isWhole ? Optional.of(Long.parseLong(text)) : Optional.empty();
+        return isInteger ? Optional.of(Long.parseLong(text)) : Optional.empty();
     }
 }

@@ -4,10 +4,11 @@ package tallygate.callback.provider.read;
 public final class UnreadableException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    /** The reason why content is not parsed. */
     public enum Kind {
         /** Not in the expected format. */
         NOT_THIS_FORM,
-        /** In this form, but dangerous or ambiguous: a repeated key, an entity, too deep. Never to be interpreted. */
+        /** In the expected format but unsafe to interpret: a duplicate key, an XML entity or excessive nesting. */
         REFUSED
     }
 

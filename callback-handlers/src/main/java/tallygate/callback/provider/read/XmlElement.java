@@ -23,15 +23,16 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
 
     /** The text of the first element at a slash-separated path; empty if there is none. */
     public String textAt(String path) {
-        XmlElement here = this;
+        XmlElement current = this;
         for (String step : path.split("/")) {
-            Optional<XmlElement> next =
-                    here.children().stream().filter(c -> c.name().equals(step)).findFirst();
+            Optional<XmlElement> next = current.children().stream()
+                    .filter(c -> c.name().equals(step))
+                    .findFirst();
             if (next.isEmpty()) {
                 return "";
             }
-            here = next.get();
+            current = next.get();
         }
-        return here.text();
+        return current.text();
     }
 }

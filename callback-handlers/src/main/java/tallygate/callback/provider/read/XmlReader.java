@@ -17,7 +17,7 @@ import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * The one XML parser: a DOCTYPE is rejected outright, so nothing is expanded and nothing is fetched; depth and size
+ * A strict XML parser for untrusted input: a DOCTYPE is rejected outright, so nothing is expanded and nothing is fetched; depth and size
  * bounded.
  */
 public final class XmlReader {
@@ -32,7 +32,7 @@ public final class XmlReader {
         TreeBuilder tree = new TreeBuilder();
         try {
             factory().newSAXParser().parse(new InputSource(new ByteArrayInputStream(document)), tree);
-        } catch (TooMuchException e) {
+        } catch (LimitExceededException e) {
             throw UnreadableException.refused(
                     "XML deeper than " + DEPTH_MAX + " levels or with more than " + ELEMENTS_MAX + " elements");
         } catch (SAXParseException e) {
@@ -64,7 +64,7 @@ public final class XmlReader {
     }
 
     /** Aborts parsing when a limit is exceeded. */
-    private static final class TooMuchException extends SAXException {
+    private static final class LimitExceededException extends SAXException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -85,7 +85,7 @@ public final class XmlReader {
         @Override
         public void startElement(String uri, String localName, String name, Attributes attributes) throws SAXException {
             if (open.size() == DEPTH_MAX || ++elements > ELEMENTS_MAX) {
-                throw new TooMuchException();
+                throw new LimitExceededException();
             }
             open.push(new Open(name, new StringBuilder(), new ArrayList<>()));
         }

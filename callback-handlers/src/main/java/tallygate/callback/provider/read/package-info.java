@@ -1,4 +1,4 @@
-/** The hardened parsers and the helpers that turn provider content into events: one place each. */
+/** Hardened JSON, XML and form parsers, and helpers that build events from their results. */
 @NullMarked
 package tallygate.callback.provider.read;
 

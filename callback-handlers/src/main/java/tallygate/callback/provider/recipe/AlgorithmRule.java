@@ -7,11 +7,11 @@ import tallygate.callback.provider.read.UnreadableException;
 /**
  * Selects the signature algorithm for a request.
  *
- * @param usual the default
- * @param choose where the request or the configuration names it
- * @param allowed what may be named, by the provider's word; anything else is rejected
+ * @param byDefault the default
+ * @param selector where the request or the configuration selects another algorithm
+ * @param allowed the selectable algorithms, by the provider's name for them; anything else is rejected
  */
-record AlgorithmRule(Algorithm usual, Optional<Template> choose, Map<String, Algorithm> allowed) {
+record AlgorithmRule(Algorithm byDefault, Optional<Template> selector, Map<String, Algorithm> allowed) {
     AlgorithmRule {
         allowed = Map.copyOf(allowed);
     }
@@ -22,10 +22,10 @@ record AlgorithmRule(Algorithm usual, Optional<Template> choose, Map<String, Alg
 
     /** The algorithm; empty when the one named is not allowed. */
     Optional<Algorithm> of(Scope scope) throws UnreadableException {
-        if (choose.isEmpty()) {
-            return Optional.of(usual);
+        if (selector.isEmpty()) {
+            return Optional.of(byDefault);
         }
-        String named = choose.get().text(scope);
-        return named.isEmpty() ? Optional.of(usual) : Optional.ofNullable(allowed.get(named));
+        String named = selector.get().text(scope);
+        return named.isEmpty() ? Optional.of(byDefault) : Optional.ofNullable(allowed.get(named));
     }
 }

@@ -7,10 +7,10 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * A request that carries several events.
+ * Locates the events in a request that carries several.
  *
- * @param list where the list is
- * @param item where, inside an element, the event is
+ * @param list the path of the list
+ * @param item the path of the event within an element
  */
 record Batch(JsonPath list, JsonPath item) {
     static final int ITEMS_MAX = 1_000;

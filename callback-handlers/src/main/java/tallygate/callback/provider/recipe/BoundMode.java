@@ -46,13 +46,13 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
     }
 
     private SignatureResult checkOne(Scope scope, Optional<Instant> at) throws UnreadableException {
-        for (String header : mode.soleHeaders()) {
+        for (String header : mode.uniqueHeaders()) {
             if (scope.request().headerValues(header).size() > 1) {
                 return invalid(Reason.SIGNATURE_MALFORMED, "header " + header + " appears more than once");
             }
         }
-        Optional<ParsedSignature> carried = mode.form().in(scope);
-        if (carried.isEmpty()) {
+        Optional<ParsedSignature> parsedSignature = mode.form().in(scope);
+        if (parsedSignature.isEmpty()) {
             return invalid(Reason.SIGNATURE_MISSING, "no signature found for mode '" + mode.name() + "'");
         }
         for (String header : mode.headers()) {
@@ -60,19 +60,20 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
                 return invalid(Reason.SIGNATURE_MISSING, "header " + header + " is missing");
             }
         }
-        if (carried.get().candidates().isEmpty()) {
+        if (parsedSignature.get().candidates().isEmpty()) {
             return invalid(Reason.SIGNATURE_MALFORMED, "the signature value has no entry for this scheme");
         }
-        scope.carried(carried.get());
-        Optional<TimeRule.Fault> timeless =
+        scope.parsedSignature(parsedSignature.get());
+        Optional<TimeRule.Fault> missingTimestamp =
                 mode.time().isPresent() ? mode.time().get().missing(scope) : Optional.empty();
-        if (timeless.isPresent()) {
-            return invalid(timeless.get().reason(), timeless.get().detail());
+        if (missingTimestamp.isPresent()) {
+            return invalid(
+                    missingTimestamp.get().reason(), missingTimestamp.get().detail());
         }
-        return checkKeys(scope, at, carried.get());
+        return checkKeys(scope, at, parsedSignature.get());
     }
 
-    private SignatureResult checkKeys(Scope scope, Optional<Instant> at, ParsedSignature carried)
+    private SignatureResult checkKeys(Scope scope, Optional<Instant> at, ParsedSignature parsedSignature)
             throws UnreadableException {
         Optional<Algorithm> algorithm = mode.algorithm().of(scope);
         if (algorithm.isEmpty()) {
@@ -83,18 +84,21 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
             return invalid(Reason.KEY_UNKNOWN, "the request names a key that is not configured");
         }
         List<byte[]> signatures = new ArrayList<>();
-        carried.candidates().forEach(text -> mode.text().decode(text).ifPresent(signatures::add));
+        parsedSignature.candidates().forEach(text -> mode.text().decode(text).ifPresent(signatures::add));
         for (Template content : mode.contents()) {
-            Optional<KeyVerifier> fitting = findMatchingKey(scope, known, content, algorithm.get(), signatures);
-            if (fitting.isPresent()) {
+            Optional<KeyVerifier> matchingKey = findMatchingKey(scope, known, content, algorithm.get(), signatures);
+            if (matchingKey.isPresent()) {
                 return new SignatureResult.Valid(
-                        mode, fitting.get().key().id(), carried, fitting.get().secret());
+                        mode,
+                        matchingKey.get().key().id(),
+                        parsedSignature,
+                        matchingKey.get().secret());
             }
         }
         return invalid(
                 Reason.SIGNATURE_MISMATCH,
                 known.size() + " keys tried on " + signatures.size() + " of "
-                        + carried.candidates().size() + " signatures, body of "
+                        + parsedSignature.candidates().size() + " signatures, body of "
                         + scope.request().body().length + " bytes");
     }
 
@@ -122,15 +126,15 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
         String id = mode.keys().id().isPresent() ? mode.keys().id().get().text(scope) : "";
         List<KeyVerifier> found = new ArrayList<>();
         for (KeyVerifier check : checks) {
-            boolean isAnother = hasOwnId(check) && !check.key().id().equals(id);
-            if (check.isValidAt(at) && !isAnother) {
+            boolean isOtherKey = hasOwnId(check) && !check.key().id().equals(id);
+            if (check.isValidAt(at) && !isOtherKey) {
                 found.add(check);
             }
         }
         return found;
     }
 
-    /** True when the key is configured under an id, so that the request must name that one. */
+    /** Whether the key has an explicit id, which the request must then name. */
     private static boolean hasOwnId(KeyVerifier check) {
         return !check.key().id().startsWith(KeyVerifier.DERIVED_ID_PREFIX);
     }

@@ -16,14 +16,14 @@ import tallygate.callback.provider.read.UnreadableException;
  * Builds the canonical string of fields that a provider signs.
  *
  * @param except fields that are left out, by name
- * @param prefix only fields whose name begins so, whatever the case; empty: all
+ * @param prefix includes only fields whose name has this prefix, ignoring case; empty for all
  */
 record Canonical(Of of, Set<String> except, String prefix, Order order, boolean keepsEmpty, Form form, String join) {
     Canonical {
         except = Set.copyOf(except);
     }
 
-    /** Where the fields are. */
+    /** The part of the request that holds the fields. */
     enum Of {
         FORM,
         QUERY,
@@ -43,7 +43,7 @@ record Canonical(Of of, Set<String> except, String prefix, Order order, boolean 
         PAIR,
         /** As above, name and value form-encoded with a plus for a space. */
         PAIR_ENCODED,
-        /** Name and value without anything between. */
+        /** Name and value concatenated. */
         BOTH,
         VALUE
     }

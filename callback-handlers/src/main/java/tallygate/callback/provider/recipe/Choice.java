@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** Where a field may be read from: the first alternative that applies and has a value gives it. */
+/** An ordered list of sources for one field. The first that applies and is not empty supplies the value. */
 record Choice(List<Alternative> alternatives) {
     static final Choice NONE = new Choice(List.of());
 

@@ -4,9 +4,9 @@ import java.util.Map;
 import tallygate.callback.provider.EndpointOptions;
 
 /** An endpoint's options and the settings that templates read as {@code key:NAME}. */
-record Endpoint(EndpointOptions options, Map<String, String> words) {
+record Endpoint(EndpointOptions options, Map<String, String> settings) {
     Endpoint {
-        words = Map.copyOf(words);
+        settings = Map.copyOf(settings);
     }
 
     @Override

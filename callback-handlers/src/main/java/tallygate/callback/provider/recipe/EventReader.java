@@ -36,8 +36,8 @@ final class EventReader {
                     ? List.of(event(scope, scope.request().body(), isBodySigned))
                     : batch(scope, rule.each().get(), isBodySigned);
         } catch (UnreadableException e) {
-            boolean isNothing = scope.request().body().length == 0;
-            if (e.kind() == UnreadableException.Kind.REFUSED || isNothing || !isBodySigned) {
+            boolean isEmptyBody = scope.request().body().length == 0;
+            if (e.kind() == UnreadableException.Kind.REFUSED || isEmptyBody || !isBodySigned) {
                 throw e;
             }
             return List.of(unreadable(scope.request().body()));
@@ -161,8 +161,8 @@ final class EventReader {
 
     /** An event that lacks the provider's flag is neither live nor a test. */
     private void mode(Scope scope, EventDraft draft) throws UnreadableException {
-        for (Condition mark : rule.test()) {
-            for (Condition.Test flag : mark.tests()) {
+        for (Condition condition : rule.test()) {
+            for (Condition.Test flag : condition.tests()) {
                 if (!flag.value().text(scope).isEmpty()) {
                     draft.test(anyMatches(rule.test(), scope));
                     return;
@@ -241,9 +241,9 @@ final class EventReader {
         draft.movesNoMoneyIf(anyMatches(rule.noMovement(), scope)).mayMoveMoneyIf(anyMatches(rule.unbooked(), scope));
     }
 
-    private static boolean anyMatches(List<Condition> marks, Scope scope) throws UnreadableException {
-        for (Condition mark : marks) {
-            if (mark.matches(scope)) {
+    private static boolean anyMatches(List<Condition> conditions, Scope scope) throws UnreadableException {
+        for (Condition condition : conditions) {
+            if (condition.matches(scope)) {
                 return true;
             }
         }

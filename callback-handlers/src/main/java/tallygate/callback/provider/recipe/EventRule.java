@@ -8,7 +8,7 @@ import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.read.Amounts;
 
 /**
- * Rules for extracting events.
+ * The {@code events} section of a recipe: the rules that extract events from a verified request.
  *
  * @param each the location of a batch; empty for a single event
  * @param inner the location of JSON embedded as a string
@@ -47,7 +47,7 @@ record EventRule(
         companions = List.copyOf(companions);
     }
 
-    /** What the body is expected to be. */
+    /** The expected format of the body. */
     enum BodyForm {
         JSON,
         FORM,

@@ -11,7 +11,7 @@ import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 
-/** Reads {@code events:}, how content becomes events. */
+/** Parses a recipe's {@code events} section. */
 final class EventRuleReader {
     private final Section section;
 
@@ -55,7 +55,7 @@ final class EventRuleReader {
     private Choice bizType() {
         Choice choice = Expressions.choice(section, "biz-type");
         for (Choice.Alternative alternative : choice.alternatives()) {
-            for (String word : alternative.value().words()) {
+            for (String word : alternative.value().expressions()) {
                 String biz = word.startsWith("text:") ? word.substring("text:".length()) : "";
                 if (!EventRule.BIZ_TYPES.contains(biz)) {
                     section.addError(

@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 import tallygate.callback.provider.read.Minifier;
 import tallygate.signature.HashAlgorithm;
 
-/** What a template does with a value before it is used: {@code upper}, {@code sha256}, {@code hex} and so on. */
+/** A transformation of a template value: {@code upper}, {@code sha256}, {@code hex} and so on. */
 @FunctionalInterface
 interface Filter {
     byte[] apply(byte[] value);
@@ -79,7 +79,7 @@ interface Filter {
         }
     }
 
-    /** As PHP's {@code json_encode} with unescaped slashes and Unicode writes the inside of a string. */
+    /** Escapes a string like PHP's {@code json_encode} with unescaped slashes and Unicode, without the quotes. */
     private static String jsonEscaped(String text) {
         StringBuilder out = new StringBuilder(text.length() + 8);
         for (int i = 0; i < text.length(); i++) {

@@ -12,7 +12,7 @@ import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
 import tallygate.signature.VerificationKey;
 
-/** Turns an endpoint's credentials into checks: keys are decoded and scheduled here, once. */
+/** Decodes an endpoint's keys once and creates their verifiers and test signers. */
 final class KeyBinder {
     static final String TEST_KEY = "test-private-key";
     private static final int FINGERPRINT_DIGITS = 8;
@@ -25,16 +25,16 @@ final class KeyBinder {
         this.problems = problems;
     }
 
-    /** The checks of one mode; none when the endpoint has no key for it. */
+    /** The verifiers of one mode; empty if the endpoint has no key for it. */
     List<KeyVerifier> checks(Mode mode) {
         List<KeyVerifier> checks = new ArrayList<>();
         for (KeyRule.Entry entry : mode.keys().entries(credentials)) {
-            switch (mode.algorithm().usual()) {
+            switch (mode.algorithm().byDefault()) {
                 case Algorithm.Keyed keyed -> keyed(checks, mode.keys(), keyed, entry);
                 case Algorithm.Public scheme -> verifying(checks, scheme.scheme(), entry);
                 case Algorithm.Plain _, Algorithm.Equal _ ->
                     checks.add(new KeyVerifier(
-                            held(entry, KeyVerifier.idOf(entry.text())), entry.text(), KeyVerifier.UNKEYED));
+                            heldKey(entry, KeyVerifier.idOf(entry.text())), entry.text(), KeyVerifier.UNKEYED));
             }
         }
         return checks;
@@ -48,7 +48,7 @@ final class KeyBinder {
                 Hmac hmac = algorithm.hash().keyed(key.get());
                 isUsable = true;
                 checks.add(new KeyVerifier(
-                        held(entry, KeyVerifier.idOf(entry.text())),
+                        heldKey(entry, KeyVerifier.idOf(entry.text())),
                         entry.text(),
                         (_, signature, content) -> hmac.matches(signature, content)));
             }
@@ -62,22 +62,22 @@ final class KeyBinder {
         try {
             VerificationKey key = VerificationKey.read(scheme.family(), entry.text());
             String id = "key:" + key.fingerprint().substring(0, FINGERPRINT_DIGITS);
-            checks.add(new KeyVerifier(held(entry, id), "", KeyVerifier.verifying(scheme.verifier(key))));
+            checks.add(new KeyVerifier(heldKey(entry, id), "", KeyVerifier.verifying(scheme.verifier(key))));
         } catch (UnusableKeyException e) {
             problems.add(new Problem(entry.slot(), String.valueOf(e.getMessage())));
         }
     }
 
-    private static HeldKey held(KeyRule.Entry entry, String madeId) {
-        String id = entry.id().isEmpty() ? madeId : entry.id();
+    private static HeldKey heldKey(KeyRule.Entry entry, String derivedId) {
+        String id = entry.id().isEmpty() ? derivedId : entry.id();
         return new HeldKey(id, entry.slot(), Optional.empty(), Optional.empty());
     }
 
-    /** The signers of a mode; empty for public keys without a test key beside them. */
+    /** The test signers of a mode; empty for a public-key scheme without a test private key. */
     Optional<Signers> signers(BoundMode bound) {
         Mode mode = bound.mode();
         String keyId = bound.checks().getFirst().key().id();
-        if (mode.algorithm().usual() instanceof Algorithm.Public scheme) {
+        if (mode.algorithm().byDefault() instanceof Algorithm.Public scheme) {
             return credentials.text(TEST_KEY).flatMap(text -> asymmetric(scheme.scheme(), text, keyId));
         }
         SecretDecoding decoding = mode.keys().decodings().getFirst();
@@ -88,10 +88,10 @@ final class KeyBinder {
 
     private Optional<Signers> asymmetric(PublicKeyAlgorithm scheme, String text, String keyId) {
         try {
-            Signer owner = Signer.asymmetric(scheme.maker(SigningKey.read(text)));
+            Signer genuine = Signer.asymmetric(scheme.maker(SigningKey.read(text)));
             Signer forger = Signer.asymmetric(
-                    message -> spoiled(owner.sign(new Algorithm.Public(scheme), new byte[][] {message})));
-            return Optional.of(new Signers(owner, forger, keyId));
+                    message -> corrupted(genuine.sign(new Algorithm.Public(scheme), new byte[][] {message})));
+            return Optional.of(new Signers(genuine, forger, keyId));
         } catch (UnusableKeyException e) {
             problems.add(new Problem(TEST_KEY, String.valueOf(e.getMessage())));
             return Optional.empty();
@@ -99,7 +99,7 @@ final class KeyBinder {
     }
 
     /** There is no second private key, so flip one bit to forge a signature. */
-    private static byte[] spoiled(byte[] signature) {
+    private static byte[] corrupted(byte[] signature) {
         byte[] other = signature.clone();
         other[other.length / 2] ^= 1;
         return other;

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Problem;
 
@@ -54,17 +53,7 @@ record KeyRule(
         }
     }
 
-    /** True when the endpoint holds a key for this mode. */
-    boolean isServedBy(Credentials credentials) {
-        return !entries(credentials).isEmpty();
-    }
-
-    static Problem badForm(Entry entry, SecretDecoding due) {
-        return new Problem(entry.slot(), "must be " + due.form());
-    }
-
-    /** The slots of a definition that hold secrets or public keys. */
-    static boolean holdsKeys(CredentialKey key) {
-        return key.kind() != CredentialKey.Kind.PLAIN && key.kind() != CredentialKey.Kind.TEST_PRIVATE_KEY;
+    static Problem badForm(Entry entry, SecretDecoding expected) {
+        return new Problem(entry.slot(), "must be " + expected.form());
     }
 }

@@ -12,8 +12,8 @@ import tallygate.signature.SignatureVerifier;
 /**
  * A configured key and its verifier.
  *
- * @param secret the key's text, for contents that hold it; empty for public keys
- * @param check the computation with the key in it
+ * @param secret the secret, for schemes whose signed content includes it; empty for public keys
+ * @param check verifies a signature with this key
  */
 record KeyVerifier(HeldKey key, String secret, Check check) {
     /** The prefix of ids derived from a key that has no provider-assigned id. */

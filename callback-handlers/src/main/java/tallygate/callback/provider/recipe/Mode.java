@@ -11,7 +11,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * @param name for messages
  * @param when the requests it applies to
  * @param headers required headers
- * @param soleHeaders signed headers that must not be duplicated
+ * @param uniqueHeaders signed headers that must not be duplicated
  * @param contents alternatives for the signed content, all of which are tried
  * @param agreements unsigned values that must equal signed ones, ignoring case
  */
@@ -20,7 +20,7 @@ record Mode(
         Condition when,
         KeyRule keys,
         List<String> headers,
-        Set<String> soleHeaders,
+        Set<String> uniqueHeaders,
         SignatureForm form,
         SignatureText text,
         Optional<TimeRule> time,
@@ -31,30 +31,30 @@ record Mode(
         List<Agreement> agreements) {
     Mode {
         headers = List.copyOf(headers);
-        soleHeaders = Set.copyOf(soleHeaders);
+        uniqueHeaders = Set.copyOf(uniqueHeaders);
         contents = List.copyOf(contents);
         agreements = List.copyOf(agreements);
     }
 
-    /** Two values that must be equal where both are there. */
+    /** An unsigned and a signed value that must be equal if both are present. */
     record Agreement(Template unsigned, Template signed) {}
 
-    /** True when one key check or one slow algorithm may take long. */
+    /** Whether verification is too slow for an event loop. */
     boolean isSlow() {
-        return algorithm.usual().isSlow();
+        return algorithm.byDefault().isSlow();
     }
 
-    /** True when the signature covers the whole body, so that even content that cannot be read is the provider's own. */
+    /** Whether the signature covers the whole body, so that even an unparsable body is authentic. */
     boolean signsBody() {
         return contents.stream().allMatch(content -> content.uses("body"));
     }
 
-    /** True when an unsigned value contradicts a signed one: somebody changed the request around its signature. */
+    /** Whether an unsigned value contradicts a signed one, which means that the request was altered. */
     boolean isContradicted(Scope scope) throws UnreadableException {
         for (Agreement agreement : agreements) {
-            String said = agreement.unsigned().text(scope);
+            String unsigned = agreement.unsigned().text(scope);
             String signed = agreement.signed().text(scope);
-            if (!said.isEmpty() && !signed.isEmpty() && !said.equalsIgnoreCase(signed)) {
+            if (!unsigned.isEmpty() && !signed.isEmpty() && !unsigned.equalsIgnoreCase(signed)) {
                 return true;
             }
         }

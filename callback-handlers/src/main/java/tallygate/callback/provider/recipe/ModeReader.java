@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.callback.provider.read.JsonPath;
 
-/** Reads one entry of {@code verify:}, a way of signing. */
+/** Parses one signature scheme from a recipe's {@code verify} list. */
 final class ModeReader {
-    private static final Duration WINDOW_USUAL = Duration.ofMinutes(5);
+    private static final Duration DEFAULT_WINDOW = Duration.ofMinutes(5);
 
     private final Section section;
 
@@ -40,7 +40,7 @@ final class ModeReader {
                 when,
                 keys(),
                 headers,
-                soleHeaders(signature, contents, headers),
+                uniqueHeaders(signature, contents, headers),
                 form,
                 text,
                 time,
@@ -64,10 +64,11 @@ final class ModeReader {
     }
 
     /** Signed headers must not repeat. The signature header may if the definition allows it. */
-    private static Set<String> soleHeaders(Optional<Section> signature, List<Template> contents, List<String> headers) {
+    private static Set<String> uniqueHeaders(
+            Optional<Section> signature, List<Template> contents, List<String> headers) {
         Set<String> sole = new HashSet<>(headers);
         contents.forEach(content ->
-                content.words().forEach(word -> Sources.headerOf(word).ifPresent(sole::add)));
+                content.expressions().forEach(word -> Sources.headerOf(word).ifPresent(sole::add)));
         boolean mayRepeat = signature.map(s -> s.flag("repeated-header")).orElse(false);
         if (signature.isPresent() && !mayRepeat) {
             signature.get().texts("from").forEach(word -> Sources.headerOf(word).ifPresent(sole::add));
@@ -176,7 +177,7 @@ final class ModeReader {
                 source,
                 from.startsWith("sig:"),
                 unit(time),
-                new TimeRule.Window(time.duration("past", WINDOW_USUAL), time.duration("future", WINDOW_USUAL)),
+                new TimeRule.Window(time.duration("past", DEFAULT_WINDOW), time.duration("future", DEFAULT_WINDOW)),
                 !time.text("judged", "always").equals("when-configured"));
         time.rejectUnknownKeys();
         return rule;
@@ -207,18 +208,18 @@ final class ModeReader {
     }
 
     private AlgorithmRule algorithm() {
-        Algorithm usual = section.compiled("algorithm", section.required("algorithm"), Algorithm::parse)
+        Algorithm byDefault = section.compiled("algorithm", section.required("algorithm"), Algorithm::parse)
                 .orElse(new Algorithm.Equal());
         Optional<Section> chosen = section.section("algorithm-from");
         if (chosen.isEmpty()) {
-            return AlgorithmRule.always(usual);
+            return AlgorithmRule.always(byDefault);
         }
         Map<String, Algorithm> allowed = new LinkedHashMap<>();
         Section from = chosen.get();
         from.textMap("allowed")
                 .forEach((word, algorithm) -> from.compiled("allowed", algorithm, Algorithm::parse)
                         .ifPresent(parsed -> allowed.put(word, parsed)));
-        AlgorithmRule rule = new AlgorithmRule(usual, Expressions.template(from, "value"), allowed);
+        AlgorithmRule rule = new AlgorithmRule(byDefault, Expressions.template(from, "value"), allowed);
         from.rejectUnknownKeys();
         return rule;
     }

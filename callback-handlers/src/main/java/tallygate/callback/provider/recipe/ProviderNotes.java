@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  */
 public record ProviderNotes(Map<String, String> page, List<String> sources) {
     static final String RETRIES_FOR = "retries-for";
-    private static final Pattern SPAN = Pattern.compile("([0-9]{1,4})(m|h|d)");
+    private static final Pattern DURATION = Pattern.compile("([0-9]{1,4})(m|h|d)");
 
     public ProviderNotes {
         page = Map.copyOf(page);
@@ -24,20 +24,20 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
     }
 
     /**
-     * Reads a file of notes: {@code page} and {@code sources}, as definitions have them.
+     * Parses a file with the {@code page} and {@code sources} sections of a recipe.
      *
-     * @throws IllegalStateException when it is no such file: it comes with the gateway
+     * @throws IllegalStateException if the file is invalid, which is a bug because only built-in files are read
      */
     public static ProviderNotes read(String file, String yaml) {
-        DefinitionErrors complaints = new DefinitionErrors(file);
-        Section root = new Section("", YamlReader.read(yaml), complaints);
+        DefinitionErrors errors = new DefinitionErrors(file);
+        Section root = new Section("", YamlReader.read(yaml), errors);
         ProviderNotes notes = new ProviderNotes(root.textMap("page"), root.texts("sources"));
         root.rejectUnknownKeys();
-        if (!notes.hasSpan()) {
-            complaints.add(1, "page." + RETRIES_FOR, "must be a duration such as 30m, 24h or 30d");
+        if (!notes.hasValidRetryPeriod()) {
+            errors.add(1, "page." + RETRIES_FOR, "must be a duration such as 30m, 24h or 30d");
         }
-        if (!complaints.all().isEmpty()) {
-            throw new IllegalStateException(String.join("\n", complaints.all()));
+        if (!errors.all().isEmpty()) {
+            throw new IllegalStateException(String.join("\n", errors.all()));
         }
         return notes;
     }
@@ -50,19 +50,19 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
     }
 
     /** False if the retry period is present but invalid. */
-    boolean hasSpan() {
+    boolean hasValidRetryPeriod() {
         return !page.containsKey(RETRIES_FOR)
-                || SPAN.matcher(page.getOrDefault(RETRIES_FOR, "")).matches();
+                || DURATION.matcher(page.getOrDefault(RETRIES_FOR, "")).matches();
     }
 
     /** The provider's retry period; zero if unknown. */
     public Duration retriesFor() {
-        Matcher span = SPAN.matcher(page.getOrDefault(RETRIES_FOR, ""));
-        if (!span.matches()) {
+        Matcher duration = DURATION.matcher(page.getOrDefault(RETRIES_FOR, ""));
+        if (!duration.matches()) {
             return Duration.ZERO;
         }
-        long count = Long.parseLong(span.group(1));
-        return switch (span.group(2)) {
+        long count = Long.parseLong(duration.group(1));
+        return switch (duration.group(2)) {
             case "m" -> Duration.ofMinutes(count);
             case "h" -> Duration.ofHours(count);
             default -> Duration.ofDays(count);

@@ -7,12 +7,12 @@ import tallygate.callback.provider.CredentialKey;
 /**
  * A parsed provider definition with compiled templates, not yet bound to keys.
  *
- * @param modes ways of signing; a request is checked with every mode that applies, until one verifies
- * @param probe what marks a provider's deliberate self-test with a wrong signature: any of them
+ * @param modes the signature schemes; each applicable one is tried until one verifies
+ * @param probe conditions of which any marks the provider's self-test with a deliberately wrong signature
  * @param currencySpelling how the provider's payloads and reports write currency codes
- * @param samples how a callback of this provider is made
+ * @param samples templates for generating test callbacks
  * @param sources where each fact comes from
- * @param page what the provider's page says besides what follows from the rules
+ * @param page the texts of the provider's manual page
  */
 record Recipe(
         String name,
@@ -21,7 +21,7 @@ record Recipe(
         List<Mode> modes,
         List<Condition> probe,
         EventRule events,
-        Responses answers,
+        Responses responses,
         Spelling currencySpelling,
         List<Sample> samples,
         Map<String, String> page,

@@ -26,13 +26,13 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
-/** Makes callbacks by a recipe's sample: renders it with a placeholder, signs what came out, renders it again. */
+/** Generates test callbacks from a recipe's sample: renders it with a dummy signature, signs that, then renders it again. */
 final class RecipeCallbackGenerator implements CallbackMaker {
-    private static final Pattern HOLE = Pattern.compile("\\$\\{([^}]+)}");
-    private static final String PLACEHOLDER = "0".repeat(64);
+    private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("\\$\\{([^}]+)}");
+    private static final String DUMMY_SIGNATURE = "0".repeat(64);
     private static final String LITERAL_BODY = "literal-body";
-    private static final long AMOUNT_USUAL = 1099;
-    private static final String CURRENCY_USUAL = "EUR";
+    private static final long DEFAULT_AMOUNT = 1099;
+    private static final String DEFAULT_CURRENCY = "EUR";
 
     private final Sample sample;
     private final Mode mode;
@@ -48,7 +48,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
 
     @Override
     public RawRequest genuine(SampleEvent event, String url, Instant at) {
-        return generate(event, url, at, signers.owner());
+        return generate(event, url, at, signers.genuineSigner());
     }
 
     @Override
@@ -63,7 +63,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
         }
         Map<String, String> values = values(event, url, at);
         values.put(LITERAL_BODY, body);
-        return Optional.of(request(values, url, signature(values, url, signers.owner())));
+        return Optional.of(request(values, url, signature(values, url, signers.genuineSigner())));
     }
 
     @Override
@@ -83,15 +83,15 @@ final class RecipeCallbackGenerator implements CallbackMaker {
     }
 
     private Optional<RawRequest> altered(SampleEvent event, String url, Instant at) {
-        if (mode.algorithm().usual() instanceof Algorithm.Equal) {
+        if (mode.algorithm().byDefault() instanceof Algorithm.Equal) {
             return Optional.empty(); // A token does not cover the body.
         }
         Map<String, String> values = values(event, url, at);
-        String signature = signature(values, url, signers.owner());
+        String signature = signature(values, url, signers.genuineSigner());
         values.put("order", values.get("order") + "9");
         values.put("transaction", values.get("transaction") + "9");
-        long amount = event.amountMinor().orElse(AMOUNT_USUAL);
-        values.put("amount", sample.amounts().text(amount + 1, values.getOrDefault("iso-currency", CURRENCY_USUAL)));
+        long amount = event.amountMinor().orElse(DEFAULT_AMOUNT);
+        values.put("amount", sample.amounts().text(amount + 1, values.getOrDefault("iso-currency", DEFAULT_CURRENCY)));
         return Optional.of(request(values, url, signature));
     }
 
@@ -109,7 +109,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
                 List<JsonValue> items = mode.perItem().get().in(scope.json()).orElseGet(List::of);
                 scope.item(items.getFirst());
             }
-            mode.form().in(scope).ifPresent(scope::carried);
+            mode.form().in(scope).ifPresent(scope::parsedSignature);
             return signer.text(mode, scope);
         } catch (UnreadableException e) {
             throw new IllegalStateException("the sample of " + mode.name() + " cannot be read: " + e.getMessage(), e);
@@ -118,9 +118,9 @@ final class RecipeCallbackGenerator implements CallbackMaker {
 
     /** A placeholder that parses as a signature. */
     private String placeholder() {
-        int digits = switch (mode.algorithm().usual()) {
+        int digits = switch (mode.algorithm().byDefault()) {
             case Algorithm.Plain plain -> plain.hash().of().length * 2;
-            case Algorithm.Keyed _, Algorithm.Public _, Algorithm.Equal _ -> PLACEHOLDER.length();
+            case Algorithm.Keyed _, Algorithm.Public _, Algorithm.Equal _ -> DUMMY_SIGNATURE.length();
         };
         return "0".repeat(digits);
     }
@@ -129,14 +129,14 @@ final class RecipeCallbackGenerator implements CallbackMaker {
         Map<String, String> values = new HashMap<>(sample.defaults());
         putUnlessEmpty(values, "type", event.type());
         putUnlessEmpty(values, "currency", event.currency());
-        String currency = values.getOrDefault("currency", CURRENCY_USUAL);
+        String currency = values.getOrDefault("currency", DEFAULT_CURRENCY);
         values.put("iso-currency", currency);
         values.put("currency-lower", currency.toLowerCase(java.util.Locale.ROOT));
         values.put("event", event.eventId());
         values.put("order", event.orderId());
         values.put("transaction", event.transactionId());
         OptionalLong amount = event.amountMinor();
-        values.put("amount", sample.amounts().text(amount.orElse(AMOUNT_USUAL), currency));
+        values.put("amount", sample.amounts().text(amount.orElse(DEFAULT_AMOUNT), currency));
         values.put("delivery", Integer.toString(event.delivery()));
         values.put("nonce", nonce(event, at));
         values.put("url", url);
@@ -149,7 +149,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
         values.put("day-digits", day.format(DateTimeFormatter.BASIC_ISO_DATE));
         values.put("day-epoch", Long.toString(at.truncatedTo(ChronoUnit.DAYS).getEpochSecond()));
         values.put("ts", mode.time().map(time -> time.unit().write(at)).orElse(Long.toString(at.getEpochSecond())));
-        endpoint.words().forEach((name, word) -> values.put("key:" + name, word));
+        endpoint.settings().forEach((name, word) -> values.put("key:" + name, word));
         values.put("key-id", signers.keyId());
         putUnlessEmpty(values, LITERAL_BODY, event.content());
         return values;
@@ -170,10 +170,10 @@ final class RecipeCallbackGenerator implements CallbackMaker {
     private RawRequest request(Map<String, String> values, String url, String signature) {
         Map<String, String> all = new HashMap<>(values);
         all.put("signature", signature);
-        String query = filled(sample.query(), all, RecipeCallbackGenerator::urlEncoded);
+        String query = fill(sample.query(), all, RecipeCallbackGenerator::urlEncoded);
         URI base = URI.create(query.isEmpty() ? url : url + (url.contains("?") ? "&" : "?") + query);
         List<Header> headers = new ArrayList<>();
-        sample.headers().forEach((name, value) -> headers.add(new Header(name, filled(value, all, plain -> plain))));
+        sample.headers().forEach((name, value) -> headers.add(new Header(name, fill(value, all, plain -> plain))));
         UnaryOperator<String> escape =
                 sample.isForm() ? RecipeCallbackGenerator::urlEncoded : RecipeCallbackGenerator::jsonEscaped;
         String target = base.getRawPath() + (base.getRawQuery() == null ? "" : "?" + base.getRawQuery());
@@ -190,17 +190,17 @@ final class RecipeCallbackGenerator implements CallbackMaker {
     private String body(Map<String, String> values, UnaryOperator<String> escape) {
         String literal = values.get(LITERAL_BODY);
         if (literal == null) {
-            return filled(sample.body(), values, escape);
+            return fill(sample.body(), values, escape);
         }
-        String hole = "${signature}";
-        return sample.body().contains(hole) ? literal.replace(hole, filled(hole, values, escape)) : literal;
+        String marker = "${signature}";
+        return sample.body().contains(marker) ? literal.replace(marker, fill(marker, values, escape)) : literal;
     }
 
-    private static String filled(String text, Map<String, String> values, UnaryOperator<String> escape) {
-        return HOLE.matcher(text).replaceAll(hole -> {
-            String value = values.get(hole.group(1));
+    private static String fill(String text, Map<String, String> values, UnaryOperator<String> escape) {
+        return PLACEHOLDER_PATTERN.matcher(text).replaceAll(marker -> {
+            String value = values.get(marker.group(1));
             if (value == null) {
-                throw new IllegalStateException("the sample has no value '" + hole.group(1) + "'");
+                throw new IllegalStateException("the sample has no value '" + marker.group(1) + "'");
             }
             return Matcher.quoteReplacement(escape.apply(value));
         });

@@ -59,7 +59,7 @@ public final class RecipeDefinition implements ProviderDefinition {
     @Override
     public Binding bind(Credentials credentials, EndpointOptions options) {
         List<Problem> problems = new ArrayList<>();
-        Endpoint endpoint = new Endpoint(options, words(credentials, options));
+        Endpoint endpoint = new Endpoint(options, settings(credentials, options));
         KeyBinder binder = new KeyBinder(credentials, problems);
         List<BoundMode> bound = new ArrayList<>();
         for (Mode mode : recipe.modes()) {
@@ -81,24 +81,24 @@ public final class RecipeDefinition implements ProviderDefinition {
                 : new Binding.Refused(problems);
     }
 
-    /** The texts that templates may name as {@code key:NAME}. */
-    private Map<String, String> words(Credentials credentials, EndpointOptions options) {
-        Map<String, String> words = new HashMap<>();
+    /** The settings that templates can read as {@code key:NAME}. */
+    private Map<String, String> settings(Credentials credentials, EndpointOptions options) {
+        Map<String, String> settings = new HashMap<>();
         for (CredentialKey key : recipe.keys()) {
-            credentials.texts(key.name()).stream().findFirst().ifPresent(text -> words.put(key.name(), text));
+            credentials.texts(key.name()).stream().findFirst().ifPresent(text -> settings.put(key.name(), text));
         }
-        options.merchantId().ifPresent(id -> words.put("merchant-id", id));
-        options.appId().ifPresent(id -> words.put("app-id", id));
-        return words;
+        options.merchantId().ifPresent(id -> settings.put("merchant-id", id));
+        options.appId().ifPresent(id -> settings.put("app-id", id));
+        return settings;
     }
 
-    /** For the first sample whose mode this endpoint can sign. */
+    /** Creates a generator for the first sample that this endpoint's keys can sign. */
     private Optional<CallbackMaker> maker(KeyBinder binder, Endpoint endpoint, List<BoundMode> bound) {
         for (Sample sample : recipe.samples()) {
             for (BoundMode mode : bound) {
-                boolean isIts = mode.mode().name().equals(sample.mode())
+                boolean canSignSample = mode.mode().name().equals(sample.mode())
                         && !mode.checks().isEmpty();
-                Optional<Signers> signers = isIts ? binder.signers(mode) : Optional.empty();
+                Optional<Signers> signers = canSignSample ? binder.signers(mode) : Optional.empty();
                 if (signers.isPresent()) {
                     return Optional.of(new RecipeCallbackGenerator(sample, mode.mode(), endpoint, signers.get()));
                 }

@@ -1,6 +1,6 @@
 package tallygate.callback.provider.recipe;
 
-/** A definition that cannot be used, with the line to look at. */
+/** A syntax error in a definition file, with its line. */
 final class RecipeException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -41,7 +41,7 @@ final class RecipeProvider implements BoundProvider {
     @Override
     public Judgement judge(RawRequest request, Optional<Instant> at) {
         Scope scope = new Scope(request, endpoint);
-        Optional<Answer> handshake = recipe.answers().handshake(scope);
+        Optional<Answer> handshake = recipe.responses().handshake(scope);
         if (handshake.isPresent()) {
             return new Judgement.Handshake(handshake.get());
         }
@@ -59,7 +59,7 @@ final class RecipeProvider implements BoundProvider {
     /** Checks timestamp and merchant, which can be trusted only after the signature. */
     private Judgement validateAndParse(Scope scope, SignatureResult.Valid signed, Optional<Instant> at)
             throws UnreadableException {
-        scope.carried(signed.carried());
+        scope.parsedSignature(signed.parsedSignature());
         scope.secret(signed.secret());
         Optional<TimeRule> time = signed.mode().time();
         if (time.isPresent() && at.isPresent()) {
@@ -71,19 +71,22 @@ final class RecipeProvider implements BoundProvider {
         if (signed.mode().isContradicted(scope)) {
             return reject(scope, Reason.SIGNATURE_MISMATCH, "the body refers to a different object than the signature");
         }
-        Optional<String> stranger = new IdentityCheck(recipe.events()).mismatch(scope);
-        if (stranger.isPresent()) {
-            return reject(scope, Reason.MERCHANT_MISMATCH, stranger.get());
+        Optional<String> mismatch = new IdentityCheck(recipe.events()).mismatch(scope);
+        if (mismatch.isPresent()) {
+            return reject(scope, Reason.MERCHANT_MISMATCH, mismatch.get());
         }
         List<PaymentEvent> events = reader.read(scope, signed.mode().signsBody());
         scope.item(null);
         return new Judgement.Genuine(
-                events, "", signed.keyId(), ResponseRule.first(recipe.answers().success(), scope));
+                events,
+                "",
+                signed.keyId(),
+                ResponseRule.first(recipe.responses().success(), scope));
     }
 
     private Reason probeOr(Scope scope, Reason reason) throws UnreadableException {
-        for (Condition mark : recipe.probe()) {
-            if (mark.matches(scope)) {
+        for (Condition condition : recipe.probe()) {
+            if (condition.matches(scope)) {
                 return Reason.PROBE;
             }
         }
@@ -92,7 +95,7 @@ final class RecipeProvider implements BoundProvider {
 
     private Judgement reject(Scope scope, Reason reason, String detail) {
         return new Judgement.Refused(
-                reason, detail, ResponseRule.first(recipe.answers().refuse(), scope));
+                reason, detail, ResponseRule.first(recipe.responses().refuse(), scope));
     }
 
     private static Judgement unreadable(Scope scope, UnreadableException e) {
@@ -105,7 +108,7 @@ final class RecipeProvider implements BoundProvider {
 
     @Override
     public Answer tryAgain() {
-        return ResponseRule.first(recipe.answers().tryAgain(), new Scope(NO_REQUEST, endpoint));
+        return ResponseRule.first(recipe.responses().tryAgain(), new Scope(NO_REQUEST, endpoint));
     }
 
     private static final RawRequest NO_REQUEST = new RawRequest("POST", "https", "", "/", List.of(), new byte[0], "");
@@ -135,7 +138,7 @@ final class RecipeProvider implements BoundProvider {
     public Set<String> secretHeaders() {
         return modes.stream()
                 .map(BoundMode::mode)
-                .filter(mode -> mode.algorithm().usual() instanceof Algorithm.Equal)
+                .filter(mode -> mode.algorithm().byDefault() instanceof Algorithm.Equal)
                 .flatMap(mode -> mode.form().values().stream())
                 .flatMap(
                         source -> source instanceof Sources.HeaderValue(String name) ? Stream.of(name) : Stream.empty())

@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 
-/** Reads a definition file. */
+/** Parses and validates a provider's YAML definition, called a recipe. */
 public final class RecipeReader {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]+(-[a-z0-9]+)*");
     private static final int STATUS_SUCCESS = 200;
     private static final int STATUS_REFUSED = 401;
-    private static final int STATUS_LATER = 503;
+    private static final int STATUS_TRY_AGAIN = 503;
 
     private final DefinitionErrors complaints;
 
@@ -23,6 +23,7 @@ public final class RecipeReader {
         this.complaints = complaints;
     }
 
+    /** The result of parsing a definition file. */
     public sealed interface Reading {
         record Usable(RecipeDefinition definition) implements Reading {}
 
@@ -66,12 +67,12 @@ public final class RecipeReader {
                             root.addError("events", "is missing: specify how events are read");
                             return new EventRuleReader(new Section("", emptyBlock(), complaints)).read();
                         }),
-                answers(root),
+                responses(root),
                 root.word("currency-spelling", Recipe.Spelling.class, Recipe.Spelling.UPPER),
                 samples(root, modes),
                 root.textMap("page"),
                 root.texts("sources"));
-        if (!new ProviderNotes(recipe.page(), recipe.sources()).hasSpan()) {
+        if (!new ProviderNotes(recipe.page(), recipe.sources()).hasValidRetryPeriod()) {
             root.addError("page", "retries-for must be a duration such as 30m, 24h or 30d");
         }
         root.rejectUnknownKeys();
@@ -111,29 +112,29 @@ public final class RecipeReader {
         return keys;
     }
 
-    private static Responses answers(Section root) {
+    private static Responses responses(Section root) {
         Optional<Section> section = root.section("answers");
-        Responses answers = new Responses(
-                section.map(s -> rules(s, "success", STATUS_SUCCESS)).orElseGet(() -> usual(STATUS_SUCCESS)),
-                section.map(s -> rules(s, "refuse", STATUS_REFUSED)).orElseGet(() -> usual(STATUS_REFUSED)),
-                section.map(s -> rules(s, "try-again", STATUS_LATER)).orElseGet(() -> usual(STATUS_LATER)),
+        Responses responses = new Responses(
+                section.map(s -> rules(s, "success", STATUS_SUCCESS)).orElseGet(() -> statusOnly(STATUS_SUCCESS)),
+                section.map(s -> rules(s, "refuse", STATUS_REFUSED)).orElseGet(() -> statusOnly(STATUS_REFUSED)),
+                section.map(s -> rules(s, "try-again", STATUS_TRY_AGAIN)).orElseGet(() -> statusOnly(STATUS_TRY_AGAIN)),
                 section.map(s -> conditional(s, "handshake", STATUS_SUCCESS)).orElseGet(List::of));
         section.ifPresent(s -> {
-            checkNotSuccess(s, "refuse", answers.refuse());
-            checkNotSuccess(s, "try-again", answers.tryAgain());
+            checkNotSuccess(s, "refuse", responses.refuse());
+            checkNotSuccess(s, "try-again", responses.tryAgain());
             s.rejectUnknownKeys();
         });
-        return answers;
+        return responses;
     }
 
-    /** A success status for what was not stored would lose the event. */
+    /** A success status for an event that was not stored would lose it, because the provider stops retrying. */
     private static void checkNotSuccess(Section section, String key, List<ResponseRule> rules) {
         if (rules.stream().anyMatch(rule -> rule.status() < 400)) {
             section.addError(key, "must be 400 or higher; the provider may treat a lower status as success");
         }
     }
 
-    private static List<ResponseRule> usual(int status) {
+    private static List<ResponseRule> statusOnly(int status) {
         return List.of(ResponseRule.empty(status));
     }
 

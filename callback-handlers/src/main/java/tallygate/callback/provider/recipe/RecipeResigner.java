@@ -20,7 +20,7 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.RawRequest;
 
-/** Signs again by a recipe's own verification rule, if that keeps timestamp and signature in headers. */
+/** Re-signs a stored webhook with a recipe's signature scheme, if its timestamp and signature are in headers. */
 record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<CallbackMaker> maker) implements Resigner {
     /** Stripe sends at most two signatures while a secret is rolled, and the WooCommerce plugin refuses more. */
     private static final int SIGNATURES_MAX = 2;
@@ -40,7 +40,7 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
                 if (!bound.checks().isEmpty()
                         && mode.time().isPresent()
                         && mode.when().matches(scope)
-                        && !scope.carried().candidates().isEmpty()) {
+                        && !scope.parsedSignature().candidates().isEmpty()) {
                     TimeRule time = mode.time().get();
                     Optional<Duration> window = time.isJudged()
                             ? Optional.of(time.window().past())
@@ -57,7 +57,7 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
     @Override
     public Optional<RawRequest> resign(RawRequest request, Instant now, Keys keys) {
         List<BoundMode> trusted = modes.stream()
-                .map(bound -> new BoundMode(bound.mode(), among(bound.checks(), keys.trusted())))
+                .map(bound -> new BoundMode(bound.mode(), restrictTo(bound.checks(), keys.trusted())))
                 .toList();
         try {
             return new Verification(trusted).of(new Scope(request, endpoint), Optional.empty())
@@ -81,23 +81,24 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
         TimeRule time = mode.time().get();
         String timestamp = timestamp(time.unit(), received.timestamp(), now);
         Map<String, String> parameters = Map.of();
-        RawRequest dated = request;
+        RawRequest withTimestamp = request;
         switch (time.source()) {
-            case Sources.HeaderValue(String name) -> dated = request.withHeader(name, timestamp);
+            case Sources.HeaderValue(String name) -> withTimestamp = request.withHeader(name, timestamp);
             case Sources.SignatureParameter(String name) -> parameters = Map.of(name, timestamp);
             default -> {
                 return Optional.empty();
             }
         }
-        dated = dated.withHeader(
-                header.get().name(), header.get().with(valid.carried().candidates(), parameters));
+        withTimestamp = withTimestamp.withHeader(
+                header.get().name(), header.get().with(valid.parsedSignature().candidates(), parameters));
         List<String> signatures = new ArrayList<>();
         for (Signer signer : signers(valid, variant.get(), keys, header.get().holdsSeveral())) {
-            signatures.add(mode.text().encode(sign(mode, variant.get().content(), signer, scope(dated, mode))));
+            signatures.add(mode.text().encode(sign(mode, variant.get().content(), signer, scope(withTimestamp, mode))));
         }
         return signatures.isEmpty()
                 ? Optional.empty()
-                : Optional.of(dated.withHeader(header.get().name(), header.get().with(signatures, parameters)));
+                : Optional.of(withTimestamp.withHeader(
+                        header.get().name(), header.get().with(signatures, parameters)));
     }
 
     private static String timestamp(TimeUnit unit, String received, Instant now) {
@@ -123,29 +124,29 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
 
     private boolean wasUsed(SignatureResult.Valid valid, Variant variant, Scope received) throws UnreadableException {
         Mode mode = valid.mode();
-        List<byte[]> carried = valid.carried().candidates().stream()
+        List<byte[]> parsedSignature = valid.parsedSignature().candidates().stream()
                 .flatMap(text -> mode.text().decode(text).stream())
                 .toList();
         if (isPublicKey(mode)) {
             byte[][] content = variant.content().render(received);
             return checksOf(mode).stream()
-                    .anyMatch(key -> carried.stream()
+                    .anyMatch(key -> parsedSignature.stream()
                             .anyMatch(signature ->
-                                    key.check().matches(mode.algorithm().usual(), signature, content)));
+                                    key.check().matches(mode.algorithm().byDefault(), signature, content)));
         }
         byte[] expected = sign(mode, variant.content(), Signer.symmetric(valid.secret(), variant.decoding()), received);
-        return carried.stream().anyMatch(signature -> MessageDigest.isEqual(signature, expected));
+        return parsedSignature.stream().anyMatch(signature -> MessageDigest.isEqual(signature, expected));
     }
 
     /** The key that signed the request comes last, because some libraries read only the last signature. */
     private List<Signer> signers(SignatureResult.Valid valid, Variant variant, Keys keys, boolean several) {
         Mode mode = valid.mode();
-        if (mode.algorithm().usual() instanceof Algorithm.Public(PublicKeyAlgorithm scheme)) {
+        if (mode.algorithm().byDefault() instanceof Algorithm.Public(PublicKeyAlgorithm scheme)) {
             return keys.own().map(own -> Signer.asymmetric(scheme.maker(own.key()))).stream()
                     .toList();
         }
         boolean namesItsKey = mode.keys().id().isPresent();
-        return among(checksOf(mode), keys.current()).stream()
+        return restrictTo(checksOf(mode), keys.current()).stream()
                 .map(KeyVerifier::secret)
                 .filter(secret -> !namesItsKey || secret.equals(valid.secret()))
                 .distinct()
@@ -158,7 +159,7 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
 
     private static byte[] sign(Mode mode, Template content, Signer signer, Scope scope) throws UnreadableException {
         scope.secret(signer.secret());
-        return signer.sign(mode.algorithm().of(scope).orElse(mode.algorithm().usual()), content.render(scope));
+        return signer.sign(mode.algorithm().of(scope).orElse(mode.algorithm().byDefault()), content.render(scope));
     }
 
     @Override
@@ -183,7 +184,7 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
         Scope scope = new Scope(request, endpoint);
         scope.canonicalBy(mode.canonical());
         scope.timestampFrom(mode.time().map(TimeRule::source));
-        mode.form().in(scope).ifPresent(scope::carried);
+        mode.form().in(scope).ifPresent(scope::parsedSignature);
         return scope;
     }
 
@@ -194,11 +195,11 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
                 .toList();
     }
 
-    private static List<KeyVerifier> among(List<KeyVerifier> checks, Set<String> ids) {
+    private static List<KeyVerifier> restrictTo(List<KeyVerifier> checks, Set<String> ids) {
         return checks.stream().filter(check -> ids.contains(check.key().id())).toList();
     }
 
     private static boolean isPublicKey(Mode mode) {
-        return mode.algorithm().usual() instanceof Algorithm.Public;
+        return mode.algorithm().byDefault() instanceof Algorithm.Public;
     }
 }

@@ -36,7 +36,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
 
     private static List<Finding> diagnoseTimestamp(Scope scope, SignatureResult.Valid signed, Optional<Instant> at)
             throws UnreadableException {
-        scope.carried(signed.carried());
+        scope.parsedSignature(signed.parsedSignature());
         Optional<TimeRule> time = signed.mode().time();
         if (time.isEmpty() || at.isEmpty()) {
             return List.of();
@@ -55,8 +55,8 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
             case SIGNATURE_MISSING, TIMESTAMP_MISSING, SIGNATURE_MALFORMED -> diagnoseHeaders(request, invalid);
             case KEY_UNKNOWN ->
                 List.of(underAnotherId(request)
-                        .orElseGet(() ->
-                                new Finding(diagnoseKey(invalid), invalid.detail() + "; configured keys: " + held())));
+                        .orElseGet(() -> new Finding(
+                                diagnoseKey(invalid), invalid.detail() + "; configured keys: " + describeKeys())));
             case SIGNATURE_MISMATCH -> diagnoseMismatch(request, at);
             case TIMESTAMP_EXPIRED,
                     TIMESTAMP_IN_FUTURE,
@@ -75,7 +75,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
         return invalid.detail().startsWith("signed in mode") ? Cause.WRONG_MODE : Cause.WRONG_KEY;
     }
 
-    private String held() {
+    private String describeKeys() {
         return modes.stream()
                 .flatMap(bound -> bound.checks().stream())
                 .map(check -> check.key().slot() + " (" + check.key().id() + ")")
@@ -85,9 +85,9 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
 
     private List<Finding> diagnoseHeaders(RawRequest request, SignatureResult.Invalid invalid) {
         List<Finding> findings = new ArrayList<>();
-        Set<String> due = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        due.addAll(invalid.mode().soleHeaders());
-        for (String header : due) {
+        Set<String> requiredHeaders = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        requiredHeaders.addAll(invalid.mode().uniqueHeaders());
+        for (String header : requiredHeaders) {
             int times = request.headerValues(header).size();
             if (times > 1) {
                 findings.add(new Finding(
@@ -100,7 +100,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
         return findings;
     }
 
-    /** Proxies that turn hyphens into underscores, and senders that drop a prefix. */
+    /** Finds a header whose name differs only in punctuation, as when a proxy turns hyphens into underscores. */
     private static String similarHeader(RawRequest request, String header) {
         String plain = letters(header);
         return request.headers().stream()
@@ -123,15 +123,15 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
                 .or(() -> rewrittenUrl(request));
         return List.of(found.orElseGet(() -> new Finding(
                 Cause.NO_KEY_FITS,
-                "tried " + held() + " on the request as received and with common proxy changes undone; body of "
+                "tried " + describeKeys() + " on the request as received and with common proxy changes undone; body of "
                         + request.body().length + " bytes, SHA-256 " + digest(request.body())
                         + ": most likely the secret is another endpoint's or environment's")));
     }
 
-    /** The request names one key and was signed with another that is held too. */
+    /** Detects a request that names one key but was signed with another configured key. */
     private Optional<Finding> underAnotherId(RawRequest request) {
-        List<BoundMode> nameless = modes.stream().map(BoundMode::ignoringKeyId).toList();
-        return signer(request, endpoint, nameless)
+        List<BoundMode> anyKeyId = modes.stream().map(BoundMode::ignoringKeyId).toList();
+        return verify(request, endpoint, anyKeyId)
                 .map(signed -> new Finding(
                         Cause.WRONG_KEY,
                         "signed by the key configured as "
@@ -143,7 +143,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
         if (at.isEmpty()) {
             return Optional.empty();
         }
-        return signer(request, endpoint, modes)
+        return verify(request, endpoint, modes)
                 .map(signed -> new Finding(
                         Cause.WRONG_KEY, "signed with key " + signed.keyId() + ", which is not valid at " + at.get()));
     }
@@ -151,9 +151,9 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
     /** Tries the secret with other decodings. */
     private Optional<Finding> otherDecoding(RawRequest request) {
         for (BoundMode bound : modes) {
-            if (bound.mode().algorithm().usual() instanceof Algorithm.Keyed keyed) {
+            if (bound.mode().algorithm().byDefault() instanceof Algorithm.Keyed keyed) {
                 for (SecretDecoding decoding : SecretDecoding.values()) {
-                    if (signer(request, endpoint, List.of(bound.decodedAs(decoding, keyed)))
+                    if (verify(request, endpoint, List.of(bound.decodedAs(decoding, keyed)))
                             .isPresent()) {
                         return Optional.of(new Finding(
                                 Cause.WRONG_KEY,
@@ -177,7 +177,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
                     request.headers(),
                     form.body(),
                     request.remoteAddress());
-            Optional<SignatureResult.Valid> signed = signer(changed, endpoint, modes);
+            Optional<SignatureResult.Valid> signed = verify(changed, endpoint, modes);
             if (signed.isPresent()) {
                 return Optional.of(new Finding(
                         Cause.BODY_ALTERED,
@@ -199,7 +199,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
                     options.appId(),
                     options.tolerance(),
                     options.environment());
-            if (signer(request, new Endpoint(other, endpoint.words()), modes).isPresent()) {
+            if (verify(request, new Endpoint(other, endpoint.settings()), modes).isPresent()) {
                 return Optional.of(new Finding(
                         Cause.URL_REWRITTEN,
                         "the signature matches " + url + ", seen here as "
@@ -209,11 +209,11 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
         return Optional.empty();
     }
 
-    private static Optional<SignatureResult.Valid> signer(
+    private static Optional<SignatureResult.Valid> verify(
             RawRequest request, Endpoint endpoint, List<BoundMode> modes) {
         try {
-            SignatureResult proof = new Verification(modes).of(new Scope(request, endpoint), Optional.empty());
-            return proof instanceof SignatureResult.Valid signed ? Optional.of(signed) : Optional.empty();
+            SignatureResult result = new Verification(modes).of(new Scope(request, endpoint), Optional.empty());
+            return result instanceof SignatureResult.Valid signed ? Optional.of(signed) : Optional.empty();
         } catch (UnreadableException e) {
             return Optional.empty();
         }

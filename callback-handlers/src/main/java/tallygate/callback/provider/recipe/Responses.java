@@ -7,7 +7,7 @@ import tallygate.callback.Answer;
 /**
  * A provider's responses. Each list ends with an unconditional one.
  *
- * @param handshakes requests that are answered at once and are no events, with their answers
+ * @param handshakes the responses to URL verifications, which carry no event
  */
 record Responses(
         List<ResponseRule> success,
@@ -21,7 +21,7 @@ record Responses(
         handshakes = List.copyOf(handshakes);
     }
 
-    /** The response to a handshake; empty when the request is none. */
+    /** The response to a handshake; empty for any other request. */
     Optional<Answer> handshake(Scope scope) {
         for (ResponseRule rule : handshakes) {
             Optional<Answer> answer = rule.ifApplies(scope);

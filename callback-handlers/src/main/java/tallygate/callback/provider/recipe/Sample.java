@@ -9,8 +9,8 @@ import tallygate.callback.provider.read.Amounts;
  * computed.
  *
  * @param mode name of the mode it is signed by
- * @param defaults what the sample tells when the caller does not say: type, currency and others
- * @param query what is appended to the URL after a question mark, empty for nothing
+ * @param defaults default placeholder values, such as type and currency
+ * @param query the query string; may be empty
  * @param headers by name
  * @param amounts how amounts are written
  */

@@ -19,7 +19,7 @@ final class Scope {
     private final Map<String, String> event = new HashMap<>();
 
     private String secret = "";
-    private ParsedSignature carried = ParsedSignature.NONE;
+    private ParsedSignature parsedSignature = ParsedSignature.NONE;
     private Optional<Source> timestamp = Optional.empty();
     private Optional<Canonical> canonical = Optional.empty();
     private Optional<Source> innerText = Optional.empty();
@@ -90,7 +90,7 @@ final class Scope {
         return query;
     }
 
-    /** A named field wherever this request keeps its fields: a JSON body's members, a form body, or the query. */
+    /** A field of the JSON or form body, or of the query if there is no body. */
     String field(String name) throws UnreadableException {
         if (request.body().length == 0) {
             return query().text(name);
@@ -115,7 +115,7 @@ final class Scope {
         return false;
     }
 
-    /** The target as the sender wrote it: of the public URL where one is configured. */
+    /** The path and query that the provider called, taken from {@code public-url} if that is set. */
     String target() {
         return endpoint.options().publicUrl().map(Scope::targetOf).orElse(request.target());
     }
@@ -124,7 +124,7 @@ final class Scope {
         return endpoint.options().publicUrl().orElse(request.url());
     }
 
-    /** What follows the endpoint in the path, for providers that append paths of their own to the registered URL. */
+    /** The path after the endpoint's name, for providers that append to the registered URL. */
     String rest() {
         String prefix = "/callbacks/" + endpoint.options().endpoint();
         String path = request.path();
@@ -142,7 +142,7 @@ final class Scope {
     }
 
     String key(String name) {
-        return endpoint.words().getOrDefault(name, "");
+        return endpoint.settings().getOrDefault(name, "");
     }
 
     String secret() {
@@ -153,12 +153,12 @@ final class Scope {
         secret = text;
     }
 
-    ParsedSignature carried() {
-        return carried;
+    ParsedSignature parsedSignature() {
+        return parsedSignature;
     }
 
-    void carried(ParsedSignature signature) {
-        carried = signature;
+    void parsedSignature(ParsedSignature signature) {
+        parsedSignature = signature;
     }
 
     String timestamp() throws UnreadableException {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.WireText;
 
-/** How the text of a secret becomes the bytes of a key. Providers with equal-looking secrets differ here. */
+/** The encoding of a configured secret. It cannot be guessed: a secret that looks like hex may be used as text. */
 enum SecretDecoding {
     /** The text itself, prefixes included. */
     UTF8,
@@ -34,7 +34,7 @@ enum SecretDecoding {
         return WireText.BASE64.decode(text + "=".repeat(Math.floorMod(-text.length(), 4)));
     }
 
-    /** What a secret must look like, for the message when it does not. */
+    /** Describes the expected format, for error messages. */
     String form() {
         return switch (this) {
             case UTF8, SHA1 -> "text";

@@ -19,13 +19,13 @@ final class Section {
 
     private final String path;
     private final YamlNode.Block block;
-    private final DefinitionErrors complaints;
-    private final Set<String> asked = new LinkedHashSet<>();
+    private final DefinitionErrors errors;
+    private final Set<String> readKeys = new LinkedHashSet<>();
 
-    Section(String path, YamlNode.Block block, DefinitionErrors complaints) {
+    Section(String path, YamlNode.Block block, DefinitionErrors errors) {
         this.path = path;
         this.block = block;
-        this.complaints = complaints;
+        this.errors = errors;
     }
 
     int line() {
@@ -34,7 +34,7 @@ final class Section {
 
     void addError(String key, String message) {
         YamlNode node = block.values().get(key);
-        complaints.add(node == null ? block.line() : node.line(), path(key), message);
+        errors.add(node == null ? block.line() : node.line(), path(key), message);
     }
 
     private String path(String key) {
@@ -46,7 +46,7 @@ final class Section {
     }
 
     Optional<String> text(String key) {
-        asked.add(key);
+        readKeys.add(key);
         return switch (block.values().get(key)) {
             case null -> Optional.empty();
             case YamlNode.Scalar scalar -> Optional.of(scalar.text());
@@ -69,9 +69,9 @@ final class Section {
         return text.orElse("");
     }
 
-    /** A text, or a list of texts. */
+    /** Reads a string or a list of strings. */
     List<String> texts(String key) {
-        asked.add(key);
+        readKeys.add(key);
         return switch (block.values().get(key)) {
             case null -> List.of();
             case YamlNode.Scalar scalar -> List.of(scalar.text());
@@ -104,10 +104,10 @@ final class Section {
     }
 
     Optional<Section> section(String key) {
-        asked.add(key);
+        readKeys.add(key);
         return switch (block.values().get(key)) {
             case null -> Optional.empty();
-            case YamlNode.Block child -> Optional.of(new Section(path(key), child, complaints));
+            case YamlNode.Block child -> Optional.of(new Section(path(key), child, errors));
             case YamlNode.Scalar _, YamlNode.Items _ -> {
                 addError(key, "must be a mapping");
                 yield Optional.empty();
@@ -117,10 +117,10 @@ final class Section {
 
     /** A mapping, or a list of mappings. */
     List<Section> sections(String key) {
-        asked.add(key);
+        readKeys.add(key);
         return switch (block.values().get(key)) {
             case null -> List.of();
-            case YamlNode.Block child -> List.of(new Section(path(key), child, complaints));
+            case YamlNode.Block child -> List.of(new Section(path(key), child, errors));
             case YamlNode.Items items -> children(key, items);
             case YamlNode.Scalar _ -> {
                 addError(key, "must be a mapping or a list of mappings");
@@ -133,7 +133,7 @@ final class Section {
         List<Section> children = new ArrayList<>();
         for (int i = 0; i < items.values().size(); i++) {
             if (items.values().get(i) instanceof YamlNode.Block child) {
-                children.add(new Section(path(key) + "[" + i + "]", child, complaints));
+                children.add(new Section(path(key) + "[" + i + "]", child, errors));
             } else {
                 addError(key, "must contain only mappings");
             }
@@ -143,7 +143,7 @@ final class Section {
 
     /** The elements of a list, or the single value, each as a node: for values that may be a text or a mapping. */
     List<YamlNode> values(String key) {
-        asked.add(key);
+        readKeys.add(key);
         return switch (block.values().get(key)) {
             case null -> List.of();
             case YamlNode.Items items -> items.values();
@@ -153,7 +153,7 @@ final class Section {
     }
 
     Section child(String key, YamlNode.Block child) {
-        return new Section(path(key), child, complaints);
+        return new Section(path(key), child, errors);
     }
 
     Set<String> names() {
@@ -200,7 +200,7 @@ final class Section {
         };
     }
 
-    /** One of a closed list of words, written in lower case with hyphens. */
+    /** Reads an enum constant, written in lower case with hyphens. */
     <E extends Enum<E>> E word(String key, Class<E> type, E fallback) {
         return text(key).map(text -> word(key, type, fallback, text)).orElse(fallback);
     }
@@ -234,8 +234,8 @@ final class Section {
     /** Reports unread keys as unknown. Call it last. */
     void rejectUnknownKeys() {
         for (String name : block.values().keySet()) {
-            if (!asked.contains(name)) {
-                addError(name, "is an unknown key; expected one of " + String.join(", ", asked));
+            if (!readKeys.contains(name)) {
+                addError(name, "is an unknown key; expected one of " + String.join(", ", readKeys));
             }
         }
     }

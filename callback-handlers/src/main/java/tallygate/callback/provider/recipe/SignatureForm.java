@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * How a request carries its signature.
+ * Locates and parses the signature of a request.
  *
  * @param values its locations; the first non-empty one is used
  * @param allHeaders a header that may repeat, with one candidate each; empty for none
@@ -25,7 +25,7 @@ record SignatureForm(List<Source> values, String allHeaders, Shape shape, String
         values = List.copyOf(values);
     }
 
-    /** The ways in which a signature text is built. */
+    /** The syntax of a signature value. */
     sealed interface Shape {
         /** The text is the signature. */
         record Raw() implements Shape {}
@@ -38,9 +38,9 @@ record SignatureForm(List<Source> values, String allHeaders, Shape shape, String
         }
 
         /**
-         * A list such as {@code v1,ab v1a,cd}; entries that begin otherwise are not ours.
+         * A list such as {@code v1,ab v1a,cd}; entries with another prefix are ignored.
          *
-         * @param first name of the parameter that the first entry is; empty: it is a candidate too
+         * @param first the parameter name of the first entry; empty if that entry is a signature too
          */
         record Entries(String separator, String entryPrefix, String first) implements Shape {}
 

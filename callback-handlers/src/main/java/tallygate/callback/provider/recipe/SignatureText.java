@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import tallygate.signature.WireText;
 
-/** The text forms of signatures. Only the provider's own form passes; bytes are compared, never texts. */
+/** The encoding of a signature. Only the provider's encoding is accepted, and the decoded bytes are compared. */
 enum SignatureText {
     /** Either case. */
     HEX,

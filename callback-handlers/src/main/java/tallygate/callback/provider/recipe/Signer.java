@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.SignatureMaker;
 
-/** Signs as a provider would, with one key. */
+/** Signs test callbacks with one key. */
 interface Signer {
     byte[] sign(Algorithm algorithm, byte[][] content);
 
-    /** The text of the key, for contents that hold it. */
+    /** The secret, for schemes whose signed content includes it. */
     String secret();
 
     /** For HMACs, digests and tokens. */
@@ -32,7 +32,7 @@ interface Signer {
         };
     }
 
-    /** With the private half of a test key. */
+    /** For public-key schemes, with the test private key. */
     static Signer asymmetric(SignatureMaker maker) {
         return new Signer() {
             @Override
@@ -50,7 +50,7 @@ interface Signer {
     /** The signature text of a request whose signature is still a placeholder. */
     default String text(Mode mode, Scope scope) throws UnreadableException {
         scope.secret(secret());
-        Algorithm algorithm = mode.algorithm().of(scope).orElse(mode.algorithm().usual());
+        Algorithm algorithm = mode.algorithm().of(scope).orElse(mode.algorithm().byDefault());
         return mode.text().encode(sign(algorithm, mode.contents().getFirst().render(scope)));
     }
 }

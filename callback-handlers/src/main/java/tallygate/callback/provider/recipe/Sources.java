@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.callback.provider.read.JsonPath;
@@ -45,10 +44,6 @@ final class Sources {
             Map.entry("digest", pointer -> new ShortDigest(JsonPath.of(pointer))));
 
     private Sources() {}
-
-    static Set<String> words() {
-        return NAMED.keySet();
-    }
 
     /** True when a text without braces is meant as an expression and not as a literal. */
     static boolean isExpression(String text) {
@@ -97,11 +92,11 @@ final class Sources {
     record SignatureParameter(String name) implements Source {
         @Override
         public String text(Scope scope) {
-            return scope.carried().parameter(name);
+            return scope.parsedSignature().parameter(name);
         }
     }
 
-    /** The body's bytes, never decoded on the way to the signature. */
+    /** The raw body. Signatures are computed over its undecoded bytes. */
     private record Body() implements Source {
         @Override
         public String text(Scope scope) {
@@ -114,7 +109,7 @@ final class Sources {
         }
     }
 
-    /** Gives the document that a pointer starts in. */
+    /** Selects the JSON document that a pointer applies to. */
     @FunctionalInterface
     interface Document {
         JsonValue of(Scope scope) throws UnreadableException;

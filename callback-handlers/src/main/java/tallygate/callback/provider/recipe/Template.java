@@ -12,13 +12,13 @@ import tallygate.callback.provider.read.UnreadableException;
  * A compiled template. A placeholder is {@code source|filter} or a parenthesised group, in braces. A segment in double
  * square brackets is dropped if a value in it is empty. Two opening braces escape one.
  *
- * @param words every source word used, with its argument
- * @param written as the definition has it, for its page; empty for what stands inside another template
+ * @param expressions the source expressions that it reads, such as {@code header:X}
+ * @param written the template's source text, for the manual; empty for a nested template
  */
-record Template(List<Part> parts, Set<String> words, String written) {
+record Template(List<Part> parts, Set<String> expressions, String written) {
     Template {
         parts = List.copyOf(parts);
-        words = Set.copyOf(words);
+        expressions = Set.copyOf(expressions);
     }
 
     sealed interface Part {
@@ -44,8 +44,8 @@ record Template(List<Part> parts, Set<String> words, String written) {
         return new TemplateParser(text).whole();
     }
 
-    boolean uses(String word) {
-        return words.contains(word);
+    boolean uses(String sourceName) {
+        return expressions.contains(sourceName);
     }
 
     /** Renders the parts in order, without copying the body. */
@@ -57,18 +57,18 @@ record Template(List<Part> parts, Set<String> words, String written) {
 
     /** Adds the pieces; false when a value outside of segments is empty. */
     private boolean renderInto(List<byte[]> out, Scope scope) throws UnreadableException {
-        boolean isWhole = true;
+        boolean isComplete = true;
         for (Part part : parts) {
             switch (part) {
                 case Part.Literal literal -> out.add(literal.bytes());
                 case Part.Value value -> {
                     byte[] bytes = value.source().bytes(scope);
-                    isWhole &= bytes.length > 0;
+                    isComplete &= bytes.length > 0;
                     out.add(filtered(bytes, value.filters()));
                 }
                 case Part.Group group -> {
                     List<byte[]> inside = new ArrayList<>();
-                    isWhole &= group.inside().renderInto(inside, scope);
+                    isComplete &= group.inside().renderInto(inside, scope);
                     out.add(filtered(joined(inside), group.filters()));
                 }
                 case Part.Segment segment -> {
@@ -79,7 +79,7 @@ record Template(List<Part> parts, Set<String> words, String written) {
                 }
             }
         }
-        return isWhole;
+        return isComplete;
     }
 
     String text(Scope scope) throws UnreadableException {
@@ -108,7 +108,7 @@ record Template(List<Part> parts, Set<String> words, String written) {
         return renderInto(out, scope) ? Optional.of(string(out)).filter(t -> !t.isEmpty()) : Optional.empty();
     }
 
-    /** The pointer that the template consists of, when it is one and nothing else. */
+    /** The JSON pointer, if the template consists of exactly one. */
     Optional<Sources.Pointer> solePointer() {
         return parts.size() == 1
                         && parts.getFirst() instanceof Part.Value value

@@ -9,8 +9,8 @@ import java.util.Set;
 /** Parses template text. */
 final class TemplateParser {
     private final String text;
-    private final Set<String> words = new HashSet<>();
-    private int at;
+    private final Set<String> expressions = new HashSet<>();
+    private int position;
 
     TemplateParser(String text) {
         this.text = text;
@@ -18,40 +18,40 @@ final class TemplateParser {
 
     Template whole() {
         if (!text.contains("{") && Sources.isExpression(text)) {
-            return new Template(List.of(value(text)), words, text);
+            return new Template(List.of(value(text)), expressions, text);
         }
         List<Template.Part> parts = parts("");
-        return new Template(parts, words, text);
+        return new Template(parts, expressions, text);
     }
 
     /** Reads until the closing mark, or to the end when there is none. */
     private List<Template.Part> parts(String closing) {
         List<Template.Part> parts = new ArrayList<>();
         StringBuilder literal = new StringBuilder();
-        while (at < text.length()) {
-            if (!closing.isEmpty() && text.startsWith(closing, at)) {
+        while (position < text.length()) {
+            if (!closing.isEmpty() && text.startsWith(closing, position)) {
                 flush(literal, parts);
-                at += closing.length();
+                position += closing.length();
                 return parts;
             }
-            if (text.startsWith("{{", at)) {
+            if (text.startsWith("{{", position)) {
                 literal.append('{');
-                at += 2;
-            } else if (text.startsWith("[[", at)) {
+                position += 2;
+            } else if (text.startsWith("[[", position)) {
                 flush(literal, parts);
-                at += 2;
-                parts.add(new Template.Part.Segment(new Template(parts("]]"), words, "")));
-            } else if (text.startsWith("{(", at)) {
+                position += 2;
+                parts.add(new Template.Part.Segment(new Template(parts("]]"), expressions, "")));
+            } else if (text.startsWith("{(", position)) {
                 flush(literal, parts);
-                at += 2;
+                position += 2;
                 List<Template.Part> inside = parts(")");
-                parts.add(new Template.Part.Group(new Template(inside, words, ""), filters(upToBrace())));
-            } else if (text.charAt(at) == '{') {
+                parts.add(new Template.Part.Group(new Template(inside, expressions, ""), filters(upToBrace())));
+            } else if (text.charAt(position) == '{') {
                 flush(literal, parts);
-                at++;
+                position++;
                 parts.add(value(upToBrace()));
             } else {
-                literal.append(text.charAt(at++));
+                literal.append(text.charAt(position++));
             }
         }
         if (!closing.isEmpty()) {
@@ -62,20 +62,20 @@ final class TemplateParser {
     }
 
     private String upToBrace() {
-        int end = text.indexOf('}', at);
+        int end = text.indexOf('}', position);
         if (end < 0) {
             throw new IllegalArgumentException("'}' is missing in '" + text + "'");
         }
-        String inside = text.substring(at, end);
-        at = end + 1;
+        String inside = text.substring(position, end);
+        position = end + 1;
         return inside;
     }
 
     private Template.Part value(String expression) {
         int bar = expression.indexOf('|');
-        String word = bar < 0 ? expression : expression.substring(0, bar);
-        words.add(word);
-        return new Template.Part.Value(Sources.parse(word), filters(bar < 0 ? "" : expression.substring(bar)));
+        String sourceName = bar < 0 ? expression : expression.substring(0, bar);
+        expressions.add(sourceName);
+        return new Template.Part.Value(Sources.parse(sourceName), filters(bar < 0 ? "" : expression.substring(bar)));
     }
 
     private static List<Filter> filters(String text) {

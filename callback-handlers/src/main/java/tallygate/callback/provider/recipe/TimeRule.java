@@ -7,7 +7,7 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Reason;
 
 /**
- * The signed time of a request and how far it may be off, on both sides and inclusive.
+ * The signed timestamp of a request and its replay window. Both limits are inclusive.
  *
  * @param isJudged false if the provider documents no window and may resend old timestamps; then only a configured
  *     tolerance applies
@@ -16,7 +16,7 @@ record TimeRule(Source source, boolean isInSignature, TimeUnit unit, Window wind
     /** The allowed skew into the past and the future. */
     record Window(Duration past, Duration future) {}
 
-    /** What is wrong with the time, if anything. */
+    /** Why a timestamp is rejected. */
     record Fault(Reason reason, String detail) {}
 
     /** Reports a missing timestamp, without which the signature cannot be checked. */

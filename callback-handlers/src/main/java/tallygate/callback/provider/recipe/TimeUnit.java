@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import tallygate.callback.provider.read.Moments;
 
-/** How a definition's times are written. */
+/** The format of a provider's timestamps. */
 record TimeUnit(Kind kind, Optional<DateTimeFormatter> pattern, ZoneOffset zone) {
     enum Kind {
         S,
@@ -44,7 +44,7 @@ record TimeUnit(Kind kind, Optional<DateTimeFormatter> pattern, ZoneOffset zone)
         };
     }
 
-    /** What the provider would write for that instant. */
+    /** Formats an instant as the provider does. */
     String write(Instant instant) {
         return switch (kind) {
             case S -> Long.toString(instant.getEpochSecond());

@@ -41,7 +41,7 @@ record Verification(List<BoundMode> modes) {
     }
 
     private SignatureResult tryModes(Scope scope, Optional<Instant> at) throws UnreadableException {
-        SignatureResult.@Nullable Invalid farthest = null;
+        SignatureResult.@Nullable Invalid mostSpecific = null;
         @Nullable Mode keyless = null;
         for (BoundMode bound : modes) {
             if (!bound.mode().when().matches(scope)) {
@@ -56,13 +56,13 @@ record Verification(List<BoundMode> modes) {
                     return signed;
                 }
                 case SignatureResult.Invalid invalid ->
-                    farthest = farthest == null || progress(invalid.reason()) > progress(farthest.reason())
+                    mostSpecific = mostSpecific == null || progress(invalid.reason()) > progress(mostSpecific.reason())
                             ? invalid
-                            : farthest;
+                            : mostSpecific;
             }
         }
-        if (farthest != null) {
-            return farthest;
+        if (mostSpecific != null) {
+            return mostSpecific;
         }
         return keyless != null && !isUnsigned(scope) ? withoutKey(keyless) : signatureMissing();
     }

@@ -276,7 +276,7 @@ record PageText(Language language, ProviderNotes notes) {
                             .map(content -> code(content.written()))
                             .collect(Collectors.joining(say(", or ", "，或 "))))
                     .append(say("; algorithm ", "；算法 "))
-                    .append(algorithm(mode.algorithm().usual()))
+                    .append(algorithm(mode.algorithm().byDefault()))
                     .append(mode.time().map(this::window).orElse(say("; no signed timestamp", "；无签名时间")))
                     .append(".\n");
         }
@@ -324,11 +324,11 @@ record PageText(Language language, ProviderNotes notes) {
         heading(out, "Responses", "应答");
         Map<String, List<ResponseRule>> all = Map.of(
                 "1",
-                recipe.answers().success(),
+                recipe.responses().success(),
                 "2",
-                recipe.answers().refuse(),
+                recipe.responses().refuse(),
                 "3",
-                recipe.answers().tryAgain());
+                recipe.responses().tryAgain());
         String[] names = {say("stored", "已存储"), say("rejected", "拒绝"), say("temporarily unavailable", "暂未存储")};
         for (int i = 0; i < names.length; i++) {
             for (ResponseRule rule : all.getOrDefault(Integer.toString(i + 1), List.of())) {

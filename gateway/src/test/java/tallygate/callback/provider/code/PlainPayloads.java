@@ -27,7 +27,8 @@ public final class PlainPayloads {
                             JsonReader.read(body), body, Boolean.parseBoolean(settings.get("book-captures"))));
                 case "braintree" -> List.of(BraintreeEvents.read(XmlReader.read(body), body));
                 case "douyin-mini" -> List.of(DouyinMini.event(type, JsonReader.read(body), body));
-                case "ecpay" -> List.of(EcpayEvents.form(Forms.normalizeNames(form(body), EcpayEvents.READ), body));
+                case "ecpay" ->
+                    List.of(EcpayEvents.form(Forms.normalizeNames(form(body), EcpayEvents.KNOWN_FIELDS), body));
                 case "jdpay" -> List.of(JdPay.event(XmlReader.read(body), body));
                 case "paddle-classic" -> List.of(PaddleClassic.event(form(body), body));
                 case "phonepe" -> List.of(PhonePeEvents.webhook(JsonReader.read(body), body, true));

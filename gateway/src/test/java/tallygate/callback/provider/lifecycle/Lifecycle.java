@@ -3,9 +3,10 @@ package tallygate.callback.provider.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import tallygate.callback.PaymentEvent;
@@ -32,28 +34,7 @@ import tallygate.signature.RawRequest;
  * @param net what the merchant has collected for each order in the end, in minor units
  */
 public record Lifecycle(String name, String provider, List<Step> steps, Map<String, Long> net) {
-    private static final List<String> FILES = List.of(
-            "stripe",
-            "paypal",
-            "adyen",
-            "braintree",
-            "square",
-            "checkout-com",
-            "mollie",
-            "paddle",
-            "razorpay",
-            "paystack",
-            "gocardless",
-            "wechatpay",
-            "alipay",
-            "unionpay",
-            "douyin",
-            "midtrans",
-            "xendit",
-            "ecpay",
-            "others",
-            "disputes",
-            "unbooked");
+    private static final Path FOLDER = Path.of("src/test/resources/tallygate/callback/provider/lifecycles");
     private static final Providers PROVIDERS = Providers.builtIn();
     private static final String PUBLIC_KEY = publicKey();
 
@@ -69,13 +50,14 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
     public static List<Lifecycle> all() {
         List<Lifecycle> all = new ArrayList<>();
         var yaml = new Load(LoadSettings.builder().build());
-        for (String file : FILES) {
-            try (InputStream in =
-                    Lifecycle.class.getResourceAsStream("/tallygate/callback/provider/lifecycles/" + file + ".yaml")) {
-                new ObjectMapper().valueToTree(yaml.loadFromInputStream(in)).forEach(node -> all.add(of(node)));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+        try (Stream<Path> files = Files.list(FOLDER)) {
+            for (Path file : files.sorted().toList()) {
+                new ObjectMapper()
+                        .valueToTree(yaml.loadFromString(Files.readString(file)))
+                        .forEach(node -> all.add(of(node)));
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return all;
     }
