@@ -1,9 +1,7 @@
 package tallygate.callback;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
 
 /**
@@ -57,11 +55,6 @@ public record TraceContext(String traceId) {
 
     /** An all-zero id is invalid, but a digest is practically never zero. */
     private static String derived(String text, int bytes) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HEX.formatHex(digest, 0, bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM does not support SHA-256", e);
-        }
+        return HEX.formatHex(HashAlgorithm.SHA256.of(text), 0, bytes);
     }
 }

@@ -1,11 +1,12 @@
 package tallygate.signature;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.bouncycastle.crypto.digests.SM3Digest;
 
-/** The plain digests that payment providers use. MD5 and SHA-1 are here because some of them still sign with nothing better. */
+/** The plain digests that payment providers use. Some providers still require MD5 or SHA-1. */
 public enum HashAlgorithm {
     MD5("MD5"),
     SHA1("SHA-1"),
@@ -28,14 +29,24 @@ public enum HashAlgorithm {
         if (this == SM3) {
             return sm3(parts);
         }
+        MessageDigest digest = newDigest();
+        for (byte[] part : parts) {
+            digest.update(part);
+        }
+        return digest.digest();
+    }
+
+    /** The digest of the text in UTF-8. */
+    public byte[] of(String text) {
+        return of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** For input that arrives in pieces. Not available for SM3. */
+    public MessageDigest newDigest() {
         try {
-            MessageDigest digest = MessageDigest.getInstance(jcaName);
-            for (byte[] part : parts) {
-                digest.update(part);
-            }
-            return digest.digest();
+            return MessageDigest.getInstance(jcaName);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM does not support " + jcaName, e);
+            throw new IllegalStateException("this JVM does not support " + this, e);
         }
     }
 

@@ -3,17 +3,17 @@ package tallygate.gateway.alert;
 /** A destination for alert notifications. May block, within its own timeouts. */
 public interface AlertChannel {
     /** The result of sending a notification. */
-    sealed interface Told {
-        record Delivered() implements Told {}
+    sealed interface SendResult {
+        record Delivered() implements SendResult {}
 
         /** @param why without the channel's address or secret */
-        record Failed(String why) implements Told {}
+        record Failed(String why) implements SendResult {}
     }
 
     String name();
 
     /** The minimum severity that this channel receives. */
-    Alert.Severity least();
+    Alert.Severity minSeverity();
 
-    Told tell(AlertMessage message) throws InterruptedException;
+    SendResult send(AlertMessage message) throws InterruptedException;
 }

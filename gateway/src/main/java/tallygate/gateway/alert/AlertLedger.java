@@ -10,27 +10,27 @@ public interface AlertLedger {
     record Aged(Alert alert, Duration age) {}
 
     /** An alert that was sent to a channel and is not resolved. */
-    record Told(String channel, Aged alert) {}
+    record Sent(String channel, Aged alert) {}
 
     /**
      * The cluster's alert state.
      *
-     * @param isTeller this node sends the notifications for at least the next few seconds
-     * @param holding the distinct active alerts of all live nodes, oldest first
+     * @param isLeader this node sends the notifications for at least the next few seconds
+     * @param active the distinct active alerts of all live nodes, oldest first
      */
-    record Standing(boolean isTeller, List<Aged> holding, List<Told> told) {}
+    record ClusterState(boolean isLeader, List<Aged> active, List<Sent> sent) {}
 
     /**
      * Publishes this node's active alerts and reads the cluster's.
      *
      * @return empty if the store is down; each node then sends its own, since duplicates are better than silence
      */
-    Optional<Standing> exchange(List<Aged> own);
+    Optional<ClusterState> exchange(List<Aged> own);
 
     /**
      * Records what was sent to a channel.
      *
      * @return false if the write failed and must be retried
      */
-    boolean told(String channel, List<Alert> raised, List<Alert> ended);
+    boolean recordSent(String channel, List<Alert> raised, List<Alert> ended);
 }

@@ -2,7 +2,6 @@ package tallygate.gateway.alert;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,7 +132,7 @@ public final class AlertManager implements Alerts {
     }
 
     /** Sends a test alert to one channel. */
-    public AlertChannel.Told test(String channel) throws InterruptedException {
+    public AlertChannel.SendResult test(String channel) throws InterruptedException {
         for (ChannelNotifier notifier : lines) {
             if (notifier.channel().name().equals(channel)) {
                 var trial = new Alert(
@@ -142,15 +141,9 @@ public final class AlertManager implements Alerts {
                         Alert.Severity.NOTICE,
                         "This is a test: Tallygate alerts arrive here.",
                         Map.of());
-                return notifier.channel().tell(new AlertMessage(List.of(trial), List.of(), 0));
+                return notifier.channel().send(new AlertMessage(List.of(trial), List.of(), 0));
             }
         }
-        return new AlertChannel.Told.Failed("there is no channel " + channel);
-    }
-
-    public List<String> channelNames() {
-        List<String> names = new ArrayList<>();
-        lines.forEach(notifier -> names.add(notifier.channel().name()));
-        return names;
+        return new AlertChannel.SendResult.Failed("there is no channel " + channel);
     }
 }

@@ -7,9 +7,9 @@ import java.util.List;
  *
  * @param raised new, or still there and due for a reminder
  * @param resolved alerts resolved since they were sent
- * @param unsaid number of alerts that did not fit
+ * @param omitted number of alerts that did not fit
  */
-public record AlertMessage(List<Alert> raised, List<Alert> resolved, int unsaid) {
+public record AlertMessage(List<Alert> raised, List<Alert> resolved, int omitted) {
     public AlertMessage {
         raised = List.copyOf(raised);
         resolved = List.copyOf(resolved);

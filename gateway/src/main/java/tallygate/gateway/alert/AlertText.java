@@ -21,7 +21,7 @@ public record AlertText(String node, Optional<URI> console, Language language) {
 
     /** One line that says how many, and how urgent. */
     public String title(AlertMessage message) {
-        int raised = message.raised().size() + message.unsaid();
+        int raised = message.raised().size() + message.omitted();
         if (raised == 0) {
             return translate("title.resolved", message.resolved().size());
         }
@@ -42,8 +42,8 @@ public record AlertText(String node, Optional<URI> console, Language language) {
                     .append(translate("resolved", alert.kind(), escape.apply(alert.subject())))
                     .append('\n');
         }
-        if (message.unsaid() > 0) {
-            text.append('\n').append(translate("omitted", message.unsaid())).append('\n');
+        if (message.omitted() > 0) {
+            text.append('\n').append(translate("omitted", message.omitted())).append('\n');
         }
         return text.append('\n').append(translate("node", node)).append('\n').toString();
     }

@@ -79,7 +79,7 @@ final class ChannelNotifier {
     /**
      * Sends what is due, and returns it.
      *
-     * @param mayResolve whether an alert that is missing from {@code holding} is known to have ended
+     * @param mayResolve whether an alert that is missing from {@code active} is known to have ended
      */
     SentBatch round(Map<String, ActiveAlert> active, Predicate<String> mayResolve, long nowNanos)
             throws InterruptedException {
@@ -87,32 +87,32 @@ final class ChannelNotifier {
             return SentBatch.NOTHING;
         }
         List<Map.Entry<String, ActiveAlert>> due = due(active, nowNanos);
-        List<Map.Entry<String, SentAlert>> over = sentAlerts.entrySet().stream()
-                .filter(told -> !active.containsKey(told.getKey()) && mayResolve.test(told.getKey()))
+        List<Map.Entry<String, SentAlert>> resolved = sentAlerts.entrySet().stream()
+                .filter(sent -> !active.containsKey(sent.getKey()) && mayResolve.test(sent.getKey()))
                 .map(Map.Entry::copyOf)
                 .toList();
-        if ((due.isEmpty() && over.isEmpty()) || sentInLastHour(nowNanos) >= intervals.messagesPerHour()) {
+        if ((due.isEmpty() && resolved.isEmpty()) || sentInLastHour(nowNanos) >= intervals.messagesPerHour()) {
             return SentBatch.NOTHING;
         }
         var raised = due.subList(0, Math.min(due.size(), intervals.alertsPerMessage()));
-        var ended = over.subList(0, Math.min(over.size(), intervals.alertsPerMessage()));
+        var ended = resolved.subList(0, Math.min(resolved.size(), intervals.alertsPerMessage()));
         AlertMessage message = new AlertMessage(
                 raised.stream().map(entry -> entry.getValue().alert()).toList(),
                 ended.stream().map(entry -> entry.getValue().alert()).toList(),
-                due.size() - raised.size() + over.size() - ended.size());
+                due.size() - raised.size() + resolved.size() - ended.size());
         return switch (send(message)) {
-            case AlertChannel.Told.Delivered _ -> {
+            case AlertChannel.SendResult.Delivered _ -> {
                 failures = 0;
                 delivered.increment();
                 sentNanos.add(nowNanos);
                 due.forEach(entry -> sentAlerts.put(
                         entry.getKey(), new SentAlert(entry.getValue().alert(), nowNanos)));
-                over.forEach(entry -> sentAlerts.remove(entry.getKey()));
+                resolved.forEach(entry -> sentAlerts.remove(entry.getKey()));
                 yield new SentBatch(
                         due.stream().map(entry -> entry.getValue().alert()).toList(),
-                        over.stream().map(entry -> entry.getValue().alert()).toList());
+                        resolved.stream().map(entry -> entry.getValue().alert()).toList());
             }
-            case AlertChannel.Told.Failed(String why) -> {
+            case AlertChannel.SendResult.Failed(String why) -> {
                 failed(why, nowNanos);
                 yield SentBatch.NOTHING;
             }
@@ -120,11 +120,12 @@ final class ChannelNotifier {
     }
 
     /** A channel that throws must not keep the others from being served. Its message could contain the URL's token. */
-    private AlertChannel.Told send(AlertMessage message) throws InterruptedException {
+    private AlertChannel.SendResult send(AlertMessage message) throws InterruptedException {
         try {
-            return channel.tell(message);
+            return channel.send(message);
         } catch (RuntimeException e) {
-            return new AlertChannel.Told.Failed(e.getClass().getSimpleName() + "; check the channel's url and secret");
+            return new AlertChannel.SendResult.Failed(
+                    e.getClass().getSimpleName() + "; check the channel's url and secret");
         }
     }
 
@@ -151,25 +152,25 @@ final class ChannelNotifier {
     /** New alerts whose grouping window has passed, and those due for a reminder. */
     private List<Map.Entry<String, ActiveAlert>> due(Map<String, ActiveAlert> active, long nowNanos) {
         List<Map.Entry<String, ActiveAlert>> due = new ArrayList<>();
-        boolean isGathered = false;
+        boolean isGroupDue = false;
         for (Map.Entry<String, ActiveAlert> each : active.entrySet()) {
-            if (each.getValue().alert().severity().compareTo(channel.least()) < 0) {
+            if (each.getValue().alert().severity().compareTo(channel.minSeverity()) < 0) {
                 continue;
             }
             SentAlert before = sentAlerts.get(each.getKey());
             if (before == null) {
                 due.add(each);
-                isGathered |= nowNanos - each.getValue().sinceNanos()
+                isGroupDue |= nowNanos - each.getValue().sinceNanos()
                         >= intervals.gather().toNanos();
             } else if (nowNanos - before.atNanos() >= intervals.remind().toNanos()
                     || namesAnotherTask(each.getValue().alert(), before, nowNanos)) {
                 due.add(each);
-                isGathered = true;
+                isGroupDue = true;
             }
         }
         // A message lists only so many alerts, so the most urgent come first.
         due.sort(Comparator.comparing(entry -> entry.getValue().alert().severity(), Comparator.reverseOrder()));
-        return isGathered ? due : List.of();
+        return isGroupDue ? due : List.of();
     }
 
     private int sentInLastHour(long nowNanos) {

@@ -1,7 +1,6 @@
 package tallygate.gateway.alert;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
@@ -19,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import tallygate.gateway.json.PlainJson;
 
 /**
  * Chat services with webhook bots. Formats follow Slack's "Sending messages using incoming webhooks" and the bot guides
@@ -102,7 +102,6 @@ public enum ChatKind {
         }
     };
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern MARKUP = Pattern.compile("[<>\\[\\]*`~]|^#|(?<!\\p{Alnum})[_@]|_(?!\\p{Alnum})");
     private static final int FULL_WIDTH_OFFSET = '＜' - '<';
 
@@ -148,7 +147,7 @@ public enum ChatKind {
     /** The robot's error code, which tells a wrong secret from a missing keyword or a rate limit. Its message may echo the token. */
     static String errorCode(byte[] response) {
         try {
-            JsonNode body = JSON.readTree(response);
+            JsonNode body = PlainJson.MAPPER.readTree(response);
             return Stream.of("errcode", "code", "StatusCode")
                     .filter(field -> body.path(field).isIntegralNumber())
                     .map(field -> field + " " + body.path(field))
@@ -162,12 +161,12 @@ public enum ChatKind {
     }
 
     private static ObjectNode object() {
-        return JSON.createObjectNode();
+        return PlainJson.MAPPER.createObjectNode();
     }
 
     private static boolean isZero(int status, byte[] answer, String field) {
         try {
-            JsonNode code = JSON.readTree(answer).path(field);
+            JsonNode code = PlainJson.MAPPER.readTree(answer).path(field);
             return status == 200 && code.isIntegralNumber() && code.longValue() == 0;
         } catch (IOException _) {
             return false;

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * an alert while any node has it. During a database outage each node sends its own.
  */
 final class ClusterAlertCoordinator {
-    private static final long EVERY_NANOS = Duration.ofSeconds(3).toNanos();
+    private static final long EXCHANGE_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
 
     /** Bounds the unsaved records. Losing one only repeats a notification. */
     private static final int UNWRITTEN_MAX = 1_000;
@@ -30,24 +30,25 @@ final class ClusterAlertCoordinator {
     private final List<Unwritten> unwritten = new ArrayList<>();
     private final Set<String> seenWhileSettling = new HashSet<>();
     private long settlingSinceNanos;
-    private volatile Optional<AlertLedger.Standing> standing = Optional.empty();
-    private Map<String, ChannelNotifier.ActiveAlert> all = Map.of();
-    private long askedNanos;
-    private boolean hasAsked;
+    private volatile Optional<AlertLedger.ClusterState> cluster = Optional.empty();
+    private Map<String, ChannelNotifier.ActiveAlert> clusterAlerts = Map.of();
+    private long exchangedNanos;
+    private boolean hasExchanged;
 
-    private record Unwritten(String channel, ChannelNotifier.SentBatch spoken) {}
+    private record Unwritten(String channel, ChannelNotifier.SentBatch batch) {}
 
     ClusterAlertCoordinator(AlertLedger ledger, LongSupplier nanos) {
         this.ledger = ledger;
         this.nanos = nanos;
     }
 
-    void round(Map<String, ChannelNotifier.ActiveAlert> own, List<ChannelNotifier> lines) throws InterruptedException {
+    void round(Map<String, ChannelNotifier.ActiveAlert> own, List<ChannelNotifier> notifiers)
+            throws InterruptedException {
         long now = nanos.getAsLong();
-        if (!hasAsked) {
-            recordEarlierMessages(lines);
+        if (!hasExchanged) {
+            recordEarlierMessages(notifiers);
         }
-        if (standing.isEmpty()) {
+        if (cluster.isEmpty()) {
             settlingSinceNanos = now;
         }
         boolean isSettled = now - settlingSinceNanos >= SETTLE_NANOS;
@@ -56,19 +57,21 @@ final class ClusterAlertCoordinator {
         } else {
             seenWhileSettling.addAll(own.keySet());
         }
-        if (!hasAsked || now - askedNanos >= EVERY_NANOS) {
-            hasAsked = true;
-            askedNanos = now;
-            exchange(own, lines, now);
+        if (!hasExchanged || now - exchangedNanos >= EXCHANGE_INTERVAL_NANOS) {
+            hasExchanged = true;
+            exchangedNanos = now;
+            exchange(own, notifiers, now);
         }
-        boolean isAlone = standing.isEmpty();
-        if (!isAlone && !standing.get().isTeller()) {
+        boolean isAlone = cluster.isEmpty();
+        if (!isAlone && !cluster.get().isLeader()) {
             return;
         }
-        for (ChannelNotifier notifier : lines) {
+        for (ChannelNotifier notifier : notifiers) {
             // Until the other nodes have reported, a missing alert does not prove that its cause is gone.
             ChannelNotifier.SentBatch batch = notifier.round(
-                    isAlone ? own : all, key -> !isAlone && (isSettled || seenWhileSettling.contains(key)), now);
+                    isAlone ? own : clusterAlerts,
+                    key -> !isAlone && (isSettled || seenWhileSettling.contains(key)),
+                    now);
             if (!batch.isNothing() && unwritten.size() < UNWRITTEN_MAX) {
                 unwritten.add(new Unwritten(notifier.channel().name(), batch));
                 write();
@@ -78,14 +81,14 @@ final class ClusterAlertCoordinator {
 
     /** The alerts that any channel has received and not seen resolved. */
     Stream<Alert> sent() {
-        return standing.stream()
-                .flatMap(found -> found.told().stream())
-                .map(told -> told.alert().alert());
+        return cluster.stream()
+                .flatMap(found -> found.sent().stream())
+                .map(sent -> sent.alert().alert());
     }
 
-    /** What was sent before the database first answered must be resolved later, too. */
-    private void recordEarlierMessages(List<ChannelNotifier> lines) {
-        for (ChannelNotifier notifier : lines) {
+    /** What was sent before the database was first available must be resolved later, too. */
+    private void recordEarlierMessages(List<ChannelNotifier> notifiers) {
+        for (ChannelNotifier notifier : notifiers) {
             Map<String, ChannelNotifier.SentAlert> sent = notifier.sent();
             seenWhileSettling.addAll(sent.keySet());
             if (!sent.isEmpty()) {
@@ -100,37 +103,37 @@ final class ClusterAlertCoordinator {
         }
     }
 
-    private void exchange(Map<String, ChannelNotifier.ActiveAlert> own, List<ChannelNotifier> lines, long now) {
+    private void exchange(Map<String, ChannelNotifier.ActiveAlert> own, List<ChannelNotifier> notifiers, long now) {
         write();
-        standing = unwritten.isEmpty()
+        cluster = unwritten.isEmpty()
                 ? ledger.exchange(own.values().stream()
                         .map(held -> new AlertLedger.Aged(held.alert(), Duration.ofNanos(now - held.sinceNanos())))
                         .toList())
                 : Optional.empty();
-        standing.ifPresent(found -> {
+        cluster.ifPresent(found -> {
             Map<String, ChannelNotifier.ActiveAlert> held = new LinkedHashMap<>();
-            found.holding()
+            found.active()
                     .forEach(aged -> held.put(
                             key(aged),
                             new ChannelNotifier.ActiveAlert(
                                     aged.alert(), now - aged.age().toNanos())));
-            all = held;
-            lines.forEach(notifier ->
-                    notifier.sentAlerts(told(found, notifier.channel().name(), now)));
+            clusterAlerts = held;
+            notifiers.forEach(notifier ->
+                    notifier.sentAlerts(sentTo(found, notifier.channel().name(), now)));
         });
     }
 
-    private static Map<String, ChannelNotifier.SentAlert> told(
-            AlertLedger.Standing standing, String channel, long now) {
-        Map<String, ChannelNotifier.SentAlert> said = new HashMap<>();
-        standing.told().stream()
-                .filter(told -> told.channel().equals(channel))
-                .map(AlertLedger.Told::alert)
-                .forEach(aged -> said.put(
+    private static Map<String, ChannelNotifier.SentAlert> sentTo(
+            AlertLedger.ClusterState cluster, String channel, long now) {
+        Map<String, ChannelNotifier.SentAlert> alerts = new HashMap<>();
+        cluster.sent().stream()
+                .filter(sent -> sent.channel().equals(channel))
+                .map(AlertLedger.Sent::alert)
+                .forEach(aged -> alerts.put(
                         key(aged),
                         new ChannelNotifier.SentAlert(
                                 aged.alert(), now - aged.age().toNanos())));
-        return said;
+        return alerts;
     }
 
     private static String key(AlertLedger.Aged aged) {
@@ -140,8 +143,8 @@ final class ClusterAlertCoordinator {
     private void write() {
         while (!unwritten.isEmpty()) {
             Unwritten first = unwritten.getFirst();
-            if (!ledger.told(
-                    first.channel(), first.spoken().raised(), first.spoken().ended())) {
+            if (!ledger.recordSent(
+                    first.channel(), first.batch().raised(), first.batch().ended())) {
                 return;
             }
             unwritten.removeFirst();

@@ -1,7 +1,6 @@
 package tallygate.gateway.alert;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
@@ -14,13 +13,13 @@ import tallygate.callback.outbound.Destination;
 import tallygate.callback.outbound.Outbound;
 import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundRequest;
+import tallygate.gateway.json.PlainJson;
 import tallygate.signature.Header;
 
 /** Posts alerts to a chat bot or a JSON webhook. */
 public final class HttpAlertChannel implements AlertChannel {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Terms terms;
+    private final Settings settings;
     private final Optional<ChatKind> chat;
     private final AlertText text;
     private final Outbound outbound;
@@ -30,17 +29,17 @@ public final class HttpAlertChannel implements AlertChannel {
      * @param url holds a token: never shown
      * @param secret signs messages where the service asks for it; empty without
      */
-    public record Terms(String name, Alert.Severity least, URI url, String secret) {
+    public record Settings(String name, Alert.Severity minSeverity, URI url, String secret) {
         @Override
         public String toString() {
-            return "Terms[" + name + "]";
+            return "Settings[" + name + "]";
         }
     }
 
     /** @param chat empty: our own JSON, signed as Standard Webhooks 1.0 says when there is a secret */
     public HttpAlertChannel(
-            Terms terms, Optional<ChatKind> chat, AlertText text, Outbound outbound, InstantSource clock) {
-        this.terms = terms;
+            Settings settings, Optional<ChatKind> chat, AlertText text, Outbound outbound, InstantSource clock) {
+        this.settings = settings;
         this.chat = chat;
         this.text = text;
         this.outbound = outbound;
@@ -49,35 +48,36 @@ public final class HttpAlertChannel implements AlertChannel {
 
     @Override
     public String name() {
-        return terms.name();
+        return settings.name();
     }
 
     @Override
-    public Alert.Severity least() {
-        return terms.least();
+    public Alert.Severity minSeverity() {
+        return settings.minSeverity();
     }
 
     @Override
-    public Told tell(AlertMessage message) throws InterruptedException {
+    public SendResult send(AlertMessage message) throws InterruptedException {
         if (chat.isEmpty()) {
             return post(webhook(message));
         }
         for (String part : chat.get().split(text.body(message, chat.get()::escape))) {
-            if (post(chatRequest(chat.get(), text.title(message), part)) instanceof Told.Failed failed) {
+            if (post(chatRequest(chat.get(), text.title(message), part)) instanceof SendResult.Failed failed) {
                 return failed;
             }
         }
-        return new Told.Delivered();
+        return new SendResult.Delivered();
     }
 
-    private Told post(OutboundRequest request) throws InterruptedException {
+    private SendResult post(OutboundRequest request) throws InterruptedException {
         return switch (outbound.send(request)) {
             case OutboundAnswer.Answered response ->
                 isAccepted(response)
-                        ? new Told.Delivered()
-                        : new Told.Failed("HTTP " + response.status() + ", " + ChatKind.errorCode(response.body()));
-            case OutboundAnswer.NotSent(String why, boolean _) -> new Told.Failed(why);
-            case OutboundAnswer.Unknown(String why) -> new Told.Failed(why);
+                        ? new SendResult.Delivered()
+                        : new SendResult.Failed(
+                                "HTTP " + response.status() + ", " + ChatKind.errorCode(response.body()));
+            case OutboundAnswer.NotSent(String why, boolean _) -> new SendResult.Failed(why);
+            case OutboundAnswer.Unknown(String why) -> new SendResult.Failed(why);
         };
     }
 
@@ -87,26 +87,27 @@ public final class HttpAlertChannel implements AlertChannel {
     }
 
     private OutboundRequest chatRequest(ChatKind kind, String title, String part) {
-        ObjectNode body = kind.body(title, part, terms.secret(), clock.instant());
-        URI url = kind.url(terms.url(), terms.secret(), clock.instant());
+        ObjectNode body = kind.body(title, part, settings.secret(), clock.instant());
+        URI url = kind.url(settings.url(), settings.secret(), clock.instant());
         return OutboundRequest.post(new Destination.Configured(url), "application/json; charset=utf-8", bytes(body));
     }
 
     private OutboundRequest webhook(AlertMessage message) {
-        ObjectNode body = JSON.createObjectNode().put("source", "tallygate").put("node", text.node());
+        ObjectNode body =
+                PlainJson.MAPPER.createObjectNode().put("source", "tallygate").put("node", text.node());
         ArrayNode raised = body.putArray("alerts");
         message.raised().forEach(alert -> add(alert, raised));
         ArrayNode resolved = body.putArray("resolved");
         message.resolved().forEach(alert -> add(alert, resolved));
-        body.put("unsaid", message.unsaid());
+        body.put("unsaid", message.omitted());
         byte[] bytes = bytes(body);
         OutboundRequest request =
-                OutboundRequest.post(new Destination.Configured(terms.url()), "application/json", bytes);
-        if (terms.secret().isEmpty()) {
+                OutboundRequest.post(new Destination.Configured(settings.url()), "application/json", bytes);
+        if (settings.secret().isEmpty()) {
             return request;
         }
         long now = clock.instant().getEpochSecond();
-        for (Header header : new WebhookSigner(List.of(terms.secret())).headers("alert_" + now, now, bytes)) {
+        for (Header header : new WebhookSigner(List.of(settings.secret())).headers("alert_" + now, now, bytes)) {
             request = request.with(header.name(), header.value());
         }
         return request;
@@ -125,7 +126,7 @@ public final class HttpAlertChannel implements AlertChannel {
 
     private static byte[] bytes(ObjectNode body) {
         try {
-            return JSON.writeValueAsString(body).getBytes(StandardCharsets.UTF_8);
+            return PlainJson.MAPPER.writeValueAsString(body).getBytes(StandardCharsets.UTF_8);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot serialise the alert", e);
         }

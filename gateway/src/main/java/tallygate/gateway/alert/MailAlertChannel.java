@@ -28,15 +28,15 @@ public final class MailAlertChannel implements AlertChannel {
     private static final int TLS_PORT = 465;
     private static final Pattern AUTHORITY = Pattern.compile("(?:(?<login>.*)@)?(?<host>.+?)(?::(?<port>\\d+))?");
 
-    private final Terms terms;
+    private final Settings settings;
     private final AlertText text;
     private final InstantSource clock;
 
     /**
      * @param server {@code smtp://user:password@host:587} (STARTTLS if offered, and required with a password) or {@code smtps://…:465}
      */
-    public record Terms(String name, Alert.Severity least, URI server, String from, List<String> to) {
-        public Terms {
+    public record Settings(String name, Alert.Severity minSeverity, URI server, String from, List<String> to) {
+        public Settings {
             to = List.copyOf(to);
         }
 
@@ -46,52 +46,52 @@ public final class MailAlertChannel implements AlertChannel {
 
         @Override
         public String toString() {
-            return "Terms[" + name + "]";
+            return "Settings[" + name + "]";
         }
     }
 
-    public MailAlertChannel(Terms terms, AlertText text, InstantSource clock) {
-        this.terms = terms;
+    public MailAlertChannel(Settings settings, AlertText text, InstantSource clock) {
+        this.settings = settings;
         this.text = text;
         this.clock = clock;
     }
 
     @Override
     public String name() {
-        return terms.name();
+        return settings.name();
     }
 
     @Override
-    public Alert.Severity least() {
-        return terms.least();
+    public Alert.Severity minSeverity() {
+        return settings.minSeverity();
     }
 
     @Override
-    public Told tell(AlertMessage message) {
+    public SendResult send(AlertMessage message) {
         try {
             MimeMessage mail = new MimeMessage(session());
-            mail.setFrom(new InternetAddress(terms.from()));
-            for (String to : terms.to()) {
+            mail.setFrom(new InternetAddress(settings.from()));
+            for (String to : settings.to()) {
                 mail.addRecipient(Message.RecipientType.TO, new InternetAddress(to));
             }
             mail.setSubject(text.title(message), StandardCharsets.UTF_8.name());
             mail.setText(text.body(message), StandardCharsets.UTF_8.name());
             mail.setSentDate(Date.from(clock.instant()));
             Transport.send(mail);
-            return new Told.Delivered();
+            return new SendResult.Delivered();
         } catch (MessagingException e) {
             if (e instanceof SendFailedException partial
                     && partial.getValidSentAddresses() != null
                     && partial.getValidSentAddresses().length > 0) {
                 log.warn(
                         "channel={} the mail server accepted only {} of {} recipients; check the channel's to",
-                        terms.name(),
+                        settings.name(),
                         partial.getValidSentAddresses().length,
-                        terms.to().size());
-                return new Told.Delivered();
+                        settings.to().size());
+                return new SendResult.Delivered();
             }
             // The exception's message may contain addresses and the server's reply, which must not be logged.
-            return new Told.Failed("mail delivery failed: " + e.getClass().getSimpleName()
+            return new SendResult.Failed("mail delivery failed: " + e.getClass().getSimpleName()
                     + (e.getCause() == null
                             ? ""
                             : ", " + e.getCause().getClass().getSimpleName()));
@@ -100,43 +100,43 @@ public final class MailAlertChannel implements AlertChannel {
 
     private Session session() {
         // URI.getHost() is null for names with an underscore, which Docker Compose allows.
-        Matcher server = AUTHORITY.matcher(terms.server().getAuthority());
+        Matcher server = AUTHORITY.matcher(settings.server().getAuthority());
         if (!server.matches()) {
             throw new IllegalArgumentException("the mail URL has no host");
         }
-        int defaultPort = terms.isTls() ? TLS_PORT : SUBMISSION_PORT;
+        int defaultPort = settings.isTls() ? TLS_PORT : SUBMISSION_PORT;
         int port = server.group("port") == null ? defaultPort : Integer.parseInt(server.group("port"));
-        Properties settings = new Properties();
+        Properties properties = new Properties();
         // Transport.send always uses the smtp provider, so implicit TLS is one of its options.
         String prefix = "mail.smtp.";
-        settings.setProperty(prefix + "ssl.enable", Boolean.toString(terms.isTls()));
-        settings.setProperty(prefix + "socketFactory.fallback", "false");
-        settings.setProperty(prefix + "host", server.group("host"));
-        settings.setProperty(prefix + "port", Integer.toString(port));
-        settings.setProperty(prefix + "connectiontimeout", TIMEOUT_MILLIS);
-        settings.setProperty(prefix + "timeout", TIMEOUT_MILLIS);
-        settings.setProperty(prefix + "writetimeout", TIMEOUT_MILLIS);
-        settings.setProperty(prefix + "sendpartial", "true");
-        settings.setProperty(prefix + "ssl.checkserveridentity", "true");
+        properties.setProperty(prefix + "ssl.enable", Boolean.toString(settings.isTls()));
+        properties.setProperty(prefix + "socketFactory.fallback", "false");
+        properties.setProperty(prefix + "host", server.group("host"));
+        properties.setProperty(prefix + "port", Integer.toString(port));
+        properties.setProperty(prefix + "connectiontimeout", TIMEOUT_MILLIS);
+        properties.setProperty(prefix + "timeout", TIMEOUT_MILLIS);
+        properties.setProperty(prefix + "writetimeout", TIMEOUT_MILLIS);
+        properties.setProperty(prefix + "sendpartial", "true");
+        properties.setProperty(prefix + "ssl.checkserveridentity", "true");
         String login = server.group("login");
         if (login == null) {
-            if (!terms.isTls()) {
+            if (!settings.isTls()) {
                 // Opportunistic TLS (RFC 7435): the alternative is plain text, so a relay's self-signed certificate
                 // must
                 // not stop alerts.
-                settings.setProperty(prefix + "starttls.enable", "true");
-                settings.setProperty(prefix + "ssl.trust", "*");
-                settings.setProperty(prefix + "ssl.checkserveridentity", "false");
+                properties.setProperty(prefix + "starttls.enable", "true");
+                properties.setProperty(prefix + "ssl.trust", "*");
+                properties.setProperty(prefix + "ssl.checkserveridentity", "false");
             }
-            return Session.getInstance(settings);
+            return Session.getInstance(properties);
         }
-        settings.setProperty(prefix + "auth", "true");
-        if (!terms.isTls()) {
-            settings.setProperty(prefix + "starttls.required", "true");
-            settings.setProperty(prefix + "starttls.enable", "true");
+        properties.setProperty(prefix + "auth", "true");
+        if (!settings.isTls()) {
+            properties.setProperty(prefix + "starttls.required", "true");
+            properties.setProperty(prefix + "starttls.enable", "true");
         }
         String[] parts = login.split(":", 2);
-        return Session.getInstance(settings, new Login(parts[0], parts.length > 1 ? parts[1] : ""));
+        return Session.getInstance(properties, new Login(parts[0], parts.length > 1 ? parts[1] : ""));
     }
 
     private static final class Login extends Authenticator {

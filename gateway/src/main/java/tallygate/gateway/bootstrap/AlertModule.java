@@ -92,13 +92,13 @@ final class AlertModule implements AutoCloseable {
         Alert.Severity minSeverity = Alert.Severity.valueOf(channel.severity().name());
         URI url = URI.create(channel.url().reveal());
         if (channel.kind() == AlertChannelConfig.Kind.EMAIL) {
-            var terms = new MailAlertChannel.Terms(
+            var channelSettings = new MailAlertChannel.Settings(
                     channel.name(), minSeverity, url, channel.from().orElseThrow(), channel.to());
-            return new MailAlertChannel(terms, text, runtime.clock());
+            return new MailAlertChannel(channelSettings, text, runtime.clock());
         }
         String secret = channel.secret().map(held -> held.reveal()).orElse("");
         return new HttpAlertChannel(
-                new HttpAlertChannel.Terms(channel.name(), minSeverity, url, secret),
+                new HttpAlertChannel.Settings(channel.name(), minSeverity, url, secret),
                 chat(channel.kind()),
                 text,
                 outbound,

@@ -3,12 +3,12 @@ package tallygate.gateway.discrepancy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.MissingResourceException;
 import java.util.stream.Stream;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
+import tallygate.gateway.json.PlainJson;
 
 /**
  * A message of the {@code findings} bundle with its arguments, so that a result or refusal can be stored and later shown in each
@@ -17,7 +17,6 @@ import tallygate.config.text.Messages;
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record Sentence(String key, String text, List<Sentence> arguments) {
     private static final String BUNDLE = "findings";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** @param arguments sentences, or values that are inserted as text */
     public static Sentence of(String key, Object... arguments) {
@@ -65,7 +64,7 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
     }
 
     public JsonNode toJson() {
-        return JSON.valueToTree(this);
+        return PlainJson.MAPPER.valueToTree(this);
     }
 
     /** @param english stands in for what another version stored, if this one lacks its keys */
@@ -80,7 +79,7 @@ public record Sentence(String key, String text, List<Sentence> arguments) {
 
     public static Sentence fromJson(String json, String english) {
         try {
-            return fromJson(JSON.readTree(json), english);
+            return fromJson(PlainJson.MAPPER.readTree(json), english);
         } catch (JsonProcessingException _) {
             return verbatim(english);
         }

@@ -15,7 +15,7 @@ final class Orphans {
     /** The supervisor of a dead gateway is already stopping its server. */
     private static final int SECONDS_BY_ITSELF = 5;
 
-    private static final int SECONDS_ASKED = 30;
+    private static final int GRACEFUL_STOP_SECONDS = 30;
     private static final int SECONDS_KILLED = 10;
     private static final int POLLS_PER_SECOND = 20;
 
@@ -30,7 +30,7 @@ final class Orphans {
                     server.pid(),
                     settings.serverData());
             boolean isGone = isGoneWithin(server, argument, SECONDS_BY_ITSELF)
-                    || (server.destroy() && isGoneWithin(server, argument, SECONDS_ASKED))
+                    || (server.destroy() && isGoneWithin(server, argument, GRACEFUL_STOP_SECONDS))
                     || (server.destroyForcibly() && isGoneWithin(server, argument, SECONDS_KILLED));
             if (!isGone) {
                 throw new EmbeddedException(

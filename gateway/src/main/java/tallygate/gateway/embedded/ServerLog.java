@@ -36,8 +36,8 @@ final class ServerLog {
             var errors = lines.stream()
                     .filter(line -> line.toLowerCase(java.util.Locale.ROOT).contains("error"))
                     .toList();
-            var told = errors.isEmpty() ? lines : errors;
-            return String.join(" | ", told.subList(Math.max(0, told.size() - LINES), told.size()));
+            var relevant = errors.isEmpty() ? lines : errors;
+            return String.join(" | ", relevant.subList(Math.max(0, relevant.size() - LINES), relevant.size()));
         } catch (IOException e) {
             return "(" + log + " cannot be read: " + e + ")";
         }

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ServerProcess {
     /** Started as {@code sh -c KEEPER keeper mariadbd …}. */
-    private static final String KEEPER = """
+    private static final String WATCHDOG = """
         exec 3<&0 </dev/null
         "$@" 3<&- &
         server=$!
@@ -47,7 +47,7 @@ final class ServerProcess {
     }
 
     static ServerProcess start(List<String> server, Path base, Path outputTo, int port) {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", DETACH, "detach", "sh", "-c", KEEPER, "keeper"));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", DETACH, "detach", "sh", "-c", WATCHDOG, "keeper"));
         command.addAll(server);
         ProcessBuilder builder = new ProcessBuilder(command);
         ServerCommand.environment(builder, base);

@@ -42,8 +42,4 @@ final class ConnectionCounts {
     void leave(InetAddress address) {
         perAddress.computeIfPresent(IpAddresses.networkOf(address), (_, count) -> count == 1 ? null : count - 1);
     }
-
-    int addresses() {
-        return perAddress.size();
-    }
 }

@@ -9,28 +9,29 @@ import java.util.Base64;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import tallygate.signature.HashAlgorithm;
 
 /** Generates random secrets, their stored digests and the CSRF tokens derived from them. */
 public final class Secrets {
     private static final int BYTES = 32;
     private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
-    private final SecureRandom dice;
+    private final SecureRandom random;
 
-    public Secrets(SecureRandom dice) {
-        this.dice = dice;
+    public Secrets(SecureRandom random) {
+        this.random = random;
     }
 
     /** 256 random bits as 43 characters. */
     public String next() {
-        byte[] random = new byte[BYTES];
-        dice.nextBytes(random);
-        return TEXT.encodeToString(random);
+        byte[] bytes = new byte[BYTES];
+        random.nextBytes(bytes);
+        return TEXT.encodeToString(bytes);
     }
 
     /** Hex SHA-256: what is stored in place of the value. */
     public static String digest(String value) {
-        return HexFormat.of().formatHex(sha256(value.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(HashAlgorithm.SHA256.of(value));
     }
 
     /** The session's CSRF token, which cannot be derived without the cookie. */
@@ -49,13 +50,5 @@ public final class Secrets {
     /** In constant time. */
     public static boolean same(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
-    }
-
-    static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks SHA-256", e);
-        }
     }
 }

@@ -2,8 +2,6 @@ package tallygate.gateway.ingest;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +15,7 @@ import tallygate.callback.provider.Judgement.NeedsConfirmation;
 import tallygate.gateway.ingest.endpoint.EndpointMeters.ResponseKind;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.DedupKey;
+import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 
 /**
@@ -117,16 +116,8 @@ public final class UnsignedNotifications {
                 "",
                 Optional.empty(),
                 Optional.empty(),
-                sha256(body),
+                HashAlgorithm.SHA256.of(body),
                 body);
-    }
-
-    private static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     /** One inquiry row and the notifications that share it. */

@@ -141,10 +141,10 @@ public final class NodeMembership implements AutoCloseable {
             join();
             return;
         }
-        var pulse =
+        var heartbeat =
                 new NodeStore.Heartbeat(registration.configDigest(), now.ids().highWaterMillis(), skew, lanes.now());
         Instant before = clock.instant();
-        switch (store.heartbeat(now.lease(), pulse, LEASE_DURATION)) {
+        switch (store.heartbeat(now.lease(), heartbeat, LEASE_DURATION)) {
             case NodeStore.HeartbeatResult.Held(var databaseTime, var identity) -> {
                 measureSkew(before, databaseTime, clock.instant());
                 detectFailover(identity);
@@ -169,9 +169,9 @@ public final class NodeMembership implements AutoCloseable {
 
     /** Sends a first heartbeat to check the clock and identify the server before any work starts. */
     private void compareClocks(NodeLease lease) {
-        var pulse = new NodeStore.Heartbeat(registration.configDigest(), lease.idFloorMillis(), skew, lanes.now());
+        var heartbeat = new NodeStore.Heartbeat(registration.configDigest(), lease.idFloorMillis(), skew, lanes.now());
         Instant before = clock.instant();
-        if (store.heartbeat(lease, pulse, LEASE_DURATION)
+        if (store.heartbeat(lease, heartbeat, LEASE_DURATION)
                 instanceof NodeStore.HeartbeatResult.Held(var databaseTime, var identity)) {
             measureSkew(before, databaseTime, clock.instant());
             detectFailover(identity);
@@ -180,10 +180,10 @@ public final class NodeMembership implements AutoCloseable {
 
     /** The measurement error is up to half the round-trip time. */
     private void measureSkew(Instant before, Instant databaseTime, Instant after) {
-        Duration halfWay = Duration.between(before, after).dividedBy(2);
-        Duration measured = Duration.between(databaseTime, before.plus(halfWay));
+        Duration midpoint = Duration.between(before, after).dividedBy(2);
+        Duration measured = Duration.between(databaseTime, before.plus(midpoint));
         skew = measured;
-        listener.clockCompared(measured, halfWay.abs());
+        listener.clockCompared(measured, midpoint.abs());
         if (measured.abs().compareTo(SKEW_WARNING) > 0) {
             log.warn(
                     "clock_skew_ms={} this clock and the database's differ; due times follow the database, replay"

@@ -48,7 +48,7 @@ public record TaskSearch(
         }
 
         /** Whether the scanned index lacks one of the conditions. */
-        public boolean isPicky() {
+        public boolean isSelective() {
             return endpoint.isPresent()
                     || provider.isPresent()
                     || error.isPresent()

@@ -1,10 +1,7 @@
 package tallygate.gateway.saga;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.HexFormat;
+import tallygate.signature.HashAlgorithm;
 
 /** Identifies one saga instance. Retries of its trigger derive the same id. */
 public record SagaId(String value) {
@@ -20,13 +17,8 @@ public record SagaId(String value) {
 
     /** @param identity the deduplication key: the effect key, the event identity or the caller's idempotency key */
     public static SagaId derived(String sagaType, String identity) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest((sagaType + '\n' + identity).getBytes(StandardCharsets.UTF_8));
-            return new SagaId("sg" + HexFormat.of().formatHex(Arrays.copyOf(digest, DIGEST_BYTES)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
-        }
+        byte[] digest = HashAlgorithm.SHA256.of(sagaType + '\n' + identity);
+        return new SagaId("sg" + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES));
     }
 
     /** The id of the saga that runs this one again. It is derived, so a saga has at most one re-run. */

@@ -2,7 +2,6 @@ package tallygate.gateway.task;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
+import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 
 /** Stores tasks that the merchant submits. Idempotent by event id; returns after the commit. */
@@ -98,25 +98,21 @@ public final class TaskSubmissionService {
 
     /** Covers everything the handler receives, with each field length-prefixed. */
     private static byte[] digest(SubmittedTask submitted) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            String amount = submitted.amountMinor().isPresent()
-                    ? Long.toString(submitted.amountMinor().getAsLong())
-                    : "";
-            for (String part : List.of(
-                    submitted.route(),
-                    submitted.eventType(),
-                    submitted.bizType(),
-                    submitted.bizId(),
-                    amount,
-                    submitted.currency())) {
-                byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
-                digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
-                digest.update(bytes);
-            }
-            return digest.digest(submitted.payload());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
+        MessageDigest digest = HashAlgorithm.SHA256.newDigest();
+        String amount = submitted.amountMinor().isPresent()
+                ? Long.toString(submitted.amountMinor().getAsLong())
+                : "";
+        for (String part : List.of(
+                submitted.route(),
+                submitted.eventType(),
+                submitted.bizType(),
+                submitted.bizId(),
+                amount,
+                submitted.currency())) {
+            byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
+            digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
+            digest.update(bytes);
         }
+        return digest.digest(submitted.payload());
     }
 }

@@ -1,10 +1,8 @@
 package tallygate.gateway.worker;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * Derives the key that a receiver deduplicates on. It depends only on the row, so it is the same for every attempt and
@@ -33,11 +31,6 @@ final class IdempotencyKey {
     }
 
     private static String sha256(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
-        }
+        return HexFormat.of().formatHex(HashAlgorithm.SHA256.of(text));
     }
 }

@@ -92,7 +92,7 @@ class AlertChannelsTest {
     private AlertChannel channel(Optional<ChatKind> kind, String secret) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/robot?access_token=t0k");
         return new HttpAlertChannel(
-                new HttpAlertChannel.Terms("ops", Alert.Severity.NOTICE, url, secret),
+                new HttpAlertChannel.Settings("ops", Alert.Severity.NOTICE, url, secret),
                 kind,
                 new AlertText("node-1", Optional.of(URI.create("https://console.shop")), Language.ENGLISH),
                 GuardedOutbound.of(InsideHosts.NONE, System::nanoTime),
@@ -113,15 +113,15 @@ class AlertChannelsTest {
     @Test
     void slackGetsOneText() throws Exception {
         response = "ok";
-        assertThat(channel(Optional.of(ChatKind.SLACK), "").tell(MESSAGE))
-                .isInstanceOf(AlertChannel.Told.Delivered.class);
+        assertThat(channel(Optional.of(ChatKind.SLACK), "").send(MESSAGE))
+                .isInstanceOf(AlertChannel.SendResult.Delivered.class);
         assertThat(got.take().json().path("text").asText()).contains("order-7");
     }
 
     @Test
     void dingTalkIsSignedInItsUrl() throws Exception {
-        assertThat(channel(Optional.of(ChatKind.DINGTALK), "SEC1").tell(MESSAGE))
-                .isInstanceOf(AlertChannel.Told.Delivered.class);
+        assertThat(channel(Optional.of(ChatKind.DINGTALK), "SEC1").send(MESSAGE))
+                .isInstanceOf(AlertChannel.SendResult.Delivered.class);
         Got message = got.take();
         assertThat(message.uri().getRawQuery())
                 .startsWith("access_token=t0k&timestamp=1780000000123&sign=")
@@ -131,8 +131,8 @@ class AlertChannelsTest {
 
     @Test
     void feishuIsSignedInItsBody() throws Exception {
-        assertThat(channel(Optional.of(ChatKind.FEISHU), "SEC1").tell(MESSAGE))
-                .isInstanceOf(AlertChannel.Told.Delivered.class);
+        assertThat(channel(Optional.of(ChatKind.FEISHU), "SEC1").send(MESSAGE))
+                .isInstanceOf(AlertChannel.SendResult.Delivered.class);
         JsonNode body = got.take().json();
         assertThat(body.path("timestamp").asText()).isEqualTo("1780000000");
         assertThat(body.path("sign").asText()).hasSize(44);
@@ -144,7 +144,7 @@ class AlertChannelsTest {
     void splitsLongMessagesWithoutLosingAlerts(ChatKind kind, String field, int maxBytes) throws Exception {
         var storm = new AlertMessage(Collections.nCopies(120, ALERT), List.of(), 0);
 
-        assertThat(channel(Optional.of(kind), "").tell(storm)).isInstanceOf(AlertChannel.Told.Delivered.class);
+        assertThat(channel(Optional.of(kind), "").send(storm)).isInstanceOf(AlertChannel.SendResult.Delivered.class);
 
         StringBuilder received = new StringBuilder();
         for (Got request : got) {
@@ -174,7 +174,7 @@ class AlertChannelsTest {
                     return client.getInputStream().read();
                 }
             });
-            var terms = new MailAlertChannel.Terms(
+            var terms = new MailAlertChannel.Settings(
                     "mail",
                     Alert.Severity.NOTICE,
                     URI.create("smtps://user:p%40ss@127.0.0.1:" + mailServer.getLocalPort()),
@@ -183,7 +183,7 @@ class AlertChannelsTest {
 
             new MailAlertChannel(
                             terms, new AlertText("n", Optional.empty(), Language.ENGLISH), InstantSource.fixed(NOW))
-                    .tell(MESSAGE);
+                    .send(MESSAGE);
 
             assertThat(firstByte.get()).as("a TLS handshake record").isEqualTo(22);
         }
@@ -192,7 +192,8 @@ class AlertChannelsTest {
     @Test
     void aWebhookGetsDataAndASignature() throws Exception {
         String secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
-        assertThat(channel(Optional.empty(), secret).tell(MESSAGE)).isInstanceOf(AlertChannel.Told.Delivered.class);
+        assertThat(channel(Optional.empty(), secret).send(MESSAGE))
+                .isInstanceOf(AlertChannel.SendResult.Delivered.class);
         Got message = got.take();
         assertThat(message.headers().keySet()).contains("Webhook-signature");
         JsonNode alert = message.json().path("alerts").path(0);
@@ -204,8 +205,8 @@ class AlertChannelsTest {
     @CsvSource({"DINGTALK, errcode", "FEISHU, code", "WECOM, errcode"})
     void a200WithAnErrorCodeIsNoSuccess(ChatKind kind, String field) throws Exception {
         response = "{\"" + field + "\":310000}";
-        assertThat(channel(Optional.of(kind), "").tell(MESSAGE))
-                .isEqualTo(new AlertChannel.Told.Failed("HTTP 200, " + field + " 310000"));
+        assertThat(channel(Optional.of(kind), "").send(MESSAGE))
+                .isEqualTo(new AlertChannel.SendResult.Failed("HTTP 200, " + field + " 310000"));
     }
 
     /** Following redirects would allow SSRF. */
@@ -223,7 +224,7 @@ class AlertChannelsTest {
         try {
             redirect = "http://127.0.0.1:" + inside.getAddress().getPort() + "/latest";
             for (Optional<ChatKind> kind : List.of(Optional.of(ChatKind.SLACK), Optional.<ChatKind>empty())) {
-                assertThat(channel(kind, "").tell(MESSAGE)).isInstanceOf(AlertChannel.Told.Failed.class);
+                assertThat(channel(kind, "").send(MESSAGE)).isInstanceOf(AlertChannel.SendResult.Failed.class);
                 assertThat(got.take().uri().getPath()).isEqualTo("/robot");
             }
             assertThat(calls).hasValue(0);
@@ -236,19 +237,19 @@ class AlertChannelsTest {
     @Tag("T-23")
     void aFailureNamesNoToken() throws Exception {
         server.stop(0);
-        AlertChannel.Told told = channel(Optional.of(ChatKind.SLACK), "").tell(MESSAGE);
-        assertThat(told).isInstanceOf(AlertChannel.Told.Failed.class);
-        assertThat(told.toString()).doesNotContain("t0k");
+        AlertChannel.SendResult sent = channel(Optional.of(ChatKind.SLACK), "").send(MESSAGE);
+        assertThat(sent).isInstanceOf(AlertChannel.SendResult.Failed.class);
+        assertThat(sent.toString()).doesNotContain("t0k");
     }
 
     @Test
     void mailReachesItsReaders() throws Exception {
         URI mailServer = URI.create("smtp://127.0.0.1:" + MAIL.getSmtp().getPort());
-        var terms = new MailAlertChannel.Terms(
+        var terms = new MailAlertChannel.Settings(
                 "mail", Alert.Severity.NOTICE, mailServer, "tallygate@shop.example", List.of("ops@shop.example"));
         var channel = new MailAlertChannel(
                 terms, new AlertText("node-1", Optional.empty(), Language.CHINESE), InstantSource.fixed(NOW));
-        assertThat(channel.tell(MESSAGE)).isInstanceOf(AlertChannel.Told.Delivered.class);
+        assertThat(channel.send(MESSAGE)).isInstanceOf(AlertChannel.SendResult.Delivered.class);
         var mail = MAIL.getReceivedMessages()[0];
         assertThat(mail.getSubject()).contains("严重");
         assertThat(GreenMailUtil.getBody(mail)).isNotEmpty();
@@ -259,13 +260,13 @@ class AlertChannelsTest {
     void aPasswordIsNeverSentWithoutTls() {
         URI mailServer =
                 URI.create("smtp://user:s3cret@127.0.0.1:" + MAIL.getSmtp().getPort());
-        var terms = new MailAlertChannel.Terms(
+        var terms = new MailAlertChannel.Settings(
                 "mail", Alert.Severity.NOTICE, mailServer, "a@b.example", List.of("c@d.example"));
-        var told = new MailAlertChannel(
+        var sent = new MailAlertChannel(
                         terms, new AlertText("n", Optional.empty(), Language.ENGLISH), InstantSource.fixed(NOW))
-                .tell(MESSAGE);
-        assertThat(told).isInstanceOf(AlertChannel.Told.Failed.class);
-        assertThat(told.toString()).doesNotContain("s3cret");
+                .send(MESSAGE);
+        assertThat(sent).isInstanceOf(AlertChannel.SendResult.Failed.class);
+        assertThat(sent.toString()).doesNotContain("s3cret");
         assertThat(MAIL.getReceivedMessages()).isEmpty();
     }
 
@@ -280,7 +281,7 @@ class AlertChannelsTest {
                 "Order " + order,
                 Map.of("biz_id", order, "event_id", "evt_1"));
 
-        channel(Optional.of(kind), "").tell(new AlertMessage(List.of(alert), List.of(alert), 0));
+        channel(Optional.of(kind), "").send(new AlertMessage(List.of(alert), List.of(alert), 0));
 
         String sent = got.take().body();
         assertThat(sent).doesNotContain("<", ">").contains("event_id=evt_1");
@@ -317,7 +318,7 @@ class AlertChannelsTest {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<List<String>> session = threads.submit(() -> smtpSession(socket, capability));
-            var terms = new MailAlertChannel.Terms(
+            var terms = new MailAlertChannel.Settings(
                     "mail",
                     Alert.Severity.NOTICE,
                     URI.create("smtp://127.0.0.1:" + socket.getLocalPort()),
@@ -328,9 +329,9 @@ class AlertChannelsTest {
                             terms,
                             new AlertText("node-1", Optional.empty(), Language.ENGLISH),
                             InstantSource.fixed(NOW))
-                    .tell(MESSAGE);
+                    .send(MESSAGE);
 
-            assertThat(result instanceof AlertChannel.Told.Delivered).isEqualTo(isSent);
+            assertThat(result instanceof AlertChannel.SendResult.Delivered).isEqualTo(isSent);
             assertThat(session.get().contains("DATA")).isEqualTo(isSent);
         }
     }

@@ -20,11 +20,11 @@ class AlertManagerTest {
     /** Records messages and fails on demand. */
     private static final class Recorded implements AlertChannel {
         final List<AlertMessage> messages = new ArrayList<>();
-        private final Alert.Severity least;
+        private final Alert.Severity minSeverity;
         boolean isDown;
 
-        Recorded(Alert.Severity least) {
-            this.least = least;
+        Recorded(Alert.Severity minSeverity) {
+            this.minSeverity = minSeverity;
         }
 
         @Override
@@ -33,17 +33,17 @@ class AlertManagerTest {
         }
 
         @Override
-        public Alert.Severity least() {
-            return least;
+        public Alert.Severity minSeverity() {
+            return minSeverity;
         }
 
         @Override
-        public AlertChannel.Told tell(AlertMessage message) {
+        public AlertChannel.SendResult send(AlertMessage message) {
             if (isDown) {
-                return new AlertChannel.Told.Failed("down");
+                return new AlertChannel.SendResult.Failed("down");
             }
             messages.add(message);
-            return new AlertChannel.Told.Delivered();
+            return new AlertChannel.SendResult.Delivered();
         }
     }
 
@@ -128,7 +128,7 @@ class AlertManagerTest {
         }
         pass(Duration.ofSeconds(15));
         assertThat(channel.messages.getFirst().raised()).hasSize(2);
-        assertThat(channel.messages.getFirst().unsaid()).isEqualTo(48);
+        assertThat(channel.messages.getFirst().omitted()).isEqualTo(48);
     }
 
     @Test
@@ -157,9 +157,9 @@ class AlertManagerTest {
 
     @Test
     void sendsATestImmediately() throws Exception {
-        assertThat(alertManager.test("ops")).isInstanceOf(AlertChannel.Told.Delivered.class);
+        assertThat(alertManager.test("ops")).isInstanceOf(AlertChannel.SendResult.Delivered.class);
         assertThat(channel.messages).hasSize(1);
-        assertThat(alertManager.test("nobody")).isInstanceOf(AlertChannel.Told.Failed.class);
+        assertThat(alertManager.test("nobody")).isInstanceOf(AlertChannel.SendResult.Failed.class);
     }
 
     @Test

@@ -59,17 +59,17 @@ class AlertLedgerTest {
         }
 
         @Override
-        public Alert.Severity least() {
+        public Alert.Severity minSeverity() {
             return Alert.Severity.NOTICE;
         }
 
         @Override
-        public Told tell(AlertMessage message) {
+        public SendResult send(AlertMessage message) {
             if (isDown) {
-                return new Told.Failed("down");
+                return new SendResult.Failed("down");
             }
             sent.add(message);
-            return new Told.Delivered();
+            return new SendResult.Delivered();
         }
     }
 

@@ -293,7 +293,7 @@ class PaymentFlowTest {
         assertThat(cluster.stores().orders().elsewhere("fan", List.of(order))).isEmpty();
         assertThat(cluster.stores().statements().byEffects("fan", List.of("paid:pay_1", "refunded:r1")))
                 .containsOnlyKeys("paid:pay_1", "refunded:r1");
-        assertThat(cluster.stores().accounts().strangers(Set.of("fan"), Instant.EPOCH))
+        assertThat(cluster.stores().accounts().unconfigured(Set.of("fan"), Instant.EPOCH))
                 .noneMatch(account -> account.startsWith("fan"));
     }
 

@@ -2,9 +2,9 @@ package tallygate.callback.provider.read;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Objects;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * SHA-256 over an event's business fields. Attempt counters, send times and nonces are excluded, so redeliveries are
@@ -40,11 +40,7 @@ public final class BusinessDigest {
     }
 
     private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM does not support SHA-256", e);
-        }
+        return HashAlgorithm.SHA256.newDigest();
     }
 
     private void tree(JsonValue value) {

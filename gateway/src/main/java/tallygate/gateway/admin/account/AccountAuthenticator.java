@@ -114,7 +114,8 @@ public final class AccountAuthenticator implements Authenticator {
     public Optional<String> requiredRedirect(Caller caller, String path) {
         boolean isFirst =
                 caller instanceof Caller.SessionUser person && person.user().mustChange();
-        boolean isOnItsWay = path.equals("/password") || path.equals("/logout") || path.startsWith("/assets/");
-        return isFirst && !isOnItsWay ? Optional.of("/password") : Optional.empty();
+        boolean isAllowedBeforeChange =
+                path.equals("/password") || path.equals("/logout") || path.startsWith("/assets/");
+        return isFirst && !isAllowedBeforeChange ? Optional.of("/password") : Optional.empty();
     }
 }

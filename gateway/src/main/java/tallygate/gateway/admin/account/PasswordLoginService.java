@@ -26,7 +26,7 @@ public final class PasswordLoginService {
     private final InstantSource clock;
     private final SessionTimes times;
     private final LoginRateLimiter addresses = new LoginRateLimiter();
-    private final UnknownUserLockout strangers = new UnknownUserLockout();
+    private final UnknownUserLockout unknownUsers = new UnknownUserLockout();
 
     public PasswordLoginService(
             IdentityStore store, Passwords passwords, Secrets secrets, InstantSource clock, SessionTimes times) {
@@ -83,12 +83,12 @@ public final class PasswordLoginService {
      * affect OIDC logins.
      */
     private Result rejectUnknownUser(String name, String password, Instant now) {
-        Optional<Instant> locked = strangers.lockedUntil(name.stripTrailing(), now);
+        Optional<Instant> locked = unknownUsers.lockedUntil(name.stripTrailing(), now);
         if (locked.isPresent()) {
             return new Result.Locked(locked.get());
         }
         passwords.checkDummyHash(password);
-        strangers.recordFailure(name.stripTrailing(), now);
+        unknownUsers.recordFailure(name.stripTrailing(), now);
         return new Result.BadCredentials();
     }
 

@@ -21,7 +21,7 @@ import tallygate.gateway.operations.LocalizedText;
 
 /** Lists endpoint keys and their usage, and tests new keys on stored traffic. Never returns key material. */
 public final class KeysApi {
-    private static final int LOOKED_AT = 10_000;
+    private static final int TASKS_SCANNED = 10_000;
 
     private final KeyService keyService;
     private final Function<String, Binding> candidateKeys;
@@ -125,7 +125,7 @@ public final class KeysApi {
                 .findFirst()
                 .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-key", endpoint, key)));
         List<SignedView> found =
-                keyService.signedBy(endpoint, id, LOOKED_AT).orElseThrow(() -> missing(endpoint)).stream()
+                keyService.signedBy(endpoint, id, TASKS_SCANNED).orElseThrow(() -> missing(endpoint)).stream()
                         .map(SignedView::of)
                         .toList();
         return AdminResponse.ok(new Signed(endpoint, id, found));

@@ -43,15 +43,15 @@ public final class OrdersApi {
     }
 
     private AdminResponse report(AdminRequest call) {
-        OrderTold told = call.body(OrderTold.class);
-        String order = Optional.ofNullable(told.orderId()).orElse("");
+        OrderTold request = call.body(OrderTold.class);
+        String order = Optional.ofNullable(request.orderId()).orElse("");
         if (order.isBlank()) {
             throw ProblemException.badRequest("orderId", "is missing");
         }
         try {
             ShopOrder.State state = ShopOrder.State.valueOf(
-                    Optional.ofNullable(told.status()).orElse("").toUpperCase(Locale.ROOT));
-            orders.save(order, new ShopOrder(state, told.closedAt().map(Instant::parse), due(told)));
+                    Optional.ofNullable(request.status()).orElse("").toUpperCase(Locale.ROOT));
+            orders.save(order, new ShopOrder(state, request.closedAt().map(Instant::parse), due(request)));
             return AdminResponse.none();
         } catch (DateTimeException e) {
             throw ProblemException.badRequest("closedAt, payUntil", "must be a time such as 2026-03-01T10:00:00Z");
@@ -60,13 +60,13 @@ public final class OrdersApi {
         }
     }
 
-    private static Optional<ShopOrder.Due> due(OrderTold told) {
-        Optional<Instant> until = told.payUntil().map(Instant::parse);
-        if (told.amountMinor().isEmpty() && told.currency().isEmpty() && until.isEmpty()) {
+    private static Optional<ShopOrder.Due> due(OrderTold request) {
+        Optional<Instant> until = request.payUntil().map(Instant::parse);
+        if (request.amountMinor().isEmpty() && request.currency().isEmpty() && until.isEmpty()) {
             return Optional.empty();
         }
-        String currency = told.currency().orElse("");
-        long amount = told.amountMinor().orElse(0L);
+        String currency = request.currency().orElse("");
+        long amount = request.amountMinor().orElse(0L);
         if (amount < 1 || !currency.matches("[A-Z]{3}")) {
             throw ProblemException.badRequest(
                     "amountMinor", "must be at least 1 and be given together with a currency such as CNY");

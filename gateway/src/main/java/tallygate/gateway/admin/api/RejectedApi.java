@@ -2,7 +2,6 @@ package tallygate.gateway.admin.api;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Arrays;
@@ -17,6 +16,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.AdminStore;
@@ -27,7 +27,6 @@ import tallygate.signature.Reason;
 /** Lists, diagnoses and re-verifies rejected webhooks. */
 public final class RejectedApi {
     private static final int LIMIT_MAX = 1_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final KeyService keyService;
     private final AdminStore auditLog;
@@ -162,7 +161,7 @@ public final class RejectedApi {
     private String disclosed(String report, long id, AdminRequest call) {
         ObjectNode verdict;
         try {
-            verdict = JSON.readValue(report, ObjectNode.class);
+            verdict = PlainJson.MAPPER.readValue(report, ObjectNode.class);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the verification report is not valid JSON", e);
         }

@@ -152,9 +152,9 @@ public final class ShopApi {
     }
 
     private AdminResponse result(AdminRequest call) {
-        Result told = call.body(Result.class);
+        Result reported = call.body(Result.class);
         long id = call.id("id");
-        return toResponse("Task " + id, results.settle(id, outcome(told)));
+        return toResponse("Task " + id, results.settle(id, outcome(reported)));
     }
 
     private AdminResponse resultByToken(AdminRequest call) {
@@ -180,12 +180,12 @@ public final class ShopApi {
         };
     }
 
-    private static Outcome outcome(Result told) {
-        String error = truncate(told.error().orElse("no reason given"));
-        Optional<Duration> after = told.retryAfterSeconds().isPresent()
-                ? Optional.of(delay(told.retryAfterSeconds())).filter(Duration::isPositive)
+    private static Outcome outcome(Result reported) {
+        String error = truncate(reported.error().orElse("no reason given"));
+        Optional<Duration> after = reported.retryAfterSeconds().isPresent()
+                ? Optional.of(delay(reported.retryAfterSeconds())).filter(Duration::isPositive)
                 : Optional.empty();
-        return switch (Optional.ofNullable(told.outcome()).orElse("").toLowerCase(Locale.ROOT)) {
+        return switch (Optional.ofNullable(reported.outcome()).orElse("").toLowerCase(Locale.ROOT)) {
             case "done" -> new Outcome.Done("reported by the shop");
             case "failed" -> new Outcome.Permanent(error);
             case "retry" -> new Outcome.Retry(error, after);

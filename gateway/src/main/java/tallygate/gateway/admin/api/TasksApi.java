@@ -223,7 +223,7 @@ public final class TasksApi {
         if (!isByHand || !seen.status().next().contains(to)) {
             throw ProblemException.conflict(LocalizedText.of("error.invalid-transition", seen.id(), seen.status(), to));
         }
-        return told(store.change(new StateChange(seen.id(), seen.status(), to, actor, reason)));
+        return reported(store.change(new StateChange(seen.id(), seen.status(), to, actor, reason)));
     }
 
     public sealed interface Released {
@@ -238,7 +238,7 @@ public final class TasksApi {
     public Released release(TaskRow seen, Actor actor, String reason) {
         ChangeResult changed = store.release(seen.id(), actor, reason);
         if (!(changed instanceof ChangeResult.NeedsApproval(TaskRow now))) {
-            return new Released.Now(told(changed));
+            return new Released.Now(reported(changed));
         }
         long approval = approvals.requestRelease(List.of(now), actor, reason);
         return approvals.isRequired()
@@ -267,7 +267,7 @@ public final class TasksApi {
         return reason;
     }
 
-    private static TaskRow told(ChangeResult changed) {
+    private static TaskRow reported(ChangeResult changed) {
         return switch (changed) {
             case ChangeResult.Made(TaskRow after) -> after;
             case ChangeResult.Stale(TaskRow now) ->

@@ -2,7 +2,6 @@ package tallygate.gateway.admin.console;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +20,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.RejectedRequest;
 
@@ -30,7 +30,6 @@ public final class RejectedPages {
     /** Per request, because each webhook may wait for a commit. */
     private static final int VERIFIED_MAX = 200;
 
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern TASK = Pattern.compile("task=(\\d{1,19})");
     private static final Pattern COUNTS = Pattern.compile("(\\d{1,4})-(\\d{1,4})");
 
@@ -207,14 +206,16 @@ public final class RejectedPages {
         if (report.isEmpty()) {
             return List.of(fact(now, context.text("rejected.endpoint-no-longer-exists"), ""));
         }
-        JsonNode said = read(report.get());
-        if (said.path("valid").asBoolean()) {
+        JsonNode verdict = read(report.get());
+        if (verdict.path("valid").asBoolean()) {
             return List.of(fact(now, context.text("rejected.valid-re-verify-accept"), ""));
         }
         List<Listing.Row> rows = new ArrayList<>();
         rows.add(fact(
-                now, context.text("rejected.still-rejected", said.path("reason").asText()), ""));
-        for (JsonNode finding : said.path("findings")) {
+                now,
+                context.text("rejected.still-rejected", verdict.path("reason").asText()),
+                ""));
+        for (JsonNode finding : verdict.path("findings")) {
             rows.add(fact(
                     context.text("rejected.diagnosis"),
                     context.label("finding", finding.path("cause").asText()),
@@ -225,7 +226,7 @@ public final class RejectedPages {
 
     private static JsonNode read(String report) {
         try {
-            return MAPPER.readTree(report);
+            return PlainJson.MAPPER.readTree(report);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the verification report is not valid JSON", e);
         }

@@ -108,11 +108,6 @@ public record AdminRequest(RawRequest request, Caller caller, Map<String, String
         return request.headerValues(name).stream().findFirst();
     }
 
-    /** htmx asks for a part of the page only. */
-    public boolean wantsFragment() {
-        return header("HX-Request").isPresent();
-    }
-
     static String truncate(String text) {
         return text.length() > 100 ? text.substring(0, 100) + "…" : text;
     }

@@ -1,8 +1,5 @@
 package tallygate.gateway.bootstrap.factory;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -32,6 +29,7 @@ import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WaitPolicy;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
+import tallygate.signature.HashAlgorithm;
 
 /** Builds the worker's routes, with handlers and retry policies, from the configuration. */
 public final class WorkRouteFactory {
@@ -89,12 +87,7 @@ public final class WorkRouteFactory {
     }
 
     private static String digest(String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, VERSION_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
-        }
+        return HexFormat.of().formatHex(HashAlgorithm.SHA256.of(text), 0, VERSION_BYTES);
     }
 
     /** A lane is polled as a whole, at the shortest interval of its business types. */

@@ -3,7 +3,6 @@ package tallygate.gateway.cli.admin;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import picocli.CommandLine.Option;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.json.PlainJson;
 
 /** Lists and verifies the audit log of a running gateway. */
 @Command(name = "audit", mixinStandardHelpOptions = true)
@@ -64,7 +64,7 @@ public final class AuditCommand {
         List<Map<String, Object>> heads = new ArrayList<>();
         try {
             for (String line : Files.readAllLines(file)) {
-                JsonNode head = new ObjectMapper().readTree(line);
+                JsonNode head = PlainJson.MAPPER.readTree(line);
                 heads.add(Map.of(
                         "chainSeq",
                         head.path("chainSeq").asLong(),

@@ -23,7 +23,7 @@ import tallygate.gateway.cli.support.Exit;
 /** A liveness probe for containers that have no other HTTP client. */
 @Command(name = "health", mixinStandardHelpOptions = true)
 public final class HealthCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     @Option(names = "--url", paramLabel = "URL")
     private Optional<URI> baseUrl = Optional.empty();
@@ -52,11 +52,10 @@ public final class HealthCommand implements Callable<Integer> {
         if (!ApiAccess.isHttp(url)) {
             throw new ParameterException(spec.commandLine(), message("option.not-http", "--url"));
         }
-        try (HttpClient client =
-                HttpClient.newBuilder().connectTimeout(PATIENCE).build()) {
+        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             HttpResponse<String> response = client.send(
                     HttpRequest.newBuilder(url.resolve("/livez"))
-                            .timeout(PATIENCE)
+                            .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
             spec.commandLine().getOut().println(response.body().strip());

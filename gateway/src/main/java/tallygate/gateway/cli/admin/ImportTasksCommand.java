@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.admin;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -10,6 +9,7 @@ import picocli.CommandLine.Spec;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.task.TaskImport;
 
 /** Imports tasks from an existing application's task table. */
@@ -92,7 +92,7 @@ public final class ImportTasksCommand implements Callable<Integer> {
     }
 
     private String json(long seen, long added) {
-        return new ObjectMapper()
+        return PlainJson.MAPPER
                 .createObjectNode()
                 .put("table", table)
                 .put("rows", seen)

@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.check;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Clock;
@@ -22,6 +21,7 @@ import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.schema.Evidence;
 
 /** Runs the go-live checks against the configuration and the database. */
@@ -104,7 +104,7 @@ public final class ChecklistCommand implements Callable<Integer> {
     }
 
     private static ObjectNode json(List<Checkpoint> points) {
-        ObjectNode all = new ObjectMapper().createObjectNode();
+        ObjectNode all = PlainJson.MAPPER.createObjectNode();
         all.put("held", points.stream().noneMatch(Checkpoint::isOpen));
         ArrayNode list = all.putArray("points");
         for (Checkpoint point : points) {

@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.check;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintWriter;
@@ -17,6 +16,7 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.schema.Restored;
 
 /** Reports which events a restored backup may lack, and how to recover them. */
@@ -79,7 +79,7 @@ public final class RestoreCheckCommand implements Callable<Integer> {
     }
 
     private static ObjectNode json(Restored restored, List<RestoreGap> gaps, long missing) {
-        ObjectNode all = new ObjectMapper().createObjectNode();
+        ObjectNode all = PlainJson.MAPPER.createObjectNode();
         restored.newest().ifPresent(at -> all.put("newest", at.toString()));
         all.put("now", restored.now().toString());
         ArrayNode accounts = all.putArray("accounts");

@@ -149,17 +149,17 @@ public final class DrillCommand implements Callable<Integer> {
         String run = "d" + chosen;
         var sagas = new DrillSagas(rig, stores, results, random, run);
         var tasks = new DrillTasks(rig, stores, results, Clock.systemUTC(), run);
-        DrillExercise.Restorable ground = () -> {
+        DrillExercise.Restorable environment = () -> {
             rig.restore();
             sagas.restore();
         };
-        var playing = new DrillRounds(results, ground, System::nanoTime);
+        var drill = new DrillRounds(results, environment, System::nanoTime);
         for (int round = 1; round <= rounds; round++) {
             List<DrillExercise> all = new ArrayList<>(sagas.all());
             all.addAll(tasks.all());
             for (DrillExercise exercise : shuffled(all, random)) {
                 if (only.isEmpty() || only.stream().anyMatch(exercise.name()::contains)) {
-                    playing.run(round, exercise);
+                    drill.run(round, exercise);
                 }
             }
         }

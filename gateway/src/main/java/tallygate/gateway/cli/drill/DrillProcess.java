@@ -61,9 +61,9 @@ public final class DrillProcess implements AutoCloseable {
         long until = System.nanoTime() + READY_MAX.toNanos();
         while (!isReady()) {
             if (!process.isAlive() || System.nanoTime() > until) {
-                String said = Files.readString(log);
+                String output = Files.readString(log);
                 throw new IOException(name() + " did not become ready; its log ends with: "
-                        + said.substring(Math.max(0, said.length() - 2_000)));
+                        + output.substring(Math.max(0, output.length() - 2_000)));
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }

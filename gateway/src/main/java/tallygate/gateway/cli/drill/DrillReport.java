@@ -3,7 +3,6 @@ package tallygate.gateway.cli.drill;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.config.text.Language;
 import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.node.ProcessInfo;
 
 /**
@@ -124,7 +124,7 @@ record DrillReport(
         all.put("invariants", invariants);
         all.put("exercises", results.verdicts().stream().map(DrillReport::json).toList());
         try {
-            out.println(new ObjectMapper().writeValueAsString(all));
+            out.println(PlainJson.MAPPER.writeValueAsString(all));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the verdict cannot be written as JSON", e);
         }

@@ -213,8 +213,8 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
     Map<String, Long> ledgers() throws IOException, InterruptedException {
         Map<String, Long> ledgers = new LinkedHashMap<>();
         for (String step : STEPS) {
-            String said = ask(step, "/books");
-            for (String pair : said.replaceAll("[{}\" ]", "").split(",", 10)) {
+            String output = ask(step, "/books");
+            for (String pair : output.replaceAll("[{}\" ]", "").split(",", 10)) {
                 ledgers.put(
                         pair.substring(0, pair.indexOf(':')), Long.parseLong(pair.substring(pair.indexOf(':') + 1)));
             }

@@ -14,20 +14,20 @@ final class DrillRounds {
     private static final int MAX_FAILED_RESTORES = 3;
 
     private final DrillResults results;
-    private final DrillExercise.Restorable ground;
+    private final DrillExercise.Restorable environment;
     private final LongSupplier nanos;
-    private boolean isSound = true;
+    private boolean isUsable = true;
     private int failedRestores;
 
-    DrillRounds(DrillResults results, DrillExercise.Restorable ground, LongSupplier nanos) {
+    DrillRounds(DrillResults results, DrillExercise.Restorable environment, LongSupplier nanos) {
         this.results = results;
-        this.ground = ground;
+        this.environment = environment;
         this.nanos = nanos;
     }
 
     void run(int round, DrillExercise exercise) throws InterruptedException {
         long before = nanos.getAsLong();
-        if (!isSound && !tryRestore(round, exercise, before)) {
+        if (!isUsable && !tryRestore(round, exercise, before)) {
             return;
         }
         try {
@@ -36,7 +36,7 @@ final class DrillRounds {
         } catch (IOException | RuntimeException e) {
             log.warn("exercise='{}' aborted; continuing with the others", exercise.name(), e);
             results.fail(round, exercise.name(), describeWithCause(e), millisSince(before));
-            isSound = false;
+            isUsable = false;
         }
     }
 
@@ -46,8 +46,8 @@ final class DrillRounds {
             return false;
         }
         try {
-            ground.restore();
-            isSound = true;
+            environment.restore();
+            isUsable = true;
             failedRestores = 0;
         } catch (IOException | RuntimeException e) {
             failedRestores++;
@@ -58,7 +58,7 @@ final class DrillRounds {
                     "skipped: the system could not be restored: " + describeWithCause(e),
                     millisSince(before));
         }
-        return isSound;
+        return isUsable;
     }
 
     private long millisSince(long before) {

@@ -199,7 +199,7 @@ final class DrillSagas implements DrillExercise.Restorable {
         for (String step : STEPS) {
             rig.setBehavior(step, Mode.OK, Mode.OK);
         }
-        int mended = retryManually(sagas);
+        int retried = retryManually(sagas);
         Map<SagaStatus, Integer> ends = new EnumMap<>(SagaStatus.class);
         for (SagaId saga : sagas) {
             SagaStatus status = status(saga);
@@ -214,7 +214,7 @@ final class DrillSagas implements DrillExercise.Restorable {
         }
         count();
         checkLedgers();
-        return ends + ", by hand " + mended + ", books of " + completed + " orders";
+        return ends + ", by hand " + retried + ", books of " + completed + " orders";
     }
 
     /** Sagas of an aborted exercise are counted once they end, so that the ledgers agree again. */

@@ -1,7 +1,6 @@
 package tallygate.gateway.cli.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
+import tallygate.gateway.json.PlainJson;
 
 /**
  * The result of the last drill, kept in {@code last-drill.json} in the data directory.
@@ -21,7 +21,7 @@ public record LastDrill(Instant at, int rounds, int exercises, int broken) {
     public void write(Path dataDir) throws IOException {
         Files.createDirectories(dataDir);
         Path fresh = Files.createTempFile(dataDir, "last-drill", ".tmp");
-        String json = new ObjectMapper()
+        String json = PlainJson.MAPPER
                 .createObjectNode()
                 .put("at", at.toString())
                 .put("rounds", rounds)
@@ -35,7 +35,7 @@ public record LastDrill(Instant at, int rounds, int exercises, int broken) {
     /** Empty if the file is missing or invalid. */
     public static Optional<LastDrill> read(Path dataDir) {
         try {
-            JsonNode json = new ObjectMapper().readTree(Files.readString(dataDir.resolve(FILE)));
+            JsonNode json = PlainJson.MAPPER.readTree(Files.readString(dataDir.resolve(FILE)));
             return Optional.of(new LastDrill(
                     Instant.parse(json.path("at").asText()),
                     json.path("rounds").asInt(),

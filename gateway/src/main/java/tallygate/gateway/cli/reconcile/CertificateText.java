@@ -1,7 +1,7 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.statement.Amounts;
@@ -39,7 +39,7 @@ final class CertificateText {
                 "  statements imported: "
                         + certificate.path("statement").path("files").asText());
         for (JsonNode file : certificate.path("statement").path("accounting")) {
-            RowAccounting rows = new ObjectMapper().convertValue(file, RowAccounting.class);
+            RowAccounting rows = PlainJson.MAPPER.convertValue(file, RowAccounting.class);
             line(text, "    " + rows.file() + ": " + rows.describe(ReconcileMixin.messages()));
         }
         for (JsonNode sum : certificate.path("sums")) {

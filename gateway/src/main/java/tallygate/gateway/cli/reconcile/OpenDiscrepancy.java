@@ -1,10 +1,10 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.json.PlainJson;
 
 /** A discrepancy for display, read from the database or the management API. */
 record OpenDiscrepancy(ObjectNode json) {
@@ -43,7 +43,7 @@ record OpenDiscrepancy(ObjectNode json) {
     }
 
     private static ObjectNode node() {
-        return new ObjectMapper().createObjectNode();
+        return PlainJson.MAPPER.createObjectNode();
     }
 
     String text() {

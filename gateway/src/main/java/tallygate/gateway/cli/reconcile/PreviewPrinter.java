@@ -2,8 +2,8 @@ package tallygate.gateway.cli.reconcile;
 
 import java.io.PrintWriter;
 import java.math.BigDecimal;
-import java.util.Currency;
 import java.util.List;
+import tallygate.callback.provider.read.Amounts;
 import tallygate.config.text.Messages;
 import tallygate.gateway.reconcile.StatementPreview;
 
@@ -51,6 +51,6 @@ record PreviewPrinter(PrintWriter out, Messages text) {
     private static String money(long minor, String currency) {
         return currency.isEmpty()
                 ? "-"
-                : BigDecimal.valueOf(minor, Currency.getInstance(currency).getDefaultFractionDigits()) + " " + currency;
+                : BigDecimal.valueOf(minor, Amounts.isoDecimals(currency).orElse(0)) + " " + currency;
     }
 }

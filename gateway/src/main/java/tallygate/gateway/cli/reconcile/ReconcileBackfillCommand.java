@@ -1,7 +1,6 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,6 +22,7 @@ import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.Backfill;
 import tallygate.gateway.runtime.RuntimeContext;
 
@@ -67,7 +67,7 @@ final class ReconcileBackfillCommand implements Callable<Integer> {
                 runtime);
         try {
             Actor actor = new Actor(System.getProperty("user.name", "cli"), "cli");
-            return print(new ObjectMapper().readTree(Json.bytes(backfill.run(account, since, until, apply, actor))));
+            return print(PlainJson.MAPPER.readTree(Json.bytes(backfill.run(account, since, until, apply, actor))));
         } catch (Backfill.InvalidRequestException e) {
             reconciling.err().println("tallygate: --" + e.field() + " " + e.getMessage());
             return Exit.REFUSED;

@@ -1,7 +1,6 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -32,6 +31,7 @@ import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.Progress;
@@ -42,7 +42,6 @@ import tallygate.gateway.runtime.RuntimeContext;
 /** Reconciles a day or a period, after importing any files. */
 @Command(name = "run", mixinStandardHelpOptions = true)
 final class ReconcileRunCommand implements Callable<Integer> {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Mixin
     @SuppressWarnings("NullAway.Init")
@@ -89,13 +88,13 @@ final class ReconcileRunCommand implements Callable<Integer> {
                 .run(found.get(), imports.days().orElseGet(selection::requirePeriod), dryRun, reconciling.progress());
         List<JsonNode> runs = new ArrayList<>();
         for (RunReport report : reports) {
-            ObjectNode run = JSON.valueToTree(StatementsApi.Run.of(report, ReconcileMixin.language()));
+            ObjectNode run = PlainJson.MAPPER.valueToTree(StatementsApi.Run.of(report, ReconcileMixin.language()));
             ArrayNode certificates = run.putArray("certificates");
             for (CompletenessCertificate certificate : report.certificates()) {
                 certificates
                         .addObject()
                         .put("digest", certificate.digest())
-                        .set("certificate", JSON.readTree(certificate.json()));
+                        .set("certificate", PlainJson.MAPPER.readTree(certificate.json()));
             }
             runs.add(run);
         }
@@ -143,7 +142,8 @@ final class ReconcileRunCommand implements Callable<Integer> {
                 runs.stream().filter(run -> run.path("complete").asBoolean()).count();
         boolean isOneDay = runs.size() == 1;
         if (reconciling.asJson()) {
-            ObjectNode period = JSON.createObjectNode()
+            ObjectNode period = PlainJson.MAPPER
+                    .createObjectNode()
                     .put("account", selection.account())
                     .put("day", runs.getFirst().path("day").asText())
                     .put("through", runs.getLast().path("day").asText())

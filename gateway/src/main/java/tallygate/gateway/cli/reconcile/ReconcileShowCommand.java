@@ -1,7 +1,6 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -16,6 +15,7 @@ import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.StoredCertificate;
 
 /** Shows a day's certificates or the open discrepancies. */
@@ -59,7 +59,7 @@ final class ReconcileShowCommand implements Callable<Integer> {
     }
 
     private int certificates(JsonNode body, LocalDate date) {
-        ArrayNode found = new ObjectMapper().createArrayNode();
+        ArrayNode found = PlainJson.MAPPER.createArrayNode();
         for (JsonNode item : body.path("items")) {
             found.addObject()
                     .put("digest", item.path("digest").asText())
@@ -70,12 +70,12 @@ final class ReconcileShowCommand implements Callable<Integer> {
     }
 
     private int certificates(OfflineDatabase database, LocalDate date) throws IOException {
-        ArrayNode found = new ObjectMapper().createArrayNode();
+        ArrayNode found = PlainJson.MAPPER.createArrayNode();
         for (StoredCertificate one : database.stores().statements().certificates(date)) {
             found.addObject()
                     .put("digest", one.digest())
                     .put("madeAt", one.madeAt().toString())
-                    .set("certificate", new ObjectMapper().readTree(one.body()));
+                    .set("certificate", PlainJson.MAPPER.readTree(one.body()));
         }
         return certificates(found, date);
     }
@@ -107,7 +107,7 @@ final class ReconcileShowCommand implements Callable<Integer> {
 
     private int unsettled(List<OpenDiscrepancy> found) {
         if (reconciling.asJson()) {
-            ArrayNode all = new ObjectMapper().createArrayNode();
+            ArrayNode all = PlainJson.MAPPER.createArrayNode();
             found.forEach(one -> all.add(one.json()));
             reconciling.out().println(all);
         } else if (found.isEmpty()) {

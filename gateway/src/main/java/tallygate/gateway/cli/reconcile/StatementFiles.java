@@ -1,7 +1,6 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -14,6 +13,7 @@ import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.StatementPreview;
@@ -21,7 +21,6 @@ import tallygate.gateway.reconcile.statement.Period;
 
 /** Imports the files of a command one after the other, directly or through the API, and prints each result. */
 final class StatementFiles {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** @param replace applies to the first file, so that the others are added to it */
     record Options(String sha1, boolean dryRun, boolean replace) {}
@@ -82,7 +81,7 @@ final class StatementFiles {
                         + "&replace=" + (options.replace() && done.isEmpty()) + "&"
                         + ReconcileMixin.languageParameter();
                 int exit = reconciling.handleResponse(api.upload(path, file), body -> {
-                    print(JSON.convertValue(body, StatementsApi.Imported.class));
+                    print(PlainJson.MAPPER.convertValue(body, StatementsApi.Imported.class));
                     return Exit.OK;
                 });
                 if (exit != Exit.OK) {
@@ -111,7 +110,7 @@ final class StatementFiles {
     private void print(StatementsApi.Imported imported) {
         done.add(imported);
         if (reconciling.asJson()) {
-            reconciling.out().println(JSON.<JsonNode>valueToTree(imported));
+            reconciling.out().println(PlainJson.MAPPER.<JsonNode>valueToTree(imported));
             return;
         }
         String outcome = imported.dryRun()

@@ -1,7 +1,6 @@
 package tallygate.gateway.cli.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.privacy.DisplayText;
 
 /** The demo's receiver. It listens on loopback and prints a line per delivery. */
@@ -19,7 +19,6 @@ final class DemoDownstream implements AutoCloseable {
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final ObjectMapper json = new ObjectMapper();
 
     private final PrintWriter out;
 
@@ -40,7 +39,7 @@ final class DemoDownstream implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX);
-            JsonNode event = json.readTree(body);
+            JsonNode event = PlainJson.MAPPER.readTree(body);
             if (event.has("effect") && event.path("bizId").asText().isEmpty()) {
                 // The effect comes again once its order is known; printing it now would look like a double booking.
                 exchange.sendResponseHeaders(425, -1);

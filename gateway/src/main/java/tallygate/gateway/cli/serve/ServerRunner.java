@@ -195,8 +195,8 @@ final class ServerRunner {
         try (traces;
                 WebServer management = listener.start(admin.dispatcher(token))) {
             SighupHandler.listen(() -> {
-                Management.Reload told = reload.get();
-                log.debug("reload by signal: {}", told);
+                Management.Reload result = reload.get();
+                log.debug("reload by signal: {}", result);
             });
             DatabaseStartup opening = new DatabaseStartup(gateway, stores, loaded.config(), runtime.clock(), isPaused);
             int exit = opening.awaitOpen(stopRequested, err);
@@ -234,14 +234,14 @@ final class ServerRunner {
     /** Retries, because a database failure right after startup must not stop a node that is already serving. */
     private static void printFirstPassword(AdminModule console, Banner banner, Path file, CountDownLatch stopRequested)
             throws InterruptedException {
-        boolean isAsked = false;
-        while (!isAsked) {
+        boolean isStopRequested = false;
+        while (!isStopRequested) {
             try {
                 console.firstAdmin().ifPresentOrElse(banner::printPassword, () -> banner.printPasswordReset(file));
                 return;
             } catch (StoreException e) {
                 log.warn("kind={} Could not check for the first user; retrying in 2 s", e.kind());
-                isAsked = stopRequested.await(2, TimeUnit.SECONDS);
+                isStopRequested = stopRequested.await(2, TimeUnit.SECONDS);
             }
         }
     }

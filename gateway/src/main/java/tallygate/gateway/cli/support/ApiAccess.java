@@ -3,7 +3,6 @@ package tallygate.gateway.cli.support;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -25,10 +24,10 @@ import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Option;
 import tallygate.config.GatewayLocation;
+import tallygate.gateway.json.PlainJson;
 
 /** A management API client that finds the gateway by its configuration file, or by URL and token file. */
 public final class ApiAccess {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration LONG_TIMEOUT = Duration.ofMinutes(30);
 
@@ -102,13 +101,14 @@ public final class ApiAccess {
             HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
             try (var body = new InputStreamReader(response.body(), StandardCharsets.UTF_8)) {
                 if (response.statusCode() != 200) {
-                    return new Response(response.statusCode(), MAPPER.readTree(body));
+                    return new Response(response.statusCode(), PlainJson.MAPPER.readTree(body));
                 }
                 body.transferTo(out);
             }
             return new Response(
                     200,
-                    MAPPER.createObjectNode()
+                    PlainJson.MAPPER
+                            .createObjectNode()
                             .put(
                                     "disposition",
                                     response.headers()
@@ -128,7 +128,7 @@ public final class ApiAccess {
             return send(request(path)
                     .header("Content-Type", "application/json")
                     .header("Idempotency-Key", UUID.randomUUID().toString())
-                    .POST(HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(body))));
+                    .POST(HttpRequest.BodyPublishers.ofString(PlainJson.MAPPER.writeValueAsString(body))));
         } catch (IOException e) {
             throw new IllegalStateException("a map is always JSON", e);
         }
@@ -155,7 +155,7 @@ public final class ApiAccess {
             return send(request(path)
                     .timeout(LONG_TIMEOUT)
                     .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(body))));
+                    .POST(HttpRequest.BodyPublishers.ofString(PlainJson.MAPPER.writeValueAsString(body))));
         } catch (IOException e) {
             throw new IllegalStateException("a map is always JSON", e);
         }
@@ -212,10 +212,13 @@ public final class ApiAccess {
                     && (response.statusCode() >= 400 || request.uri().getPath().endsWith("/reload"))) {
                 return new Response(
                         response.statusCode(),
-                        MAPPER.createObjectNode()
+                        PlainJson.MAPPER
+                                .createObjectNode()
                                 .put("detail", new String(response.body(), StandardCharsets.UTF_8).strip()));
             }
-            JsonNode body = response.body().length == 0 ? MAPPER.createObjectNode() : MAPPER.readTree(response.body());
+            JsonNode body = response.body().length == 0
+                    ? PlainJson.MAPPER.createObjectNode()
+                    : PlainJson.MAPPER.readTree(response.body());
             return new Response(response.statusCode(), body);
         } catch (IOException e) {
             throw new Unreachable(noResponse(request.uri(), e));

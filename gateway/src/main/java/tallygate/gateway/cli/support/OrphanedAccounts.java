@@ -27,7 +27,7 @@ public record OrphanedAccounts(List<String> renamed, List<String> removed) {
         }
         List<String> renamed = new ArrayList<>();
         List<String> removed = new ArrayList<>();
-        for (String account : accounts.strangers(known, now.minus(RECENT))) {
+        for (String account : accounts.unconfigured(known, now.minus(RECENT))) {
             Optional<String> provider = accounts.provider(account);
             if (provider.isPresent()) {
                 boolean hasSuccessor = endpoints.stream()

@@ -68,7 +68,7 @@ final class OfflineVerifier {
     }
 
     /** Like {@link #verify}, but also tries a rejected request with the keys of all other endpoints. */
-    String verifyThoroughly(String endpoint, RecordedRequest recorded) {
+    String verifyWithDiagnosis(String endpoint, RecordedRequest recorded) {
         Map<String, BoundProvider> others = new LinkedHashMap<>(bindings.bound());
         others.remove(endpoint);
         return provider(endpoint)

@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.verify;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.ByteBuffer;
@@ -8,6 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
+import tallygate.gateway.json.PlainJson;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -16,7 +16,7 @@ public final class RequestRecord {
     private RequestRecord() {}
 
     static ObjectNode of(RawRequest request) {
-        ObjectNode out = new ObjectMapper().createObjectNode();
+        ObjectNode out = PlainJson.MAPPER.createObjectNode();
         out.put("method", request.method());
         out.put("url", request.url());
         ArrayNode headers = out.putArray("headers");

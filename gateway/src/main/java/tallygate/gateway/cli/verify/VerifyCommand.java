@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.verify;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -22,6 +21,7 @@ import tallygate.callback.provider.offline.JudgementReport;
 import tallygate.callback.provider.offline.RecordedRequest;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.json.PlainJson;
 
 /** Verifies recorded requests without a database or network. */
 @Command(name = "verify", mixinStandardHelpOptions = true)
@@ -48,8 +48,6 @@ public final class VerifyCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
-
-    private final ObjectMapper json = new ObjectMapper();
 
     @Override
     public Integer call() {
@@ -110,10 +108,11 @@ public final class VerifyCommand implements Callable<Integer> {
         for (Path file : files) {
             try {
                 RecordedRequest record = record(Files.readAllBytes(file));
-                String verdict = verifier.verifyThoroughly(record.endpoint(), record);
-                boolean genuine = json.readTree(verdict).path("valid").asBoolean(false);
+                String verdict = verifier.verifyWithDiagnosis(record.endpoint(), record);
+                boolean genuine =
+                        PlainJson.MAPPER.readTree(verdict).path("valid").asBoolean(false);
                 exit = genuine ? exit : Exit.REFUSED;
-                out.println(asJson ? verdict : VerdictText.of(file.toString(), json.readTree(verdict)));
+                out.println(asJson ? verdict : VerdictText.of(file.toString(), PlainJson.MAPPER.readTree(verdict)));
             } catch (UnreadableException e) {
                 printError(file.toString(), e);
                 return Exit.DATA;

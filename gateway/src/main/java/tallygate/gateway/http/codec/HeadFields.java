@@ -52,8 +52,8 @@ final class HeadFields {
             return HttpRejection.LENGTH;
         }
         Framing framing = chunked ? Framing.CHUNKED : length == 0 ? Framing.NO_BODY : new Framing(false, length);
-        boolean goesOn = !close && (isHttp11 || keepAlive);
-        return new RequestHead(method, target, isHttp11, headers, host, framing, goesOn, expects, coding);
+        boolean staysOpen = !close && (isHttp11 || keepAlive);
+        return new RequestHead(method, target, isHttp11, headers, host, framing, staysOpen, expects, coding);
     }
 
     private void host(Header header) {

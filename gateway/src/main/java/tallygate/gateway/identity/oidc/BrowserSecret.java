@@ -2,10 +2,10 @@ package tallygate.gateway.identity.oidc;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * 256 random bits in a cookie of the browser that started a login. State, nonce and PKCE verifier derive from it, so
@@ -29,13 +29,7 @@ record BrowserSecret(String value) {
 
     /** Base64url SHA-256 of the verifier. */
     String challenge() {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(verifier().getBytes(StandardCharsets.US_ASCII));
-            return TEXT.encodeToString(digest);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks SHA-256", e);
-        }
+        return TEXT.encodeToString(HashAlgorithm.SHA256.of(verifier()));
     }
 
     private String derived(String purpose) {

@@ -12,9 +12,9 @@ public final class CanonicalPath {
         char before = 'x';
         for (int i = 0; i < path.length(); i++) {
             char c = path.charAt(i);
-            boolean odd = c <= ' ' || c > '~' || c == '%' || c == '\\' || c == ';' || c == '?' || c == '#';
-            boolean slips = before == '/' && (c == '/' || c == '.');
-            if (odd || slips) {
+            boolean isUnusual = c <= ' ' || c > '~' || c == '%' || c == '\\' || c == ';' || c == '?' || c == '#';
+            boolean isAmbiguous = before == '/' && (c == '/' || c == '.');
+            if (isUnusual || isAmbiguous) {
                 return false;
             }
             before = c;

@@ -53,17 +53,17 @@ public final class MySqlAccounts {
      *
      * @throws tallygate.gateway.task.StoreException if the database is unavailable
      */
-    public List<String> strangers(Set<String> known, Instant since) {
+    public List<String> unconfigured(Set<String> known, Instant since) {
         return transactor.run("accounts", Transactor.Mode.READ, session -> {
-            List<String> strangers = new ArrayList<>();
+            List<String> unconfigured = new ArrayList<>();
             for (String account : all(session)) {
                 if (!known.contains(account)
                         && !known.contains(EffectKeys.account(account))
                         && isInUse(session, account, since)) {
-                    strangers.add(account);
+                    unconfigured.add(account);
                 }
             }
-            return strangers;
+            return unconfigured;
         });
     }
 

@@ -38,9 +38,9 @@ public final class MySqlAlertLedger implements AlertLedger {
     }
 
     @Override
-    public Optional<Standing> exchange(List<Aged> own) {
+    public Optional<ClusterState> exchange(List<Aged> own) {
         try {
-            Standing standing =
+            ClusterState standing =
                     transactor.run("alerts", Transactor.Mode.TRANSACTION, session -> exchange(session, own));
             isUnavailable = false;
             return Optional.of(standing);
@@ -51,7 +51,7 @@ public final class MySqlAlertLedger implements AlertLedger {
     }
 
     @Override
-    public boolean told(String channel, List<Alert> raised, List<Alert> ended) {
+    public boolean recordSent(String channel, List<Alert> raised, List<Alert> ended) {
         try {
             return transactor.run("record sent alerts", Transactor.Mode.TRANSACTION, session -> {
                 for (Alert alert : raised) {
@@ -85,11 +85,11 @@ public final class MySqlAlertLedger implements AlertLedger {
         isUnavailable = true;
     }
 
-    private Standing exchange(JdbcSession session, List<Aged> own) throws SQLException {
+    private ClusterState exchange(JdbcSession session, List<Aged> own) throws SQLException {
         session.prepare(AlertSql.LEASE).add(incarnation).add(incarnation).update();
-        boolean isTeller;
+        boolean isLeader;
         try (ResultSet row = session.prepare(AlertSql.NOTIFIER).query()) {
-            isTeller = row.next() && row.getLong(1) == incarnation;
+            isLeader = row.next() && row.getLong(1) == incarnation;
         }
         round++;
         for (Aged aged : own) {
@@ -106,10 +106,10 @@ public final class MySqlAlertLedger implements AlertLedger {
                     .update();
         }
         session.prepare(AlertSql.ENDED).add(incarnation).add(round).update();
-        if (isTeller) {
+        if (isLeader) {
             session.prepare(AlertSql.SWEEP).update();
         }
-        return new Standing(isTeller, active(session), told(session));
+        return new ClusterState(isLeader, active(session), sent(session));
     }
 
     /** Reads without taking part in the exchange. */
@@ -130,14 +130,14 @@ public final class MySqlAlertLedger implements AlertLedger {
         return active;
     }
 
-    private static List<Told> told(JdbcSession session) throws SQLException {
-        List<Told> told = new ArrayList<>();
+    private static List<Sent> sent(JdbcSession session) throws SQLException {
+        List<Sent> sent = new ArrayList<>();
         try (ResultSet rows = session.prepare(AlertSql.SENT).query()) {
             while (rows.next()) {
-                told.add(new Told(rows.getString(1), aged(rows, 2, Map.of(), rows.getLong(6))));
+                sent.add(new Sent(rows.getString(1), aged(rows, 2, Map.of(), rows.getLong(6))));
             }
         }
-        return told;
+        return sent;
     }
 
     private static Aged aged(ResultSet row, int first, Map<String, String> facts, long micros) throws SQLException {

@@ -309,7 +309,12 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     /** A request under its row lock. */
     private record Open(
-            Approval.What what, String detail, String requestedBy, String reason, boolean isOpen, boolean isAsAsked) {}
+            Approval.What what,
+            String detail,
+            String requestedBy,
+            String reason,
+            boolean isOpen,
+            boolean isUnchanged) {}
 
     @Override
     public Outcome decide(long id, boolean isApproved, Actor actor, String note) {
@@ -333,7 +338,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
             return Outcome.SAME_PERSON;
         }
         var agreed = new ApprovedActionExecutor.Approved(open.requestedBy(), open.reason(), actor);
-        Optional<ApprovedActionExecutor.Change> done = isApproved && open.isAsAsked()
+        Optional<ApprovedActionExecutor.Change> done = isApproved && open.isUnchanged()
                 ? new ApprovedActionExecutor(session, cipher).execute(id, open.what(), open.detail(), agreed)
                 : Optional.empty();
         Outcome outcome = isApproved ? (done.isPresent() ? Outcome.DONE : Outcome.OVERTAKEN) : reject(session, open);
@@ -369,10 +374,10 @@ public final class MySqlApprovalStore implements ApprovalStore {
             }
             var what = new Approval.What(row.getString(1), row.getString(2), row.getString(3));
             byte[] asked = row.getBytes(9);
-            boolean isAsAsked = asked == null
+            boolean isUnchanged = asked == null
                     || Arrays.equals(asked, ApprovedActionExecutor.digest(what, row.getString(4), row.getString(8)));
-            return Optional.of(
-                    new Open(what, row.getString(4), row.getString(5), row.getString(6), row.getBoolean(7), isAsAsked));
+            return Optional.of(new Open(
+                    what, row.getString(4), row.getString(5), row.getString(6), row.getBoolean(7), isUnchanged));
         }
     }
 

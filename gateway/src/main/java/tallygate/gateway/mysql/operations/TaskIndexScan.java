@@ -162,7 +162,7 @@ final class TaskIndexScan {
         int share = Math.max(minPerLane, rows / lanes.size());
         for (int lane : lanes) {
             Optional<Instant> end =
-                    search.filter().isPicky() || hasSpan() ? end(status, lane, position, share) : Optional.empty();
+                    search.filter().isSelective() || hasSpan() ? end(status, lane, position, share) : Optional.empty();
             if (end.isPresent() && horizon.map(end.get()::isAfter).orElse(true)) {
                 horizon = end;
             }

@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.payment;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
@@ -22,7 +22,6 @@ import tallygate.gateway.task.TaskId;
 
 /** The stored form of {@code payment.state}. Field names never change, and a field with its default value is left out. */
 final class PaymentCodec {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final JsonGenerator out;
 
@@ -32,7 +31,7 @@ final class PaymentCodec {
 
     static byte[] encode(Payment payment) {
         var bytes = new ByteArrayOutputStream(512);
-        try (JsonGenerator generator = JSON.getFactory().createGenerator(bytes)) {
+        try (JsonGenerator generator = PlainJson.MAPPER.getFactory().createGenerator(bytes)) {
             new PaymentCodec(generator).write(payment);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -149,7 +148,7 @@ final class PaymentCodec {
     static Payment decode(byte[] state) {
         JsonNode json;
         try {
-            json = JSON.readTree(state);
+            json = PlainJson.MAPPER.readTree(state);
         } catch (IOException e) {
             throw new IllegalArgumentException("the stored payment is not JSON", e);
         }

@@ -18,13 +18,13 @@ import tallygate.gateway.task.TaskStatus;
 /**
  * The status of one route across all nodes.
  *
- * @param most the configured concurrency per node; 0 if this node lacks the route
+ * @param concurrencyMax the configured concurrency per node; 0 if this node lacks the route
  * @param nodes the live nodes that report it
  */
 public record LaneView(
         String route,
         String handler,
-        int most,
+        int concurrencyMax,
         Optional<PauseReason> halt,
         boolean isOrdered,
         TaskCounts counts,
@@ -108,7 +108,7 @@ public record LaneView(
         if (isSaturated()) {
             return Listing.Cell.withIcon("warn", context.text("route.at-limit"));
         }
-        boolean isSlowed = nodes.stream().anyMatch(node -> node.reading().limit() < most);
+        boolean isSlowed = nodes.stream().anyMatch(node -> node.reading().limit() < concurrencyMax);
         return isSlowed
                 ? Listing.Cell.withIcon("warn", context.text("route.throttled"))
                 : Listing.Cell.withIcon("good", context.text("route.active"));
@@ -125,7 +125,9 @@ public record LaneView(
     }
 
     public String perNode(PageContext context) {
-        return most == 0 ? context.text("route.not-in-node-configuration") : context.text("route.up-per-node", most);
+        return concurrencyMax == 0
+                ? context.text("route.not-in-node-configuration")
+                : context.text("route.up-per-node", concurrencyMax);
     }
 
     public String pending() {
@@ -159,10 +161,12 @@ public record LaneView(
     /** The summary below the page title. */
     public String lead(PageContext context) {
         return Stream.of(
-                        most == 0
+                        concurrencyMax == 0
                                 ? ""
                                 : context.text(
-                                        "route.handler-concurrency-per-node", handler.toLowerCase(Locale.ROOT), most),
+                                        "route.handler-concurrency-per-node",
+                                        handler.toLowerCase(Locale.ROOT),
+                                        concurrencyMax),
                         isOrdered ? context.text("route.tasks-same-order-run") : "",
                         context.text("route.counts", pending(), processing(), failed(), oldest(context)))
                 .filter(text -> !text.isEmpty())
@@ -224,7 +228,7 @@ public record LaneView(
                     note(context).orElseThrow().text());
         }
         if (isSaturated()) {
-            boolean isReduced = nodes.stream().anyMatch(node -> node.reading().limit() < most);
+            boolean isReduced = nodes.stream().anyMatch(node -> node.reading().limit() < concurrencyMax);
             return verdict(
                     context,
                     "wait",

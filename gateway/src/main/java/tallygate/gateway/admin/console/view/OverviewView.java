@@ -31,7 +31,7 @@ public record OverviewView(
         List<NodeStore.NodeRow> nodes,
         TaskStatusCounts tally,
         List<Trend.Point> trend,
-        List<AuditRow> deeds,
+        List<AuditRow> recentActions,
         List<EndpointService.EndpointUse> endpoints,
         List<LaneView> routes,
         Map<String, Long> rejections,

@@ -8,9 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.Currency;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import tallygate.callback.provider.read.Amounts;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.TaskView;
@@ -162,12 +163,11 @@ public record PageContext(
     }
 
     public String money(long minor, String currency) {
-        int digits;
-        try {
-            digits = Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
-        } catch (IllegalArgumentException e) {
+        OptionalInt decimals = Amounts.isoDecimals(currency);
+        if (decimals.isEmpty()) {
             return text("format.minor-units", currency, number(minor));
         }
+        int digits = decimals.getAsInt();
         String pattern = digits == 0 ? "#,##0" : "#,##0." + "0".repeat(digits);
         DecimalFormat format = new DecimalFormat(pattern, DecimalFormatSymbols.getInstance(Locale.ROOT));
         String amount = format.format(BigDecimal.valueOf(Math.abs(minor), digits));

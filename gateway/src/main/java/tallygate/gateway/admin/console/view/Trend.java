@@ -19,7 +19,7 @@ import tallygate.gateway.task.TaskCounts;
 /** Per-minute samples of this node's metrics for the last three hours, in memory. Thread-safe. */
 public final class Trend {
     private static final int POINTS_MAX = 180;
-    private static final double MOST = 0.99;
+    private static final double P99 = 0.99;
 
     private final MeterRegistry meters;
     private final Deque<Point> points = new ArrayDeque<>();
@@ -79,7 +79,7 @@ public final class Trend {
             return Duration.ZERO;
         }
         for (var step : now.within().entrySet()) {
-            if (step.getValue() - before.within().getOrDefault(step.getKey(), 0.0) >= MOST * done) {
+            if (step.getValue() - before.within().getOrDefault(step.getKey(), 0.0) >= P99 * done) {
                 return Duration.ofMillis(Math.round(step.getKey()));
             }
         }
