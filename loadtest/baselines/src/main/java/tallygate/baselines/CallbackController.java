@@ -7,6 +7,7 @@ import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -19,8 +20,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Acknowledges a webhook once it is committed together with its delivery task. */
 @RestController
 class CallbackController {
-    private static final String INSERT =
-            "INSERT IGNORE INTO webhook_event (event_id, order_id, payload) VALUES (?, ?, ?)";
+    private static final String INSERT = "INSERT INTO webhook_event (event_id, order_id, payload) VALUES (?, ?, ?)";
 
     private final Signatures signatures;
     private final ObjectMapper json;
@@ -55,12 +55,15 @@ class CallbackController {
         String id = event.path("id").asText();
         String order = subject.path("client_reference_id")
                 .asText(subject.at("/metadata/order_id").asText());
-        transaction.executeWithoutResult(_ -> {
-            if (jdbc.update(INSERT, id, order, body) == 1) {
+        try {
+            transaction.executeWithoutResult(_ -> {
+                jdbc.update(INSERT, id, order, body);
                 // Unlike scheduleIfNotExists, this needs no SELECT first.
                 scheduler.scheduleBatch(List.of(deliveryTask.instance(id)), Instant.now());
-            }
-        });
+            });
+        } catch (DuplicateKeyException _) {
+            // The event is already stored with its task, so the provider may stop sending it.
+        }
         return ResponseEntity.ok().build();
     }
 }

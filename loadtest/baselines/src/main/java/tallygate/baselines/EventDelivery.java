@@ -25,11 +25,12 @@ class EventDelivery {
         this.signatures = signatures;
         this.jdbc = jdbc;
         this.receiver = receiver;
+        var connections = PoolingHttpClientConnectionManagerBuilder.create()
+                .setMaxConnTotal(SpringService.DELIVERY_THREADS)
+                .setMaxConnPerRoute(SpringService.DELIVERY_THREADS)
+                .build();
         var requests = new HttpComponentsClientHttpRequestFactory(
-                HttpClients.createMinimal(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setMaxConnTotal(SpringService.DELIVERY_THREADS)
-                        .setMaxConnPerRoute(SpringService.DELIVERY_THREADS)
-                        .build()));
+                HttpClients.custom().setConnectionManager(connections).build());
         requests.setReadTimeout(Duration.ofSeconds(10));
         this.http = RestClient.builder().requestFactory(requests).build();
     }
