@@ -242,6 +242,55 @@ class BalanceTest {
                                 .reverses("charged-back:*")
                                 .at(1)),
                 of(
+                        "of two refunds at one time, the first key is the release",
+                        "paid:p 70, refunded:1 0, refunded:2 -30",
+                        effect("paid:p", 70).uncaptured(30),
+                        effect("refunded:1", 30).id("z"),
+                        effect("refunded:2", 30).id("a")),
+                of(
+                        "a chargeback is no release",
+                        "charged-back:1 -30, paid:p 70",
+                        effect("paid:p", 70).uncaptured(30),
+                        effect("charged-back:1", 30)),
+                of(
+                        "a repeated total of only the release refunds nothing",
+                        "paid:p 70, refunded:1 0, refunded:2 0",
+                        effect("paid:p", 70).uncaptured(30),
+                        total("refunded:1", 30, 1),
+                        total("refunded:2", 30, 2)),
+                of(
+                        "a total covers an equal increment of the same time",
+                        "refunded:1 0, refunded:2 -30",
+                        total("refunded:1", 30, 1),
+                        effect("refunded:2", 30).at(1)),
+                of(
+                        "an unreadable amount of another kind does not block a total",
+                        "paid:p 100, refunded:1 -30",
+                        effect("paid:p", 100).basis(UNKNOWN).delivered(""),
+                        total("refunded:1", 30, 1)),
+                of(
+                        "a refund is no stage of a whole payment",
+                        "paid:p 90, refunded:1 -10",
+                        effect("paid:p", 90).basis(WHOLE_PAYMENT),
+                        effect("refunded:1", 10)),
+                of(
+                        "a refunded debit is not collected again",
+                        "captured:p:2 0, paid:p 100, refunded:1 -10",
+                        state("paid:p", 100, 0),
+                        effect("refunded:1", 10).at(1),
+                        state("captured:p:2", 100, 2)),
+                of(
+                        "a debit's price is never 0",
+                        "captured:p:2 0, paid:p 100, payment-reversed:f 0",
+                        state("payment-reversed:f", 0, 0),
+                        effect("paid:p").basis(LATEST_STATE).at(1),
+                        state("captured:p:2", 100, 2)),
+                of(
+                        "what an earlier version delivered outranks an earlier webhook",
+                        "paid:p 90",
+                        effect("paid:p", 100),
+                        effect("paid:p", 90).id("b").at(1).delivered("")),
+                of(
                         "a reversal of a reversal",
                         "captured:1 60, captured:again 60, payment-reversed:1 -60",
                         effect("captured:1", 60),
@@ -343,6 +392,12 @@ class BalanceTest {
                         effect("paid:q", 5).ids("q", "cart").order("B"),
                         effect("refunded:1", 1).ids("cart")),
                 of(
+                        "a payment that names another's id does not absorb it",
+                        "paid:p 100 A, paid:q 5 B, refunded:1 -1 B",
+                        effect("paid:p", 100).order("A"),
+                        effect("paid:q", 5).ids("q", "p").order("B"),
+                        effect("refunded:1", 1).ids("q")),
+                of(
                         "two payments under one id keep their orders",
                         "paid:1 100 A, paid:2 5 B",
                         effect("paid:1", 100).order("A"),
@@ -427,6 +482,25 @@ class BalanceTest {
         assertThat(effect("payment-reversed:1").reverses("captured:*").build().keys())
                 .containsExactly("p", "#payment-reversed:1");
         assertThat(notice("e").ids().build().keys()).containsExactly("#event:e");
+    }
+
+    @Test
+    void aKeyIsSplitAtItsFirstColon() {
+        assertThat(Stream.of("paid:a:b", "paid", ":a").map(EffectKey::parse))
+                .containsExactly(new EffectKey("paid", "a:b"), new EffectKey("paid", ""), new EffectKey("", "a"));
+    }
+
+    @Test
+    void aFactKeepsItsAmountUnderAnotherKey() {
+        Fact fact = effect("paid:p", 100).build();
+        assertThat(fact.with(fact.report().orElseThrow().withEffect(EffectKey.parse("captured:p"))))
+                .isEqualTo(effect("captured:p", 100).id("paid:p").build());
+    }
+
+    @Test
+    void onlyWhatEarlierVersionsFinishedIsHistory() {
+        assertThat(Stream.of(Fact.Source.values()).filter(Fact.Source::isHistory))
+                .containsExactly(Fact.Source.HISTORY, Fact.Source.UNVERIFIED_HISTORY);
     }
 
     private static String describe(Balance balance) {

@@ -80,6 +80,42 @@ class EntryRulesTest {
     }
 
     @Test
+    void anIndependentEffectDoesNotAbsorbTheCorrectionOfAnother() {
+        enter(effect("paid:p", 100));
+        enter(effect("refunded:1", 9).id("statement").source(Fact.Source.RECOVERED));
+        facts.put("refunded:1", effect("refunded:1", 10).build());
+        assertThat(enter(effect("refunded:2", 20).at(1)))
+                .containsExactly(
+                        "refund-reversed:1:refunded-correction-1 9",
+                        "refunded:1:refunded-correction-2 -10",
+                        "refunded:2 -20");
+    }
+
+    @Test
+    void aRefundNeverTakesAPositiveDifference() {
+        enter(effect("refunded:2", 30).basis(RUNNING_TOTAL).at(2));
+        facts.put(
+                "refunded:2",
+                effect("refunded:2", 20).basis(RUNNING_TOTAL).at(2).build());
+        assertThat(enter(effect("refunded:1", 10).basis(RUNNING_TOTAL).at(1)))
+                .containsExactly(
+                        "refund-reversed:2:refunded-correction-1 30",
+                        "refunded:1 -10",
+                        "refunded:2:refunded-correction-2 -10");
+    }
+
+    @Test
+    void newTotalsKeepTheirOwnIncreasesIfThePoolAddsUp() {
+        enter(effect("refunded:2", 30).basis(RUNNING_TOTAL).at(2));
+        enter(effect("refunded:1", 10).basis(RUNNING_TOTAL).at(1));
+        facts.put(
+                "refunded:3",
+                effect("refunded:3", 45).basis(RUNNING_TOTAL).at(3).build());
+        assertThat(enter(effect("refunded:4", 50).basis(RUNNING_TOTAL).at(4)))
+                .containsExactly("refunded:3 -15", "refunded:4 -5");
+    }
+
+    @Test
     void anotherCurrencyIsACorrection() {
         enter(effect("paid:p", 100).id("statement").source(Fact.Source.RECOVERED));
         assertThat(enter(effect("paid:p").amount(100, "USD"))).hasSize(2);
