@@ -21,13 +21,16 @@ import tallygate.gateway.mysql.task.LaneIds;
 @Tag("integration")
 @Tag("mysql")
 class RealDuplicatesTest {
+    /** These tests count rows and acknowledgements. With the usual deadline they would also assert a speed. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
+
     private final TestDatabase database = TestDatabases.embedded();
 
     @Test
     @Tag("O-071")
     void oneEventDeliveredToTwoNodesAtOnceIsOneRowAndTwoAcknowledgements() throws Exception {
-        try (RealNode one = new RealNode(database, 1, 1);
-                RealNode two = new RealNode(database, 2, 1)) {
+        try (RealNode one = new RealNode(database, 1, 1, RESPONSE_TIMEOUT);
+                RealNode two = new RealNode(database, 2, 1, RESPONSE_TIMEOUT)) {
             List<Exchange> exchanges =
                     senders(2, loop -> i -> (loop == 0 ? one : two).post("evt_" + i + " 100"), 1_000);
             assertThat(exchanges).hasSize(2_000).allMatch(Exchange::isAcknowledged);
@@ -40,8 +43,8 @@ class RealDuplicatesTest {
 
     @Test
     void threeInTenDuplicatesFromTwoNodesWithTwoWritersEachAreCountedExactly() throws Exception {
-        try (RealNode one = new RealNode(database, 1, 2);
-                RealNode two = new RealNode(database, 2, 2)) {
+        try (RealNode one = new RealNode(database, 1, 2, RESPONSE_TIMEOUT);
+                RealNode two = new RealNode(database, 2, 2, RESPONSE_TIMEOUT)) {
             List<Exchange> exchanges = senders(
                     4,
                     loop -> {
@@ -78,8 +81,8 @@ class RealDuplicatesTest {
     @Test
     @Tag("O-079")
     void oneMoneyEffectUnderManyEventIdsOnTwoNodesIsBookedOnce() throws Exception {
-        try (RealNode one = new RealNode(database, 1, 1);
-                RealNode two = new RealNode(database, 2, 1)) {
+        try (RealNode one = new RealNode(database, 1, 1, RESPONSE_TIMEOUT);
+                RealNode two = new RealNode(database, 2, 1, RESPONSE_TIMEOUT)) {
             List<Exchange> exchanges = senders(
                     2, loop -> i -> (loop == 0 ? one : two).post("evt_" + loop + "_" + i + " 100 pay_" + i % 100), 500);
             assertThat(exchanges).hasSize(1_000).allMatch(Exchange::isAcknowledged);

@@ -25,6 +25,10 @@ final class RealNode implements AutoCloseable {
     private final PaymentStore payments;
 
     RealNode(TestDatabase database, int number, int writers) {
+        this(database, number, writers, IngestLimits.standard().responseTimeout());
+    }
+
+    RealNode(TestDatabase database, int number, int writers, Duration responseTimeout) {
         Clock clock = Clock.systemUTC();
         stores = database.open();
         TaskIds ids = new TaskIds(number, 0, clock);
@@ -45,7 +49,7 @@ final class RealNode implements AutoCloseable {
                         standard.batchBytes(),
                         standard.queueRows(),
                         standard.queueBytes(),
-                        standard.responseTimeout(),
+                        responseTimeout,
                         standard.lease(),
                         standard.cacheBytes(),
                         standard.dedupMemory(),
