@@ -99,7 +99,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
             out.println(message("check-config.embedded"));
             return Exit.OK;
         }
-        try (MySqlStores stores = MySqlStores.open(settings.get(), System::nanoTime)) {
+        try (MySqlStores stores = MySqlStores.open(settings.get().forCommand(), System::nanoTime)) {
             List<Finding> findings = new ArrayList<>(
                     DatabaseReport.check(stores, config, Clock.systemUTC(), Language.fromEnvironment(System.getenv())));
             if (findings.stream().noneMatch(finding -> finding.isFatal() || finding.isReadOnly())) {

@@ -78,7 +78,7 @@ public final class RestoreScriptCommand implements Callable<Integer> {
         }
         String database = settings.get().url().replaceFirst("\\?.*", "").replaceFirst(".*/", "");
         try {
-            requireReplaceable(settings.get());
+            requireReplaceable(settings.get().forCommand());
             report(new RestoreScript(database, dump, logs, limits).writeTo(output));
             return Exit.OK;
         } catch (RestoreException e) {

@@ -1,6 +1,8 @@
 package tallygate.gateway.mysql.jdbc;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Database connection settings.
@@ -44,6 +46,13 @@ public record DatabaseSettings(String url, String username, String password, Tim
     /** Two thirds of the deadline, leaving time to respond. */
     public Duration writerTimeout() {
         return timeouts.ackDeadline().multipliedBy(2).dividedBy(3);
+    }
+
+    /** For a command that connects once: a cold JVM's first TLS handshake can outlast a timeout that is meant for webhooks. */
+    public DatabaseSettings forCommand() {
+        Duration connect = Collections.max(List.of(timeouts.connect(), Duration.ofSeconds(10)));
+        return new DatabaseSettings(
+                url, username, password, new Timeouts(timeouts.ackDeadline(), connect, timeouts.statement()), poolSize);
     }
 
     @Override
