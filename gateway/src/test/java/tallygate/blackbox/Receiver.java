@@ -61,17 +61,15 @@ final class Receiver implements AutoCloseable {
         return List.copyOf(calls);
     }
 
-    /** What a shop books by the manual's rule: each idempotency key adds its delta to its order, once. */
+    /** What a shop books by the manual's rule: a delivery that names an order adds its delta, once per idempotency key. */
     Map<String, Long> orders() throws IOException {
         Map<String, Long> orders = new HashMap<>();
         Set<String> keys = new HashSet<>();
         for (Call call : calls) {
-            if (keys.add(call.key())) {
-                JsonNode event = JSON.readTree(call.body());
-                orders.merge(
-                        event.path("bizId").asText(),
-                        event.at("/effect/deltaMinor").asLong(),
-                        Long::sum);
+            JsonNode event = JSON.readTree(call.body());
+            String order = event.path("bizId").asText();
+            if (!order.isEmpty() && keys.add(call.key())) {
+                orders.merge(order, event.at("/effect/deltaMinor").asLong(), Long::sum);
             }
         }
         orders.values().removeIf(net -> net == 0);
