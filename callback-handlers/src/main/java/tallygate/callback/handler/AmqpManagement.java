@@ -27,19 +27,19 @@ final class AmqpManagement implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AmqpManagement.class);
     private static final JsonFactory JSON = new JsonFactory();
     private static final String FIELD = "messages_unacknowledged";
-    private static final int ANSWER_BYTES_MAX = 256 * 1024;
+    private static final int RESPONSE_BYTES_MAX = 256 * 1024;
 
     private final HttpCalls calls;
-    private final HttpCall question;
+    private final HttpCall request;
 
     /**
      * @param api {@code http://user:password@host:15672}
      * @param server the AMQP address, for its virtual host
      */
     AmqpManagement(URI api, URI server, String queue, LongSupplier nanos) {
-        Duration time = Duration.ofSeconds(2);
-        this.calls =
-                new HttpCalls(new HttpCalls.Limits(time, time, time, ANSWER_BYTES_MAX), ClientOptions.DEFAULT, nanos);
+        Duration timeout = Duration.ofSeconds(2);
+        this.calls = new HttpCalls(
+                new HttpCalls.Limits(timeout, timeout, timeout, RESPONSE_BYTES_MAX), ClientOptions.DEFAULT, nanos);
         String path = server.getPath() == null || server.getPath().length() < 2
                 ? "/"
                 : server.getPath().substring(1);
@@ -48,7 +48,7 @@ final class AmqpManagement implements AutoCloseable {
         List<Header> headers = ServerAddress.of(api).basicCredentials().stream()
                 .map(value -> new Header("Authorization", value))
                 .toList();
-        this.question = new HttpCall("GET", HttpTarget.of(url), headers, new byte[0]);
+        this.request = new HttpCall("GET", HttpTarget.of(url), headers, new byte[0]);
     }
 
     private static String encoded(String part) {
@@ -58,11 +58,11 @@ final class AmqpManagement implements AutoCloseable {
     /** Empty if the API is unavailable. */
     Map<String, Double> unacknowledged() {
         try {
-            return switch (calls.call(question)) {
-                case Called.Answered answer when answer.status() == 200 -> read(answer.body());
-                case Called.Answered answer -> unread("HTTP " + answer.status());
-                case Called.NotSent(String why, boolean _) -> unread(why);
-                case Called.NoAnswer(String why) -> unread(why);
+            return switch (calls.call(request)) {
+                case Called.Answered response when response.status() == 200 -> read(response.body());
+                case Called.Answered response -> unavailable("HTTP " + response.status());
+                case Called.NotSent(String why, boolean _) -> unavailable(why);
+                case Called.NoAnswer(String why) -> unavailable(why);
             };
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -72,7 +72,7 @@ final class AmqpManagement implements AutoCloseable {
 
     private static Map<String, Double> read(byte[] body) {
         OptionalLong found = field(body);
-        return found.isPresent() ? Map.of("unacknowledged", (double) found.getAsLong()) : unread("no " + FIELD);
+        return found.isPresent() ? Map.of("unacknowledged", (double) found.getAsLong()) : unavailable("no " + FIELD);
     }
 
     private static OptionalLong field(byte[] body) {
@@ -94,7 +94,7 @@ final class AmqpManagement implements AutoCloseable {
         return OptionalLong.empty();
     }
 
-    private static Map<String, Double> unread(String why) {
+    private static Map<String, Double> unavailable(String why) {
         log.debug("Could not read the unacknowledged message count: {}", why);
         return Map.of();
     }

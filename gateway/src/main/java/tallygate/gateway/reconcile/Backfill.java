@@ -102,7 +102,7 @@ public final class Backfill {
                 apply,
                 missing.get(),
                 shown,
-                result instanceof GapCheck.Checked.Broken broken ? Optional.of(broken.why()) : Optional.empty());
+                result instanceof GapCheck.Checked.Failed failure ? Optional.of(failure.why()) : Optional.empty());
     }
 
     private EventList.Span span(EventList list, Instant since, Optional<Instant> until) throws InvalidRequestException {

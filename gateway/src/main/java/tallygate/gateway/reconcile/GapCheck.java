@@ -51,10 +51,10 @@ public final class GapCheck {
          *
          * @param isTooLate the checkpoint was older than the provider's retention; only statements can reveal earlier gaps
          */
-        record Whole(Instant since, long listed, long recovered, boolean isTooLate) implements Checked {}
+        record Complete(Instant since, long listed, long recovered, boolean isTooLate) implements Checked {}
 
         /** The comparison failed. The next one starts from the same checkpoint. */
-        record Broken(String why, Optional<Duration> notBefore, boolean credentialsRefused) implements Checked {}
+        record Failed(String why, Optional<Duration> notBefore, boolean credentialsRefused) implements Checked {}
 
         /** The account has no event list, or another node is checking it. */
         record Skipped(String why) implements Checked {}
@@ -93,8 +93,8 @@ public final class GapCheck {
         Instant settled = now.minus(SETTLE);
         Instant until = since.isBefore(settled) || target.routing().forwardsOriginals() ? settled : now.plusSeconds(1);
         if (isAfterFailover) {
-            until = now.plusSeconds(
-                    1); // the newest events are the ones that were lost, and no webhook will come for them
+            // The newest events are the ones that were lost, and no webhook will come for them.
+            until = now.plusSeconds(1);
         }
         if (!since.isBefore(until)) {
             store.confirm(source, mark.get().confirmedUntil());
@@ -104,9 +104,9 @@ public final class GapCheck {
         EventList.Span span = new EventList.Span(isTooLate ? oldest : since, until);
         Checked checked =
                 compare(source, target, list.get(), span, (event, body) -> recover(source, target, event, body));
-        if (checked instanceof Checked.Whole whole) {
+        if (checked instanceof Checked.Complete complete) {
             store.confirm(source, settled);
-            return new Checked.Whole(whole.since(), whole.listed(), whole.recovered(), isTooLate);
+            return new Checked.Complete(complete.since(), complete.listed(), complete.recovered(), isTooLate);
         }
         return checked;
     }
@@ -130,7 +130,7 @@ public final class GapCheck {
         for (int page = 0; page < PAGES_MAX; page++) {
             switch (list.page(span, cursor, providerClients.tools())) {
                 case EventList.Failed failed -> {
-                    return new Checked.Broken(failed.why(), failed.notBefore(), failed.isOurs());
+                    return new Checked.Failed(failed.why(), failed.notBefore(), failed.isOurs());
                 }
                 case EventList.Page found -> {
                     listed += found.events().size();
@@ -142,13 +142,13 @@ public final class GapCheck {
                         }
                     }
                     if (found.next().isEmpty()) {
-                        return new Checked.Whole(span.since(), listed, recovered, false);
+                        return new Checked.Complete(span.since(), listed, recovered, false);
                     }
                     cursor = found.next().get();
                 }
             }
         }
-        return new Checked.Broken("the list has more than " + PAGES_MAX + " pages", Optional.empty(), false);
+        return new Checked.Failed("the list has more than " + PAGES_MAX + " pages", Optional.empty(), false);
     }
 
     /** The list also holds types that the webhook is not subscribed to. Money effects are recovered whatever their type. */

@@ -68,11 +68,11 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
         if (!keys.text("app-certificate").isEmpty()) {
             keys.read("app-certificate", () -> AlipayApi.number(ProviderCertificate.read(keys.text("app-certificate"))))
                     .ifPresent(number -> common.put("app_cert_sn", number));
-            common.put("alipay_root_cert_sn", rootNumbers(keys));
+            common.put("alipay_root_cert_sn", rootSerialNumbers(keys));
         }
         List<SignatureVerifier> verifiers = verifiers(keys);
         Optional<SignatureMaker> maker = keys.read(KEY, () -> ALGORITHM.maker(SigningKey.read(keys.text(KEY))));
-        if (maker.isPresent() && isOurs(maker.get(), verifiers)) {
+        if (maker.isPresent() && isSameKeyPair(maker.get(), verifiers)) {
             keys.problem(
                     "public-key",
                     "is the public half of " + KEY
@@ -80,20 +80,20 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
                             + " instead");
             return Queries.NONE;
         }
-        return maker.map(by -> new AlipayApi(api, common, by, verifiers))
+        return maker.map(signer -> new AlipayApi(api, common, signer, verifiers))
                 .map(alipay -> Queries.of(new AlipayQuery(alipay)).with(new AlipayStatements(alipay)))
                 .orElse(Queries.NONE);
     }
 
     /** With this mix-up payments succeed but every notification is rejected, so it is reported at startup. */
-    private static boolean isOurs(SignatureMaker maker, List<SignatureVerifier> verifiers) {
+    private static boolean isSameKeyPair(SignatureMaker maker, List<SignatureVerifier> verifiers) {
         byte[] probe = "whose key is this?".getBytes(StandardCharsets.UTF_8);
         byte[] signature = maker.sign(probe);
         return verifiers.stream().anyMatch(verifier -> verifier.verify(probe, signature));
     }
 
     /** Only RSA roots are included. */
-    private static String rootNumbers(ApiKeys keys) {
+    private static String rootSerialNumbers(ApiKeys keys) {
         return keys.credentials().texts("root-certificate").stream()
                 .flatMap(text -> keys.readQuietly(() -> ProviderCertificate.readAll(text)).stream())
                 .flatMap(List::stream)

@@ -81,28 +81,28 @@ final class GapCheckJob {
     private boolean compare(String account, Account.Target target) throws InterruptedException {
         long failover = failovers.get();
         switch (gaps.check(account, target, failover > coveredFailovers.getOrDefault(account, 0L))) {
-            case GapCheck.Checked.Whole whole -> {
+            case GapCheck.Checked.Complete complete -> {
                 coveredFailovers.put(account, failover);
                 alerts.resolve(ALERT, account + " event list");
-                recovered.increment((double) whole.recovered());
-                if (whole.isTooLate()) {
+                recovered.increment((double) complete.recovered());
+                if (complete.isTooLate()) {
                     log.error(
                             "account={} since={} the provider keeps no older events; only statements can reveal"
                                     + " earlier gaps",
                             account,
-                            whole.since());
+                            complete.since());
                 }
             }
-            case GapCheck.Checked.Broken broken -> {
-                log.warn("account={} gap check failed; retrying in 10 min: {}", account, broken.why());
-                if (broken.credentialsRefused()) {
+            case GapCheck.Checked.Failed failure -> {
+                log.warn("account={} gap check failed; retrying in 10 min: {}", account, failure.why());
+                if (failure.credentialsRefused()) {
                     alerts.raise(new Alert(
                             ALERT,
                             account + " event list",
                             Alert.Severity.CRITICAL,
                             "The provider refuses the request for its event list, so missed webhooks are not"
                                     + " recovered. Check the API credentials.",
-                            Map.of("account", account, "error", broken.why())));
+                            Map.of("account", account, "error", failure.why())));
                 }
                 return false;
             }

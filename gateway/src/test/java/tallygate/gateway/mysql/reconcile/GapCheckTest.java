@@ -189,8 +189,8 @@ class GapCheckTest {
 
         assertThat(check(NOW, false))
                 .isInstanceOfSatisfying(
-                        Checked.Whole.class,
-                        whole -> assertThat(whole.recovered()).isOne());
+                        Checked.Complete.class,
+                        complete -> assertThat(complete.recovered()).isOne());
 
         assertThat(rig().number("SELECT COUNT(*) FROM async_task WHERE event_id = 'e2' AND status = 0"
                         + " AND remote_address = 'recovered:event-list'"))
@@ -204,9 +204,9 @@ class GapCheckTest {
         check(NOW, false);
 
         assertThat(check(NOW.plus(Duration.ofMinutes(10)), false))
-                .isInstanceOfSatisfying(Checked.Whole.class, whole -> {
-                    assertThat(whole.listed()).isOne();
-                    assertThat(whole.recovered()).isZero();
+                .isInstanceOfSatisfying(Checked.Complete.class, complete -> {
+                    assertThat(complete.listed()).isOne();
+                    assertThat(complete.recovered()).isZero();
                 });
     }
 
@@ -226,7 +226,7 @@ class GapCheckTest {
             provider.made("e" + i, "2026-05-02T09:0" + i + ":00Z");
         }
         provider.breaksAtPage = 1;
-        assertThat(check(NOW, false)).isInstanceOf(Checked.Broken.class);
+        assertThat(check(NOW, false)).isInstanceOf(Checked.Failed.class);
         rig().execute("UPDATE event_gap_mark SET lease_until = UTC_TIMESTAMP(3)");
         provider.breaksAtPage = Integer.MAX_VALUE;
 
@@ -258,9 +258,9 @@ class GapCheckTest {
     void reportsACheckpointOlderThanProviderRetention() throws Exception {
         check(NOW.minus(Duration.ofDays(60)), false);
 
-        assertThat(check(NOW, false)).isInstanceOfSatisfying(Checked.Whole.class, whole -> {
-            assertThat(whole.isTooLate()).isTrue();
-            assertThat(whole.since()).isAfter(NOW.minus(Duration.ofDays(30)));
+        assertThat(check(NOW, false)).isInstanceOfSatisfying(Checked.Complete.class, complete -> {
+            assertThat(complete.isTooLate()).isTrue();
+            assertThat(complete.since()).isAfter(NOW.minus(Duration.ofDays(30)));
         });
     }
 
@@ -269,7 +269,7 @@ class GapCheckTest {
         check(NOW.minus(Duration.ofHours(3)), false);
         assertThat(rig().stores().gaps().lease("acc", Duration.ofMinutes(10))).isPresent();
 
-        assertThat(check(NOW, true)).isInstanceOf(Checked.Whole.class);
+        assertThat(check(NOW, true)).isInstanceOf(Checked.Complete.class);
         assertThat(provider.spans.getLast().until()).isAfter(NOW);
     }
 
