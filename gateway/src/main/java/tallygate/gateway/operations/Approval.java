@@ -14,10 +14,10 @@ import tallygate.gateway.identity.Permission;
  */
 public record Approval(
         long id,
-        What what,
+        Action action,
         LocalizedText effect,
         List<String> tasks,
-        Asked asked,
+        Request request,
         State state,
         Instant expiresAt,
         Optional<Decided> decided,
@@ -26,18 +26,18 @@ public record Approval(
         tasks = List.copyOf(tasks);
     }
 
-    /** What is acted on. */
-    public record What(String action, String objectType, String objectId) {}
+    /** What is done, and to which object. */
+    public record Action(String name, String objectType, String objectId) {}
 
     /** The approver needs the same permission as the requester. */
     public Permission needs() {
-        return switch (what.objectType()) {
+        return switch (action.objectType()) {
             case "task", "tasks", "job", "discrepancy" -> Permission.OPERATE;
             default -> Permission.CONFIGURE;
         };
     }
 
-    public record Asked(String by, String reason, Instant at) {}
+    public record Request(String by, String reason, Instant at) {}
 
     public record Decided(String by, Instant at) {}
 

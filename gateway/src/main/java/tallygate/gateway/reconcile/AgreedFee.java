@@ -1,8 +1,8 @@
 package tallygate.gateway.reconcile;
 
 import java.math.BigDecimal;
-import java.util.Currency;
 import java.util.Optional;
+import tallygate.gateway.reconcile.statement.Amounts;
 
 /** The contractual fee of a payment: a percentage of the gross amount plus a fixed part. */
 public record AgreedFee(BigDecimal percent, long fixedMinor) {
@@ -30,11 +30,6 @@ public record AgreedFee(BigDecimal percent, long fixedMinor) {
     }
 
     private static Optional<Integer> digits(String currency) {
-        try {
-            int digits = Currency.getInstance(currency).getDefaultFractionDigits();
-            return digits < 0 ? Optional.empty() : Optional.of(digits);
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        return Amounts.isoDecimals(currency).stream().boxed().findAny();
     }
 }

@@ -2,11 +2,8 @@ package tallygate.gateway.reconcile;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -17,8 +14,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * The result of reconciling one endpoint's day. It has no timestamp, so the same facts give the same bytes.
@@ -27,7 +26,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
  */
 public record CompletenessCertificate(
         String endpoint, String source, LocalDate day, boolean isComplete, String json, String digest) {
-    private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+
     /** Results that need no further action. */
     static final Set<String> DONE = Set.of(
             "matched",
@@ -61,7 +60,7 @@ public record CompletenessCertificate(
 
     public static List<Sentence> reasons(String json) {
         try {
-            return reasons(MAPPER.readTree(json));
+            return reasons(PlainJson.MAPPER.readTree(json));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a certificate is not valid JSON", e);
         }
@@ -72,7 +71,8 @@ public record CompletenessCertificate(
         List<DayTotals.TaskTotal> own = totals.tasks().stream()
                 .filter(total -> total.endpoint().equals(endpoint))
                 .toList();
-        ObjectNode root = MAPPER.createObjectNode()
+        ObjectNode root = PlainJson.MAPPER
+                .createObjectNode()
                 .put("endpoint", endpoint)
                 .put("account", account.source())
                 .put("day", day.toString())
@@ -137,7 +137,7 @@ public record CompletenessCertificate(
 
     private static void statement(ObjectNode to, DayTotals totals) {
         to.put("files", totals.files().size());
-        to.set("accounting", MAPPER.valueToTree(totals.files()));
+        to.set("accounting", PlainJson.MAPPER.valueToTree(totals.files()));
         ArrayNode rows = to.putArray("rows");
         for (DayTotals.RowTotal total : totals.rows()) {
             rows.addObject()
@@ -173,7 +173,7 @@ public record CompletenessCertificate(
                 open.add(Sentence.of("day.tasks-" + state, count));
             }
         }
-        ArrayNode sums = MAPPER.createArrayNode();
+        ArrayNode sums = PlainJson.MAPPER.createArrayNode();
         sums(sums, totals, outstanding);
         for (JsonNode sum : sums) {
             String currency = sum.path("currency").asText();
@@ -195,13 +195,13 @@ public record CompletenessCertificate(
 
     private static String text(ObjectNode root) {
         try {
-            return MAPPER.writeValueAsString(root);
+            return PlainJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(root);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot serialise the certificate", e);
         }
     }
 
     private static String digest(String text) {
-        return HexFormat.of().formatHex(StatementImport.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(HashAlgorithm.SHA256.of(text));
     }
 }

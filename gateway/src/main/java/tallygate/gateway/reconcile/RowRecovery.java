@@ -1,6 +1,5 @@
 package tallygate.gateway.reconcile;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
@@ -12,15 +11,16 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * Recovers one run's rows that have no callback, up to the account's limit. Effect, amount and currency must be
  * certain.
  */
 final class RowRecovery {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Account account;
     private final Recovery recovery;
@@ -214,7 +214,8 @@ final class RowRecovery {
     private PaymentEvent event(StatementRow row, String idSuffix) {
         String effect = row.ids().effects().getFirst();
         int colon = effect.indexOf(':');
-        ObjectNode content = JSON.createObjectNode()
+        ObjectNode content = PlainJson.MAPPER
+                .createObjectNode()
                 .put("recovered", "statement")
                 .put("effect", effect)
                 .put("transactionId", row.ids().transaction())
@@ -238,7 +239,7 @@ final class RowRecovery {
                 row.status(),
                 Optional.of(row.occurredAt()),
                 Optional.of(new PaymentEvent.Effect(effect.substring(0, colon), effect.substring(colon + 1))),
-                StatementImport.sha256().digest(bytes),
+                HashAlgorithm.SHA256.of(bytes),
                 bytes,
                 "",
                 new PaymentFacts(

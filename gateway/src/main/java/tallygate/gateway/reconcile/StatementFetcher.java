@@ -1,7 +1,6 @@
 package tallygate.gateway.reconcile;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import tallygate.gateway.reconcile.FetchStore.Item;
 import tallygate.gateway.reconcile.FetchStore.Leased;
 import tallygate.gateway.reconcile.FetchStore.Outcome;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * Downloads, imports and reconciles statements. The queue is stored, so any node can continue it. The original files
@@ -244,6 +244,6 @@ public final class StatementFetcher {
     }
 
     private static byte[] sha256(String text) {
-        return StatementImport.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return HashAlgorithm.SHA256.of(text);
     }
 }

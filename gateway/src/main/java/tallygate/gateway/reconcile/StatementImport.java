@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -30,6 +29,7 @@ import tallygate.gateway.reconcile.statement.ExpectedStatement;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementReader;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * Imports a statement file in two passes: the first validates it and the second stores its rows. A refused file leaves nothing
@@ -251,14 +251,6 @@ public final class StatementImport {
     }
 
     private static DigestInputStream open(Path file) throws IOException {
-        return new DigestInputStream(Files.newInputStream(file), sha256());
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return new DigestInputStream(Files.newInputStream(file), HashAlgorithm.SHA256.newDigest());
     }
 }

@@ -37,12 +37,12 @@ public final class ApprovalsApi {
         static ApprovalView of(Approval approval) {
             return new ApprovalView(
                     approval.id(),
-                    approval.what().action(),
-                    approval.what().objectType() + ":" + approval.what().objectId(),
+                    approval.action().name(),
+                    approval.action().objectType() + ":" + approval.action().objectId(),
                     approval.effect().english(),
                     approval.tasks(),
-                    approval.asked().by(),
-                    approval.asked().reason(),
+                    approval.request().by(),
+                    approval.request().reason(),
                     approval.state().name().toLowerCase(Locale.ROOT),
                     approval.expiresAt());
         }

@@ -44,10 +44,10 @@ public final class ApprovalPages {
                                 Listing.Cell.of(title(context, approval)),
                                 Listing.Cell.of(
                                         context.text(approval.effect()),
-                                        approval.asked().reason()),
+                                        approval.request().reason()),
                                 Listing.Cell.of(
-                                        approval.asked().by(),
-                                        context.ago(approval.asked().at())),
+                                        approval.request().by(),
+                                        context.ago(approval.request().at())),
                                 state(context, approval))))
                 .toList();
         Listing list = Listing.of(
@@ -89,7 +89,9 @@ public final class ApprovalPages {
                         approval,
                         "isOwn",
                         approvals.isRequired()
-                                && approval.asked().by().equals(context.reader().name())));
+                                && approval.request()
+                                        .by()
+                                        .equals(context.reader().name())));
     }
 
     private AdminResponse decide(AdminRequest call, boolean isApproved) {
@@ -107,11 +109,11 @@ public final class ApprovalPages {
     }
 
     public static String title(PageContext context, Approval approval) {
-        Approval.What what = approval.what();
+        Approval.Action action = approval.action();
         return context.text(
                 "approval.title",
-                context.label("event", what.action()),
-                context.label("object", what.objectType()),
-                what.objectId());
+                context.label("event", action.name()),
+                context.label("object", action.objectType()),
+                action.objectId());
     }
 }

@@ -188,8 +188,9 @@ public final class PrivacyPages {
         byte[] wanted = approvals
                 .readDraft(approval.id(), call.actor())
                 .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-draft")));
-        String now = masked(read(call, new TaskId(Long.parseLong(approval.what().objectId())))
-                .content());
+        String now =
+                masked(read(call, new TaskId(Long.parseLong(approval.action().objectId())))
+                        .content());
         return views.page(
                 call, "draft", Map.of("id", Long.toString(approval.id()), "now", now, "wanted", masked(wanted)));
     }

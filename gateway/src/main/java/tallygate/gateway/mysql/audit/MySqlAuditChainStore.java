@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.mysql.jdbc.Codes;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.signature.HashAlgorithm;
 
 /** The audit log's hash chain. */
 public final class MySqlAuditChainStore implements AuditChainStore {
@@ -129,7 +129,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
 
         /** SHA-256 of the previous digest, the position, the id and each length-prefixed field. */
         byte[] digest(byte[] previous, long position) {
-            MessageDigest sha = IdColumns.sha256();
+            MessageDigest sha = HashAlgorithm.SHA256.newDigest();
             sha.update(previous);
             sha.update(ByteBuffer.allocate(16).putLong(position).putLong(id).array());
             for (String field : fields) {

@@ -16,7 +16,6 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -25,6 +24,7 @@ import tallygate.gateway.task.RejectedRequest;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.Rejection;
 import tallygate.gateway.task.StoreException;
+import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -84,7 +84,7 @@ public final class MySqlRejectedStore implements RejectedStore {
 
     private long store(JdbcSession session, Rejection rejection, String address) throws SQLException {
         byte[] whole = RequestBytes.whole(rejection.request());
-        byte[] digest = IdColumns.sha256().digest(whole);
+        byte[] digest = HashAlgorithm.SHA256.of(whole);
         PayloadCipher.Ciphertext request =
                 cipher.encrypt(whole, aad(TextColumns.truncate(rejection.endpoint(), 64), digest));
         session.prepare(RejectedSql.KEEP)
@@ -149,7 +149,7 @@ public final class MySqlRejectedStore implements RejectedStore {
                         arrivedAt,
                         Duration.between(arrivedAt, Params.instant(rows, 7)),
                         request);
-                boolean isIntact = Arrays.equals(digest, IdColumns.sha256().digest(whole));
+                boolean isIntact = Arrays.equals(digest, HashAlgorithm.SHA256.of(whole));
                 found.add(new RejectedRequest(rows.getLong(1), rejection, rows.getString(10), isIntact));
             }
         }

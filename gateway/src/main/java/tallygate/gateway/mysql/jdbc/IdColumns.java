@@ -2,11 +2,9 @@ package tallygate.gateway.mysql.jdbc;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * Encodes external ids into 255-byte columns without truncation. A longer id is stored as {@code sha256:} plus hex,
@@ -70,18 +68,10 @@ public final class IdColumns {
     private static String digest(String text) {
         ByteBuffer units = ByteBuffer.allocate(text.length() * 2);
         units.asCharBuffer().put(text);
-        return PREFIX + HexFormat.of().formatHex(sha256().digest(units.array()));
+        return PREFIX + HashAlgorithm.SHA256.hex(units.array());
     }
 
     public static boolean isDigest(String column) {
         return column.length() == PREFIX.length() + 64 && column.startsWith(PREFIX);
-    }
-
-    public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is unavailable", e);
-        }
     }
 }

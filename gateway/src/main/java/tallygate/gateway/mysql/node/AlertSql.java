@@ -24,14 +24,14 @@ final class AlertSql {
 
     /** Live nodes refresh their alerts every three seconds. */
     static final String ACTIVE = """
-        SELECT kind, subject, severity, summary, facts, TIMESTAMPDIFF(MICROSECOND, since, UTC_TIMESTAMP(3))
+        SELECT kind, subject, severity, summary, facts, TIMESTAMPDIFF(MICROSECOND, since, UTC_TIMESTAMP(3)) AS age_micros
           FROM alert_open
          WHERE seen_at >= UTC_TIMESTAMP(3) - INTERVAL 20 SECOND
          ORDER BY since, incarnation
         """;
 
     static final String SENT = """
-        SELECT channel, kind, subject, severity, summary, TIMESTAMPDIFF(MICROSECOND, told_at, UTC_TIMESTAMP(3))
+        SELECT channel, kind, subject, severity, summary, TIMESTAMPDIFF(MICROSECOND, told_at, UTC_TIMESTAMP(3)) AS age_micros
           FROM alert_told
         """;
 

@@ -122,8 +122,8 @@ public final class MySqlAlertLedger implements AlertLedger {
         Set<String> seen = new HashSet<>();
         try (ResultSet rows = session.prepare(AlertSql.ACTIVE).query()) {
             while (rows.next()) {
-                if (seen.add(rows.getString(1) + '\n' + rows.getString(2))) {
-                    active.add(aged(rows, 1, facts(rows.getString(5)), rows.getLong(6)));
+                if (seen.add(rows.getString("kind") + '\n' + rows.getString("subject"))) {
+                    active.add(aged(rows, facts(rows.getString("facts"))));
                 }
             }
         }
@@ -134,20 +134,20 @@ public final class MySqlAlertLedger implements AlertLedger {
         List<Sent> sent = new ArrayList<>();
         try (ResultSet rows = session.prepare(AlertSql.SENT).query()) {
             while (rows.next()) {
-                sent.add(new Sent(rows.getString(1), aged(rows, 2, Map.of(), rows.getLong(6))));
+                sent.add(new Sent(rows.getString("channel"), aged(rows, Map.of())));
             }
         }
         return sent;
     }
 
-    private static Aged aged(ResultSet row, int first, Map<String, String> facts, long micros) throws SQLException {
+    private static Aged aged(ResultSet row, Map<String, String> facts) throws SQLException {
         var alert = new Alert(
-                row.getString(first),
-                row.getString(first + 1),
-                Alert.Severity.valueOf(row.getString(first + 2)),
-                row.getString(first + 3),
+                row.getString("kind"),
+                row.getString("subject"),
+                Alert.Severity.valueOf(row.getString("severity")),
+                row.getString("summary"),
                 facts);
-        return new Aged(alert, Duration.ofNanos(Math.max(0, micros) * 1_000));
+        return new Aged(alert, Duration.ofNanos(Math.max(0, row.getLong("age_micros")) * 1_000));
     }
 
     private static String text(Map<String, String> facts) {

@@ -25,11 +25,11 @@ final class ApprovalRows {
 
             return new Approval(
                     row.getLong("id"),
-                    new Approval.What(
+                    new Approval.Action(
                             row.getString("action"), row.getString("object_type"), row.getString("object_id")),
                     LocalizedText.decode(row.getString("arguments"), row.getString("effect")),
                     HeldTaskReleaser.tasks(row.getString("task_lines")),
-                    new Approval.Asked(
+                    new Approval.Request(
                             row.getString("requested_by"), row.getString("reason"), row.instant("requested_at")),
                     Approval.State.values()[row.getInt("status")],
                     row.instant("expires_at"),

@@ -16,7 +16,6 @@ import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.encryption.UnreadableException;
 import tallygate.gateway.mysql.jdbc.Codes;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -29,6 +28,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
+import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 
 /** Executes an action inside its approval's transaction, provided the object has not changed since the request. */
@@ -134,34 +134,36 @@ final class ApprovedActionExecutor {
             boolean isEnded,
             boolean needsOperator) {
         byte[] digest() {
-            return IdColumns.sha256().digest(content.content());
+            return HashAlgorithm.SHA256.of(content.content());
         }
     }
 
     /** @return empty, with nothing done, if the object has changed since the request */
-    Optional<Change> execute(long approval, Approval.What what, String detail, Approved approved) throws SQLException {
-        return switch (what.action()) {
-            case BULK -> updateOne(session.prepare(START, number(what)), "", "runs");
+    Optional<Change> execute(long approval, Approval.Action action, String detail, Approved approved)
+            throws SQLException {
+        return switch (action.name()) {
+            case BULK -> updateOne(session.prepare(START, number(action)), "", "runs");
             case DELIVER ->
                 updateOne(
-                        session.prepare(APPROVE_DELIVERY, number(what), Long.parseLong(detail)),
+                        session.prepare(APPROVE_DELIVERY, number(action), Long.parseLong(detail)),
                         "",
                         "delivery approved");
-            case EDIT -> edit(approval, new TaskId(number(what)), detail);
-            case ERASE -> erase(new TaskId(number(what)), detail);
-            case LedgerCorrections.ASSIGN -> new LedgerCorrections(session).assign(new TaskId(number(what)), detail);
-            case LedgerCorrections.VOID -> new LedgerCorrections(session).voidEvent(new TaskId(number(what)));
-            case REVOKE -> revoke(what, detail, approved.requestedBy());
-            case HeldTaskReleaser.ONE -> new HeldTaskReleaser(session).releaseOne(number(what), detail);
+            case EDIT -> edit(approval, new TaskId(number(action)), detail);
+            case ERASE -> erase(new TaskId(number(action)), detail);
+            case LedgerCorrections.ASSIGN -> new LedgerCorrections(session).assign(new TaskId(number(action)), detail);
+            case LedgerCorrections.VOID -> new LedgerCorrections(session).voidEvent(new TaskId(number(action)));
+            case REVOKE -> revoke(action, detail, approved.requestedBy());
+            case HeldTaskReleaser.ONE -> new HeldTaskReleaser(session).releaseOne(number(action), detail);
             case HeldTaskReleaser.SOME -> new HeldTaskReleaser(session).releaseAll(approval, detail, approved);
             case REWRAP -> isNewest(detail) ? Optional.of(rewrap(detail)) : Optional.empty();
             case REENCRYPT -> isNewest(detail) ? Optional.of(startReencryption()) : Optional.empty();
-            default -> updateOne(session.prepare(REOPEN, number(what), detail), "version=" + detail, "status=pending");
+            default ->
+                updateOne(session.prepare(REOPEN, number(action), detail), "version=" + detail, "status=pending");
         };
     }
 
-    private static long number(Approval.What what) {
-        return Long.parseLong(what.objectId());
+    private static long number(Approval.Action action) {
+        return Long.parseLong(action.objectId());
     }
 
     private static Optional<Change> updateOne(Params update, String before, String after) throws SQLException {
@@ -219,8 +221,7 @@ final class ApprovedActionExecutor {
             byte[] content = cipher.decryptOrFail(
                     new PayloadCipher.Ciphertext(row.getInt("payload_key"), row.getBytes("content")),
                     contentAad("payload_draft", id, wanted));
-            return Optional.of(content)
-                    .filter(bytes -> Arrays.equals(IdColumns.sha256().digest(bytes), wanted));
+            return Optional.of(content).filter(bytes -> Arrays.equals(HashAlgorithm.SHA256.of(bytes), wanted));
         }
     }
 
@@ -333,17 +334,18 @@ final class ApprovedActionExecutor {
     }
 
     /** @param detail {@code KEY from INSTANT} */
-    private Optional<Change> revoke(Approval.What what, String detail, String requestedBy) throws SQLException {
+    private Optional<Change> revoke(Approval.Action action, String detail, String requestedBy) throws SQLException {
         int at = detail.lastIndexOf(" from ");
         String from = Params.text(java.time.Instant.parse(detail.substring(at + 6)));
-        Params insert = session.prepare(REVOCATION, what.objectId(), detail.substring(0, at), from, from, requestedBy);
+        Params insert =
+                session.prepare(REVOCATION, action.objectId(), detail.substring(0, at), from, from, requestedBy);
         return updateOne(insert, "", detail + ": tasks received since then are put on hold");
     }
 
     /** A digest of everything that the approver approves. */
-    static byte[] digest(Approval.What what, String detail, String effect) {
-        java.security.MessageDigest sha = IdColumns.sha256();
-        for (String part : List.of(what.action(), what.objectType(), what.objectId(), detail, effect)) {
+    static byte[] digest(Approval.Action action, String detail, String effect) {
+        var sha = HashAlgorithm.SHA256.newDigest();
+        for (String part : List.of(action.name(), action.objectType(), action.objectId(), detail, effect)) {
             byte[] bytes = part.getBytes(java.nio.charset.StandardCharsets.UTF_8);
             sha.update(java.nio.ByteBuffer.allocate(4).putInt(bytes.length).array());
             sha.update(bytes);

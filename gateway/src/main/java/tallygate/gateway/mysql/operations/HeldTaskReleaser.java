@@ -36,10 +36,10 @@ final class HeldTaskReleaser {
         this.session = session;
     }
 
-    static Approval.What what(List<TaskRow> seen) {
+    static Approval.Action action(List<TaskRow> seen) {
         return seen.size() == 1
-                ? new Approval.What(ONE, "task", seen.getFirst().id().toString())
-                : new Approval.What(SOME, "tasks", Integer.toString(seen.size()));
+                ? new Approval.Action(ONE, "task", seen.getFirst().id().toString())
+                : new Approval.Action(SOME, "tasks", Integer.toString(seen.size()));
     }
 
     /** The version of a single task, or one line of id and version per task. */

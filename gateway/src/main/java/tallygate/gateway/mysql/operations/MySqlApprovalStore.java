@@ -9,7 +9,6 @@ import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -20,6 +19,7 @@ import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.signature.HashAlgorithm;
 
 /** Stores approval requests and executes approved ones. */
 public final class MySqlApprovalStore implements ApprovalStore {
@@ -66,13 +66,13 @@ public final class MySqlApprovalStore implements ApprovalStore {
     @Override
     public long requestReopen(String taskId, String fromVersion, Actor actor, String reason) {
         var effect = LocalizedText.of("effect.resend", taskId);
-        return request(new Approval.What("task-force", "task", taskId), fromVersion, effect, actor, reason);
+        return request(new Approval.Action("task-force", "task", taskId), fromVersion, effect, actor, reason);
     }
 
     @Override
     public long requestDelivery(long discrepancy, long amountMinor, LocalizedText effect, Actor actor, String reason) {
         return request(
-                new Approval.What(ApprovedActionExecutor.DELIVER, "discrepancy", Long.toString(discrepancy)),
+                new Approval.Action(ApprovedActionExecutor.DELIVER, "discrepancy", Long.toString(discrepancy)),
                 Long.toString(amountMinor),
                 effect,
                 actor,
@@ -81,7 +81,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     @Override
     public long requestStart(long job, LocalizedText effect, Actor actor, String reason) {
-        return request(new Approval.What("bulk-retry", "job", Long.toString(job)), "", effect, actor, reason);
+        return request(new Approval.Action("bulk-retry", "job", Long.toString(job)), "", effect, actor, reason);
     }
 
     @Override
@@ -92,12 +92,12 @@ public final class MySqlApprovalStore implements ApprovalStore {
             if (!locked.needsOperator()) {
                 throw refused(task, "is neither failed nor held, so its payload cannot be edited");
             }
-            byte[] digest = IdColumns.sha256().digest(content);
+            byte[] digest = HashAlgorithm.SHA256.of(content);
             String hex = HexFormat.of().formatHex(digest);
             var effect = LocalizedText.of("effect.edit", task, locked.content().content().length, content.length, hex);
             long id = request(
                     session,
-                    what(ApprovedActionExecutor.EDIT, task),
+                    onTask(ApprovedActionExecutor.EDIT, task),
                     ApprovedActionExecutor.fingerprint(locked) + " -> " + hex,
                     effect,
                     actor,
@@ -118,11 +118,11 @@ public final class MySqlApprovalStore implements ApprovalStore {
     public Optional<byte[]> readDraft(long approval, Actor actor) {
         return transactor.run("read draft", Transactor.Mode.TRANSACTION, session -> {
             Optional<Open> open = lock(session, approval)
-                    .filter(found -> found.what().action().equals(ApprovedActionExecutor.EDIT));
+                    .filter(found -> found.action().name().equals(ApprovedActionExecutor.EDIT));
             if (open.isEmpty()) {
                 return Optional.empty();
             }
-            var task = new TaskId(Long.parseLong(open.get().what().objectId()));
+            var task = new TaskId(Long.parseLong(open.get().action().objectId()));
             String digest = open.get().detail().substring(open.get().detail().lastIndexOf(' ') + 1);
             Optional<byte[]> draft = new ApprovedActionExecutor(session, cipher).draft(approval, task, digest);
             if (draft.isPresent()) {
@@ -154,7 +154,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
                     : LocalizedText.of("effect.erase-batch", task, others.size());
             long id = request(
                     session,
-                    what(ApprovedActionExecutor.ERASE, task),
+                    onTask(ApprovedActionExecutor.ERASE, task),
                     ApprovedActionExecutor.fingerprint(locked),
                     effect,
                     actor,
@@ -166,7 +166,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
     @Override
     public long requestAssignment(TaskId task, String order, Actor actor, String reason) {
         return requestCorrection(
-                what(LedgerCorrections.ASSIGN, task),
+                onTask(LedgerCorrections.ASSIGN, task),
                 order,
                 LocalizedText.of("effect.assign", task, order),
                 actor,
@@ -176,28 +176,28 @@ public final class MySqlApprovalStore implements ApprovalStore {
     @Override
     public long requestVoid(TaskId task, Actor actor, String reason) {
         return requestCorrection(
-                what(LedgerCorrections.VOID, task), "", LocalizedText.of("effect.void", task), actor, reason);
+                onTask(LedgerCorrections.VOID, task), "", LocalizedText.of("effect.void", task), actor, reason);
     }
 
     private long requestCorrection(
-            Approval.What what, String detail, LocalizedText effect, Actor actor, String reason) {
+            Approval.Action action, String detail, LocalizedText effect, Actor actor, String reason) {
         return transactor.run("request correction", Transactor.Mode.TRANSACTION, session -> {
-            new LedgerCorrections(session).check(what.action(), new TaskId(Long.parseLong(what.objectId())));
-            return executeUnlessRequired(session, request(session, what, detail, effect, actor, reason), actor);
+            new LedgerCorrections(session).check(action.name(), new TaskId(Long.parseLong(action.objectId())));
+            return executeUnlessRequired(session, request(session, action, detail, effect, actor, reason), actor);
         });
     }
 
     @Override
     public long requestRevocation(Revocation revocation, Actor actor, String reason) {
         var effect = LocalizedText.of("effect.revoke", revocation.endpoint(), revocation.from(), revocation.key());
-        var what = new Approval.What(ApprovedActionExecutor.REVOKE, "endpoint", revocation.endpoint());
-        return request(what, revocation.key() + " from " + revocation.from(), effect, actor, reason);
+        var action = new Approval.Action(ApprovedActionExecutor.REVOKE, "endpoint", revocation.endpoint());
+        return request(action, revocation.key() + " from " + revocation.from(), effect, actor, reason);
     }
 
     @Override
     public long requestRelease(List<TaskRow> seen, Actor actor, String reason) {
         return request(
-                HeldTaskReleaser.what(seen),
+                HeldTaskReleaser.action(seen),
                 HeldTaskReleaser.detail(seen),
                 HeldTaskReleaser.effect(seen),
                 actor,
@@ -209,7 +209,11 @@ public final class MySqlApprovalStore implements ApprovalStore {
         String newest = newest();
         var effect = LocalizedText.of("effect.rewrap", newest);
         return request(
-                new Approval.What(ApprovedActionExecutor.REWRAP, "payload-key", "all"), newest, effect, actor, reason);
+                new Approval.Action(ApprovedActionExecutor.REWRAP, "payload-key", "all"),
+                newest,
+                effect,
+                actor,
+                reason);
     }
 
     @Override
@@ -217,7 +221,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
         String newest = newest();
         var effect = LocalizedText.of("effect.reencrypt", newest);
         return request(
-                new Approval.What(ApprovedActionExecutor.REENCRYPT, "payload-key", "all"),
+                new Approval.Action(ApprovedActionExecutor.REENCRYPT, "payload-key", "all"),
                 newest,
                 effect,
                 actor,
@@ -232,8 +236,8 @@ public final class MySqlApprovalStore implements ApprovalStore {
         return cipher.keys().newest();
     }
 
-    private static Approval.What what(String action, TaskId task) {
-        return new Approval.What(action, "task", task.toString());
+    private static Approval.Action onTask(String name, TaskId task) {
+        return new Approval.Action(name, "task", task.toString());
     }
 
     private ApprovedActionExecutor.LockedTask lockTask(JdbcSession session, TaskId task) throws SQLException {
@@ -246,12 +250,12 @@ public final class MySqlApprovalStore implements ApprovalStore {
         return new StoreException(StoreException.Kind.REFUSED, "task " + task + " " + why + "; nothing was done");
     }
 
-    private long request(Approval.What what, String detail, LocalizedText effect, Actor actor, String reason) {
+    private long request(Approval.Action action, String detail, LocalizedText effect, Actor actor, String reason) {
         return transactor.run(
                 "request approval",
                 Transactor.Mode.TRANSACTION,
                 session ->
-                        executeUnlessRequired(session, request(session, what, detail, effect, actor, reason), actor));
+                        executeUnlessRequired(session, request(session, action, detail, effect, actor, reason), actor));
     }
 
     private long executeUnlessRequired(JdbcSession session, long id, Actor actor) throws SQLException {
@@ -265,7 +269,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     private static long request(
             JdbcSession session,
-            Approval.What what,
+            Approval.Action action,
             String detail,
             LocalizedText description,
             Actor actor,
@@ -273,30 +277,27 @@ public final class MySqlApprovalStore implements ApprovalStore {
             throws SQLException {
         String effect = TextColumns.truncate(description.english(), 1000);
         session.prepare(REQUEST)
-                .add(what.action())
-                .add(what.objectType())
-                .add(what.objectId())
+                .add(action.name())
+                .add(action.objectType())
+                .add(action.objectId())
                 .add(detail)
                 .add(effect)
                 .add(actor.name())
                 .add(TextColumns.truncate(reason, 1000))
                 .add(HOURS)
-                .add(ApprovedActionExecutor.digest(what, detail, effect))
+                .add(ApprovedActionExecutor.digest(action, detail, effect))
                 .add(TextColumns.truncate(description.encode(), 16_000))
                 .update();
-        try (ResultSet row = session.prepare(LAST).query()) {
-            row.next();
-            long id = row.getLong(1);
-            audit(session, actor, "approval-ask", what, new ApprovedActionExecutor.Change("", effect), reason);
-            return id;
-        }
+        long id = session.prepare(LAST).number();
+        audit(session, actor, "approval-ask", action, new ApprovedActionExecutor.Change("", effect), reason);
+        return id;
     }
 
     private static void audit(
             JdbcSession session,
             Actor actor,
-            String action,
-            Approval.What what,
+            String auditAction,
+            Approval.Action action,
             ApprovedActionExecutor.Change change,
             String reason)
             throws SQLException {
@@ -304,12 +305,12 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 session,
                 actor,
                 new AuditSql.Entry(
-                        action, what.objectType(), what.objectId(), change.before(), change.after(), reason));
+                        auditAction, action.objectType(), action.objectId(), change.before(), change.after(), reason));
     }
 
     /** A request under its row lock. */
     private record Open(
-            Approval.What what,
+            Approval.Action action,
             String detail,
             String requestedBy,
             String reason,
@@ -339,16 +340,16 @@ public final class MySqlApprovalStore implements ApprovalStore {
         }
         var agreed = new ApprovedActionExecutor.Approved(open.requestedBy(), open.reason(), actor);
         Optional<ApprovedActionExecutor.Change> done = isApproved && open.isUnchanged()
-                ? new ApprovedActionExecutor(session, cipher).execute(id, open.what(), open.detail(), agreed)
+                ? new ApprovedActionExecutor(session, cipher).execute(id, open.action(), open.detail(), agreed)
                 : Optional.empty();
         Outcome outcome = isApproved ? (done.isPresent() ? Outcome.DONE : Outcome.OVERTAKEN) : reject(session, open);
-        int state = switch (outcome) {
-            case DONE -> 1;
-            case REFUSED -> 2;
-            default -> 3;
+        Approval.State state = switch (outcome) {
+            case DONE -> Approval.State.DONE;
+            case REFUSED -> Approval.State.REFUSED;
+            default -> Approval.State.OVERTAKEN;
         };
         session.prepare(DECIDE)
-                .add(state)
+                .add(state.ordinal())
                 .add(actor.name())
                 .add(TextColumns.truncate(note, 1000))
                 .add(id)
@@ -360,8 +361,8 @@ public final class MySqlApprovalStore implements ApprovalStore {
         audit(
                 session,
                 actor,
-                isApproved ? open.what().action() : "approval-refuse",
-                open.what(),
+                isApproved ? open.action().name() : "approval-refuse",
+                open.action(),
                 new ApprovedActionExecutor.Change(change.before(), after),
                 open.reason());
         return outcome;
@@ -372,18 +373,18 @@ public final class MySqlApprovalStore implements ApprovalStore {
             if (!row.next()) {
                 return Optional.empty();
             }
-            var what = new Approval.What(row.getString(1), row.getString(2), row.getString(3));
+            var action = new Approval.Action(row.getString(1), row.getString(2), row.getString(3));
             byte[] asked = row.getBytes(9);
             boolean isUnchanged = asked == null
-                    || Arrays.equals(asked, ApprovedActionExecutor.digest(what, row.getString(4), row.getString(8)));
+                    || Arrays.equals(asked, ApprovedActionExecutor.digest(action, row.getString(4), row.getString(8)));
             return Optional.of(new Open(
-                    what, row.getString(4), row.getString(5), row.getString(6), row.getBoolean(7), isUnchanged));
+                    action, row.getString(4), row.getString(5), row.getString(6), row.getBoolean(7), isUnchanged));
         }
     }
 
     private static Outcome reject(JdbcSession session, Open open) throws SQLException {
-        if (open.what().action().equals(ApprovedActionExecutor.BULK)) {
-            session.prepare(DROP).add(Long.parseLong(open.what().objectId())).update();
+        if (open.action().name().equals(ApprovedActionExecutor.BULK)) {
+            session.prepare(DROP).add(Long.parseLong(open.action().objectId())).update();
         }
         return Outcome.REFUSED;
     }

@@ -62,7 +62,8 @@ final class TaskIndexScan {
                 .ifPresent(
                         type -> add(" AND t.event_type LIKE ?", escapeLike(type).replace('*', '%')));
         if (filter.status().equals(Optional.of(TaskStatus.COMPENSATED))) {
-            add(" AND t.payment_flags & 2 = ?", (long) PaymentInfo.Flag.IGNORED.when(filter.isIgnored()));
+            add(" AND t.payment_flags & " + PaymentInfo.Flag.IGNORED.bit() + " = ?", (long)
+                    PaymentInfo.Flag.IGNORED.when(filter.isIgnored()));
         }
         if (!isByStatus) {
             filter.route().ifPresent(route -> add(" AND t.route = ?", route));
@@ -86,9 +87,7 @@ final class TaskIndexScan {
     }
 
     private static long estimate(Params explain) throws SQLException {
-        try (ResultSet plan = explain.query()) {
-            return plan.next() ? plan.getLong("rows") : 0;
-        }
+        return explain.first(plan -> plan.getLong("rows")).orElse(0L);
     }
 
     private boolean hasSpan() {
@@ -98,17 +97,6 @@ final class TaskIndexScan {
     private void add(String condition, Object value) {
         conditions.add(condition);
         values.add(value);
-    }
-
-    /** Binds numbers as numbers: text would be compared as a double, which is too imprecise for ids. */
-    private void bind(Params params) throws SQLException {
-        for (Object value : values) {
-            if (value instanceof Long number) {
-                params.add(number.longValue());
-            } else {
-                params.add(value.toString());
-            }
-        }
     }
 
     FoundTasks run() throws SQLException {
@@ -222,7 +210,7 @@ final class TaskIndexScan {
                 .add(position.at())
                 .add(position.id())
                 .add(end);
-        bind(params);
+        params.addAll(values.toArray());
         return TaskRows.read(params.add(search.limit() + 1));
     }
 
@@ -232,7 +220,7 @@ final class TaskIndexScan {
         Params params = session.prepare(AdminSql.tasks(OperationsSql.BY_ARRIVAL.formatted(String.join("", conditions))))
                 .add(before)
                 .add(end.orElse(from));
-        bind(params);
+        params.addAll(values.toArray());
         List<TaskRow> found = TaskRows.read(params.add(search.limit() + 1));
         return page(found, end.map(id -> Long.toString(id)));
     }
@@ -286,7 +274,7 @@ final class TaskIndexScan {
                 .add(rows)
                 .add(from)
                 .add(to);
-        bind(params);
+        params.addAll(values.toArray());
         return page(TaskRows.read(params.add(search.limit() + 1)), end);
     }
 

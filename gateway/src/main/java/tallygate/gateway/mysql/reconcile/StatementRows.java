@@ -18,6 +18,7 @@ import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.signature.HashAlgorithm;
 
 /** Binds and maps statement rows. */
 final class StatementRows {
@@ -59,7 +60,7 @@ final class StatementRows {
 
     /** Identifies a movement across files. The status is left out because it can change between exports. */
     static byte[] key(StatementRow row) {
-        MessageDigest digest = IdColumns.sha256();
+        MessageDigest digest = HashAlgorithm.SHA256.newDigest();
         digest.update((byte) row.kind().code());
         String id = row.details().movement().isEmpty()
                 ? row.ids().transaction()
@@ -78,7 +79,7 @@ final class StatementRows {
 
     /** For a row that has the key of another movement. */
     static byte[] distinctKey(StatementRow row) {
-        MessageDigest digest = IdColumns.sha256();
+        MessageDigest digest = HashAlgorithm.SHA256.newDigest();
         digest.update(key(row));
         return digest.digest(
                 (row.occurredAt() + " " + row.signedMinor() + " " + row.ids().refund())

@@ -1,12 +1,10 @@
 package tallygate.gateway.mysql.saga;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.Codes;
-import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -15,6 +13,7 @@ import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.gateway.saga.SagaSnapshot;
+import tallygate.signature.HashAlgorithm;
 
 /** Definitions of sagas, by version. */
 public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
@@ -76,7 +75,7 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
     }
 
     private static byte[] digest(String body) {
-        return IdColumns.sha256().digest(body.getBytes(StandardCharsets.UTF_8));
+        return HashAlgorithm.SHA256.of(body);
     }
 
     private static boolean isStored(JdbcSession session, SagaDefinition definition, String body) throws SQLException {

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.saga;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import tallygate.gateway.saga.StartResult;
 import tallygate.gateway.saga.Transition;
 import tallygate.gateway.saga.TransitionResult;
 import tallygate.gateway.task.Lease;
+import tallygate.signature.HashAlgorithm;
 
 /** Starts and leases sagas and stores step results. {@link SagaTransition} writes transitions. */
 public final class MySqlSagaStore implements SagaStore {
@@ -122,7 +122,7 @@ public final class MySqlSagaStore implements SagaStore {
 
     /** Omits the saga type, so that different types on one order also exclude each other. */
     static byte[] lockKey(String bizId) {
-        return IdColumns.sha256().digest(bizId.getBytes(StandardCharsets.UTF_8));
+        return HashAlgorithm.SHA256.of(bizId);
     }
 
     private static Optional<SagaId> findBlocker(JdbcSession session, byte[] lock, long ownRow) throws SQLException {

@@ -2,19 +2,20 @@ package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.Currency;
+import java.util.OptionalInt;
 
 /** Converts between minor and major units. */
 public final class Amounts {
     private Amounts() {}
 
+    /** The ISO 4217 exponent; empty for an unknown code. */
+    public static OptionalInt isoDecimals(String currency) {
+        return tallygate.callback.provider.read.Amounts.isoDecimals(currency);
+    }
+
     /** An unknown currency has no decimals. */
     public static int decimals(String currency) {
-        try {
-            return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
-        } catch (IllegalArgumentException _) {
-            return 0;
-        }
+        return isoDecimals(currency).orElse(0);
     }
 
     public static BigDecimal major(long minor, String currency) {

@@ -2,7 +2,6 @@ package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
 import java.text.Normalizer;
-import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -41,16 +40,7 @@ final class NumberParser {
     }
 
     static int decimals(String currency) throws BadRowException {
-        int digits;
-        try {
-            digits = Currency.getInstance(currency).getDefaultFractionDigits();
-        } catch (IllegalArgumentException _) {
-            digits = -1;
-        }
-        if (digits < 0) {
-            throw new BadRowException(Sentence.of("file.currency"));
-        }
-        return digits;
+        return Amounts.isoDecimals(currency).orElseThrow(() -> new BadRowException(Sentence.of("file.currency")));
     }
 
     /** @param currency its code or symbol may accompany the number; empty if unknown */
