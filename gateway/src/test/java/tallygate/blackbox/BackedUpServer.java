@@ -20,7 +20,7 @@ import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.schema.OwnTables;
-import tallygate.house.MySqlProgram;
+import tallygate.project.MySqlProgram;
 
 /** Database {@code tallygate} on a server with a binary log, set up, backed up and restored with the manual's statements and commands. */
 final class BackedUpServer implements AutoCloseable {

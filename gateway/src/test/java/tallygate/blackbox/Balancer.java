@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import tallygate.deploy.BalancerTls;
 import tallygate.deploy.Deployment;
 import tallygate.deploy.NginxFile;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
 
 /** A load balancer as a child process, with a configuration that is shipped. */
 final class Balancer implements AutoCloseable {

@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import tallygate.deploy.Deployment;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
 
 /** Three nodes of a private Galera cluster, and before them the shipped configuration of HAProxy, which leads all to one. */
 final class GaleraCluster implements AutoCloseable {

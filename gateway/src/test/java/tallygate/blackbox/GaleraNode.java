@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tallygate.deploy.Deployment;
-import tallygate.house.TestPorts;
+import tallygate.project.TestPorts;
 
 /** One node of a private Galera cluster on loopback, with the little HTTP service that a load balancer asks. */
 final class GaleraNode implements AutoCloseable {

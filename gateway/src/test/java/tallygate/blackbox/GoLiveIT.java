@@ -13,8 +13,8 @@ import tallygate.deploy.Deployment;
 import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
 
 /** Runs the commands of go-live.md below a temporary root. Shell functions stand in for sudo and systemd; the drill has its own test. */
 class GoLiveIT {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.deploy.Deployment;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
-import tallygate.house.TestPorts;
+import tallygate.project.TestPorts;
 
 /** The image without an engine: the Dockerfile's steps are carried out, and what they make serves as another user on a read-only tree. */
 @Tag("full")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** The code blocks of the manual's pages, for tests that run them. */
 final class Manual {

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.worker.ReceiverGuide;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
 
 /** Webhooks in the providers' shapes, signed by their documented schemes, through to the PHP receiver of the guide. */
 class PaymentsIT {

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tallygate.deploy.Deployment;
-import tallygate.house.MySqlProgram;
-import tallygate.house.TestPorts;
+import tallygate.project.MySqlProgram;
+import tallygate.project.TestPorts;
 
 /** Three MySQL servers on loopback in single-primary Group Replication. */
 final class ReplicationGroup implements AutoCloseable {

@@ -21,7 +21,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import tallygate.gateway.embedded.TestServers;
-import tallygate.house.TestPorts;
+import tallygate.project.TestPorts;
 
 /**
  * {@code tallygate serve --config …} as a child process, the leader of a process group of its own, that can be killed, stopped

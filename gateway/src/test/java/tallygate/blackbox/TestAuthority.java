@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import tallygate.deploy.Deployment;
-import tallygate.house.InstalledPrograms;
+import tallygate.project.InstalledPrograms;
 
 /** Issues certificates for clients, by openssl. */
 record TestAuthority(Path folder, Path certificate, Path key) {

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.Repository;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.Repository;
+import tallygate.project.TestPorts;
 
 /** Runs each tutorial's shell blocks in an empty folder, and expects the lines of its text blocks in the output. */
 class TutorialsIT {

@@ -36,7 +36,7 @@ import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.Handlers;
-import tallygate.house.TestPorts;
+import tallygate.project.TestPorts;
 
 /** What the handler makes of each thing a real RabbitMQ and its consumers can do. */
 @Tag("integration")

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
 
 /** A RabbitMQ node of Debian's package, private to one test class. */
 public final class RabbitServer implements AutoCloseable {

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.exceptions.JedisException;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
 
 /** A Redis of Debian's package, private to one test class. */
 public final class RedisServer implements AutoCloseable {

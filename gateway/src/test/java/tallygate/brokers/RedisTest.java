@@ -29,7 +29,7 @@ import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.Handlers;
 import tallygate.callback.handler.RedisConfig;
-import tallygate.house.TestPorts;
+import tallygate.project.TestPorts;
 
 /** What the handler makes of each thing a real Redis and its consumers can do. */
 @Tag("integration")

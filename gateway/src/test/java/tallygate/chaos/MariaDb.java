@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
 
 /**
  * Debian's MariaDB as a child process with data of its own, that can be killed, paused and started again on its port. User

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.Repository;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.Repository;
+import tallygate.project.TestPorts;
 
 /** The files of HAProxy, nginx and systemd are taken by HAProxy, nginx and systemd. */
 @Tag("integration")

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import tallygate.house.InstalledPrograms;
+import tallygate.project.InstalledPrograms;
 
 /** A self-signed certificate for 127.0.0.1, as files. */
 public record BalancerTls(Path certificate, Path key, Path together) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** Where the deployment files are, and how they are read. */
 public final class Deployment {

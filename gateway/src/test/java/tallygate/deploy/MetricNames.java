@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** Names of metrics as Prometheus knows them. */
 final class MetricNames {

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.house.InstalledPrograms;
+import tallygate.project.InstalledPrograms;
 
 /** Alert rules and dashboards: taken by Prometheus' own tool, seen to fire, and of metrics that are there. */
 @Tag("integration")

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import tallygate.house.InstalledPrograms;
+import tallygate.project.InstalledPrograms;
 
 /** nginx reads no environment: the shipped file with this machine's ports, certificate and folders in place of the example's. */
 public final class NginxFile {

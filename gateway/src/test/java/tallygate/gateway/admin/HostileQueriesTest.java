@@ -28,7 +28,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.WebServer;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 import tallygate.signature.Header;
 
 /** Injection attempts against every management route. */

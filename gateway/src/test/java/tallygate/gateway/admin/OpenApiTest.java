@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.http.codec.HttpReply;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** The OpenAPI document is consistent and matches the responses. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

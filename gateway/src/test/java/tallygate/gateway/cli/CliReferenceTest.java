@@ -15,7 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** Generates the command reference below the introduction of cli.md. Run with {@code -Dtallygate.docs=apply} to update it. */
 class CliReferenceTest {

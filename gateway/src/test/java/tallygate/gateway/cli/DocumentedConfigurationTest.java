@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import tallygate.deploy.BalancerTls;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** Every YAML example in the documentation passes {@code check-config}, once what a fragment leaves out is filled in. */
 class DocumentedConfigurationTest {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.cli.support.TextLogLayout;
 import tallygate.gateway.runtime.DroppingAsyncAppender;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** Whatever text a request brings, a log line stays one line, one JSON object, and plain on a terminal. */
 @Tag("T-22")

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import tallygate.deploy.AlertFile;
 import tallygate.gateway.alert.Runbooks;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** Every alert links to a runbook section in both languages, and the commands and API calls in the runbooks exist. */
 class RunbooksTest {

@@ -21,9 +21,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.MySqlProgram;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.MySqlProgram;
+import tallygate.project.TestPorts;
 
 /** The embedded server's lifecycle: installation, restarts, crashes, orphans and locking. */
 @Tag("integration")

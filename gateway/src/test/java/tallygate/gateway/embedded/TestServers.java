@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.MySqlProgram;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.MySqlProgram;
+import tallygate.project.TestPorts;
 
 /**
  * Real database servers, started on first use and stopped with the test JVM. User {@code tallygate} has the gateway's

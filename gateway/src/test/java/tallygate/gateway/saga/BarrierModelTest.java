@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.house.InstalledPrograms;
+import tallygate.project.InstalledPrograms;
 
 /** Model-checks the participant guard: no interleaving leaks an effect, and every rule is necessary. */
 @Tag("integration")

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.house.InstalledPrograms;
-import tallygate.house.TestPorts;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
 
 /** Runs the manual's receiver samples unchanged, if their runtime is installed. */
 @Tag("integration")

@@ -15,7 +15,7 @@ import tallygate.config.text.Language;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.operations.LocalizedText;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 import tallygate.signature.Reason;
 
 /** Every key that the console uses is in its bundle, and the reverse. */

@@ -6,7 +6,7 @@ import com.microsoft.playwright.Playwright;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import tallygate.house.InstalledPrograms;
+import tallygate.project.InstalledPrograms;
 
 /** Debian's Chromium under Playwright; nothing is downloaded. */
 final class HeadlessChromium implements AutoCloseable {

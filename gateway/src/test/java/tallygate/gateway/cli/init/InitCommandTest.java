@@ -23,7 +23,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.cli.Main;
 import tallygate.gateway.cli.support.Exit;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 class InitCommandTest {
     private static final String RECEIVER = "http://127.0.0.1:9000/events";

@@ -23,7 +23,7 @@ import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.offline.SampleLifecycle;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 import tallygate.signature.RawRequest;
 
 /** Plays every sample lifecycle against the credentials that {@code init} generates. */

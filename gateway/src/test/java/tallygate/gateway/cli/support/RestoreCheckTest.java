@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.cli.Main;
 import tallygate.gateway.mysql.TestDatabases;
-import tallygate.house.InstalledPrograms;
+import tallygate.project.InstalledPrograms;
 
 /** Restores a mariadb-dump backup and checks that later events are reported as missing. */
 @Tag("integration")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.participant.Guard;
 import tallygate.gateway.mysql.TestDatabases;
-import tallygate.house.InstalledPrograms;
+import tallygate.project.InstalledPrograms;
 
 /**
  * Runs the manual's PHP and Node guard samples unchanged. Forward and compensation requests race in both orders on a

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import tallygate.house.Repository;
+import tallygate.project.Repository;
 
 /** Every discrepancy kind has a label and documentation in both languages. */
 class DiscrepancyKindsTest {

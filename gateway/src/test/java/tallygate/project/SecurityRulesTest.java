@@ -1,4 +1,4 @@
-package tallygate.house;
+package tallygate.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.defences.Cut;
 
 /** Rules that keep a defence where it is: source that goes round it is seen. */
-class RulesSeeTest {
+class SecurityRulesTest {
     private static final String COMPARES = "return MessageDigest.isEqual(of(parts), signature);";
 
     @TempDir

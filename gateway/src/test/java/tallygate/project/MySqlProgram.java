@@ -1,4 +1,4 @@
-package tallygate.house;
+package tallygate.project;
 
 import java.io.File;
 import java.io.IOException;

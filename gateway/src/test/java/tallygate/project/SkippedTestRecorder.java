@@ -1,4 +1,4 @@
-package tallygate.house;
+package tallygate.project;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

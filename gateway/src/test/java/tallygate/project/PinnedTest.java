@@ -1,4 +1,4 @@
-package tallygate.house;
+package tallygate.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

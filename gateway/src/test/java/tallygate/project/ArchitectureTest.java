@@ -1,4 +1,4 @@
-package tallygate.house;
+package tallygate.project;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -25,7 +25,7 @@ import java.util.TreeSet;
 @AnalyzeClasses(packages = "tallygate", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
     /** Which of its sisters each package of the gateway may know. The whole architecture, in a few lines. */
-    private static final Map<String, Set<String>> KNOWS = Map.ofEntries(
+    private static final Map<String, Set<String>> DEPENDENCIES = Map.ofEntries(
             Map.entry(
                     "admin",
                     Set.of(
@@ -116,16 +116,16 @@ class ArchitectureTest {
             "gateway", Set.of("config", "signature", "callback"));
 
     @ArchTest
-    static void sistersKnowOnlyWhomTheMapNames(JavaClasses classes) {
-        KNOWS.forEach((name, friends) -> {
-            Set<String> strangers = new TreeSet<>(KNOWS.keySet());
-            strangers.removeAll(friends);
-            strangers.remove(name);
-            strangers.add("cli");
+    static void packagesUseOnlyTheirAllowedDependencies(JavaClasses classes) {
+        DEPENDENCIES.forEach((name, allowed) -> {
+            Set<String> forbidden = new TreeSet<>(DEPENDENCIES.keySet());
+            forbidden.removeAll(allowed);
+            forbidden.remove(name);
+            forbidden.add("cli");
             noClasses()
                     .that(resideInAPackage("tallygate.gateway." + name + ".."))
                     .should()
-                    .dependOnClassesThat(resideInAnyPackage(strangers.stream()
+                    .dependOnClassesThat(resideInAnyPackage(forbidden.stream()
                             .map(s -> "tallygate.gateway." + s + "..")
                             .toArray(String[]::new)))
                     .allowEmptyShould(true)
@@ -134,16 +134,16 @@ class ArchitectureTest {
     }
 
     @ArchTest
-    static void modulesKnowOnlyWhomTheMapNames(JavaClasses classes) {
-        MODULES.forEach((name, friends) -> {
-            Set<String> strangers = new TreeSet<>(MODULES.keySet());
-            strangers.removeAll(friends);
-            strangers.remove(name);
+    static void modulesUseOnlyTheirAllowedDependencies(JavaClasses classes) {
+        MODULES.forEach((name, allowed) -> {
+            Set<String> forbidden = new TreeSet<>(MODULES.keySet());
+            forbidden.removeAll(allowed);
+            forbidden.remove(name);
             noClasses()
                     .that(resideInAPackage("tallygate." + name + ".."))
                     .should()
                     .dependOnClassesThat(resideInAnyPackage(
-                            strangers.stream().map(s -> "tallygate." + s + "..").toArray(String[]::new)))
+                            forbidden.stream().map(s -> "tallygate." + s + "..").toArray(String[]::new)))
                     .allowEmptyShould(true)
                     .check(classes);
         });
