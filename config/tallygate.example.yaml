@@ -188,6 +188,8 @@ routes:                                        # all examples
   order-saga:                                  # starts a saga for each payment
     events: ["effect:paid", "effect:captured"] # event types or effect kinds; default: every event
     order-wait: 5m                             # for another event of the payment to name the order
+    # select: "payload.data.object.metadata.site == 'books'"   # only these payments, with their refunds
+    # select-wait: 5m                          # for an event that has the fields
     handler: { kind: saga, saga: order-create }
 
 work:

@@ -87,6 +87,7 @@ class DefaultsTest {
                         "routes.orders.retry.schedule = [1s, 4s, 16s, 64s, 5m, 30m, 2h]",
                         "routes.orders.run-max = 1m",
                         "routes.orders.scan = 200ms",
+                        "routes.orders.select-wait = 5m",
                         "routes.orders.waiting = 192",
                         "sagas.concurrency = 256",
                         "sagas.patrol-at = [01:00, 13:00]",

@@ -44,7 +44,9 @@ import tallygate.signature.RawRequest;
 
 /** Apple's app-store-server-library and the gateway must accept and reject the same notifications. */
 class AppStoreOracleTest {
+    @SuppressWarnings("TimeInStaticInitializer") // Apple's library checks the certificates against the real clock
     private static final Instant NOW = Instant.now();
+
     private static final String BUNDLE = "com.example.app";
     private static final String SIGNER = "1.2.840.113635.100.6.11.1";
     private static final String INTERMEDIATE = "1.2.840.113635.100.6.2.1";

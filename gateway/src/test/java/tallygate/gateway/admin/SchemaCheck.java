@@ -5,6 +5,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 
 /** Validates values against the subset of JSON Schema that we generate, and reports any other keyword. */
 final class SchemaCheck {
@@ -35,6 +36,13 @@ final class SchemaCheck {
         });
         if (schema.has("$ref")) {
             fits(place, value, document.at(schema.path("$ref").asText().substring(1)), wrong);
+            return;
+        }
+        if (schema.path("type").isArray()) {
+            String type = value.getNodeType().name().toLowerCase(Locale.ROOT);
+            if (schema.path("type").valueStream().noneMatch(one -> one.asText().equals(type))) {
+                wrong.add(place + " is not as " + schema + " has it: " + value);
+            }
             return;
         }
         boolean isRight = switch (schema.path("type").asText()) {

@@ -159,10 +159,15 @@ record GooglePlay(
         }
         Duration skew = options.tolerance().orElse(CLOCK_SKEW);
         if (at.isPresent() && at.get().minus(skew).isAfter(expires.get())) {
-            throw new VerificationException(Reason.TIMESTAMP_EXPIRED, "the token expired at " + expires.get());
+            throw new VerificationException(
+                    Reason.TIMESTAMP_EXPIRED,
+                    "signed " + Duration.between(issued.get(), at.get()).toSeconds() + " s ago; the token expired at "
+                            + expires.get());
         }
         if (at.isPresent() && at.get().plus(skew).isBefore(issued.get())) {
-            throw new VerificationException(Reason.TIMESTAMP_IN_FUTURE, "the token is issued at " + issued.get());
+            throw new VerificationException(
+                    Reason.TIMESTAMP_IN_FUTURE,
+                    "signed " + Duration.between(at.get(), issued.get()).toSeconds() + " s ahead of this clock");
         }
     }
 

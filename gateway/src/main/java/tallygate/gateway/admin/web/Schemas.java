@@ -22,6 +22,9 @@ import java.util.TreeMap;
 
 /** JSON Schema of records, as {@link Json} writes them. */
 final class Schemas {
+    private static final Map<String, Object> ANY_JSON =
+            Map.of("type", List.of("object", "array", "string", "number", "boolean"));
+
     /** Generated clients depend on schema names, so these keep the prefix under which they were released. */
     private static final Map<String, String> RELEASED_PREFIXES =
             Map.of("ApprovalsApi", "DecisionsApi", "DiscrepanciesApi", "DifferencesApi", "SagaAdminStore", "SagaDesk");
@@ -109,7 +112,7 @@ final class Schemas {
                 boolean isRaw = component.getAccessor().isAnnotationPresent(JsonRawValue.class);
                 properties.put(
                         component.getName(),
-                        annotated(name, component.getName(), isRaw ? Map.of() : of(component.getGenericType())));
+                        annotated(name, component.getName(), isRaw ? ANY_JSON : of(component.getGenericType())));
                 if (!component.getType().getName().startsWith("java.util.Optional")) {
                     required.add(component.getName());
                 }

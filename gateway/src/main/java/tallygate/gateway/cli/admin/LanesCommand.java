@@ -14,7 +14,7 @@ import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 
 /** Shows, pauses, resumes and retries routes, which the API calls lanes. */
-@Command(name = "routes", aliases = "lanes", mixinStandardHelpOptions = true)
+@Command(name = "lanes", aliases = "routes", mixinStandardHelpOptions = true)
 public final class LanesCommand {
 
     private static Table table() {
