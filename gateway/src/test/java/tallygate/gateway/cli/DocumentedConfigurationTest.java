@@ -41,8 +41,8 @@ class DocumentedConfigurationTest {
                     .matcher(Repository.text(page))
                     .results()
                     .map(block -> block.group(1))
-                    // This one configures prometheus-adapter.
-                    .filter(yaml -> !yaml.startsWith("externalRules:"))
+                    // Neither prometheus-adapter's rules nor a provider's test samples are a configuration.
+                    .filter(yaml -> !yaml.startsWith("externalRules:") && !yaml.contains("expect: \"paid:"))
                     .forEach(yaml -> examples.add(
                             DynamicTest.dynamicTest(page.toString(), () -> check(withSampleValues(yaml, tls)))));
         }
