@@ -55,7 +55,7 @@ final class Feed {
         var random = new Random(run.hashCode());
         List<Event> all = new ArrayList<>();
         for (int number = 0; all.size() < events; number++) {
-            long amount = 1_000 + random.nextInt(9_000);
+            long amount = 1_000L + random.nextInt(9_000);
             var payment = new SampleLifecycle.Payment(
                     run + provider.ordinal() + "-" + number,
                     amount,
