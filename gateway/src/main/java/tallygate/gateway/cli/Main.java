@@ -55,7 +55,7 @@ public final class Main {
             new Entry("tasks", TasksCommand::new),
             new Entry("jobs", JobsCommand::new),
             new Entry("replay", ReplayCommand::new),
-            new Entry("routes", LanesCommand::new),
+            new Entry("lanes", LanesCommand::new),
             new Entry("audit", AuditCommand::new),
             new Entry("user", UserCommand::new),
             new Entry("token", TokenCommand::new),
