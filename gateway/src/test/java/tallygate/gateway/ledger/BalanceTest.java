@@ -291,6 +291,17 @@ class BalanceTest {
                         effect("paid:p", 100),
                         effect("paid:p", 90).id("b").at(1).delivered("")),
                 of(
+                        "a release comes with its capture",
+                        "paid:p 70, refunded:1 0",
+                        effect("paid:p", 70).uncaptured(30).at(500),
+                        effect("refunded:1", 30).at(500)),
+                of(
+                        "another payment's capture does not make a late refund a release",
+                        "paid:p 70, paid:q 70, refunded:1 -30",
+                        effect("paid:p", 70).uncaptured(30),
+                        effect("paid:q", 70).ids("q").uncaptured(30).at(500),
+                        effect("refunded:1", 30).at(500)),
+                of(
                         "a reversal of a reversal",
                         "captured:1 60, captured:again 60, payment-reversed:1 -60",
                         effect("captured:1", 60),
