@@ -230,6 +230,7 @@ class EveryCommandIT {
         assertThat(runForText("lanes", "show", "orders")).contains("orders  paused");
         assertThat(runForText("lanes", "resume", "orders", "--reason", "it is back"))
                 .doesNotContain("paused");
+        assertThat(runForText("lanes", "retry-now", "orders")).contains("orders");
         assertThat(runForText("routes", "retry-now", "orders")).contains("orders");
         refused(Exit.DATA, "lanes", "show", "nowhere");
         refused(Exit.USAGE, "lanes", "pause", "orders");
