@@ -3,13 +3,11 @@ package tallygate.gateway.task;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
 /**
  * A task as shown to operators, without its payload.
  *
- * @param effectKey empty for none
  * @param effectOf the task that carries out this one's effect, when it is another
  * @param nextRetryTime due time, or the end of the lease while processing, or when it ended
  * @param leaseOwner incarnation of the node that has it, 0 for none
@@ -17,37 +15,27 @@ import tallygate.gateway.task.PaymentInfo.Flag;
  */
 public record TaskRow(
         TaskId id,
-        String source,
-        String endpoint,
-        String provider,
-        String route,
-        String bizType,
-        String bizId,
-        String eventId,
-        String eventType,
+        TaskSubject subject,
         String providerTxnId,
-        OptionalLong amountMinor,
-        String currency,
-        String effectKey,
+
         Optional<TaskId> effectOf,
         TaskStatus status,
-        int retryCount,
-        int attempts,
-        int crashes,
+        AttemptHistory history,
         Instant nextRetryTime,
         long leaseOwner,
         int leaseEpoch,
         WaitReason waitReason,
         String lastError,
-        LastOutcome lastOutcome,
+
         Instant createdAt,
         Instant updatedAt,
-        PaymentInfo payment,
-        Optional<TaskStatus> carrierStatus) {
+
+        Optional<TaskStatus> carrierStatus)
+        implements StoredTask {
 
     /** The status for operators: {@code ignored}, the carrier's for a sibling that is not delivered, or the task's own. */
     public String displayStatus() {
-        return payment.has(Flag.IGNORED)
+        return payment().has(Flag.IGNORED)
                 ? "ignored"
                 : carrierStatus.orElse(status).name().toLowerCase(Locale.ROOT);
     }

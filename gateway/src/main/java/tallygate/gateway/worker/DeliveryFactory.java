@@ -2,6 +2,7 @@ package tallygate.gateway.worker;
 
 import java.time.Duration;
 import tallygate.callback.Delivery;
+import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -14,29 +15,17 @@ public final class DeliveryFactory {
 
     /** The latest attempt of a stored task, or its first if none was made. */
     public static Delivery of(TaskRow task, TaskContent content) {
+        var history =
+                new AttemptHistory(task.retryCount(), Math.max(1, task.attempts()), task.crashes(), task.lastOutcome());
         return of(new LeasedTask(
                 new Lease(task.id(), task.leaseEpoch()),
-                task.source(),
-                task.endpoint(),
-                task.provider(),
-                task.route(),
-                task.bizType(),
-                task.bizId(),
-                task.eventId(),
-                task.eventType(),
-                task.effectKey(),
-                task.amountMinor(),
-                task.currency(),
-                task.retryCount(),
-                Math.max(1, task.attempts()),
-                task.crashes(),
+                task.subject(),
+                history,
                 task.createdAt(),
                 Duration.ZERO,
                 "",
                 content.request(),
-                content.content(),
-                task.payment(),
-                task.lastOutcome()));
+                content.content()));
     }
 
     static Delivery of(LeasedTask task) {

@@ -3,9 +3,7 @@ package tallygate.gateway.task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.OptionalLong;
 import tallygate.callback.PaymentEvent;
-import tallygate.signature.RawRequest;
 
 /** One row of {@code async_task} in memory. Mutable: the store changes it under its lock. */
 final class MemoryRow {
@@ -46,44 +44,38 @@ final class MemoryRow {
     }
 
     TaskRow view() {
-        PaymentEvent event = task.event();
         return new TaskRow(
                 id,
-                task.source(),
-                task.endpoint(),
-                task.provider(),
-                task.route(),
-                event.bizType(),
-                event.bizId(),
-                event.eventId(),
-                event.eventType(),
-                event.providerTxnId(),
-                event.amountMinor(),
-                event.currency(),
-                task.effectKey(),
+                subject(),
+                task.event().providerTxnId(),
                 effectOf,
                 status,
-                retryCount,
-                attempts,
-                crashes,
+                history(),
                 next,
                 owner,
                 epoch,
                 wait,
                 lastError,
-                lastOutcome,
                 createdAt,
                 updatedAt,
-                PaymentInfo.NONE,
                 Optional.empty());
     }
 
     LeasedTask leased(Instant now) {
-        PaymentEvent event = task.event();
-        RawRequest request = task.request();
-        OptionalLong amount = event.amountMinor();
         return new LeasedTask(
                 new Lease(id, epoch),
+                subject(),
+                history(),
+                createdAt,
+                Duration.between(createdAt, now),
+                statusUrl,
+                task.request(),
+                task.event().content());
+    }
+
+    private TaskSubject subject() {
+        PaymentEvent event = task.event();
+        return new TaskSubject(
                 task.source(),
                 task.endpoint(),
                 task.provider(),
@@ -93,17 +85,12 @@ final class MemoryRow {
                 event.eventId(),
                 event.eventType(),
                 task.effectKey(),
-                amount,
+                event.amountMinor(),
                 event.currency(),
-                retryCount,
-                attempts,
-                crashes,
-                createdAt,
-                Duration.between(createdAt, now),
-                statusUrl,
-                request,
-                event.content(),
-                PaymentInfo.NONE,
-                lastOutcome);
+                PaymentInfo.NONE);
+    }
+
+    private AttemptHistory history() {
+        return new AttemptHistory(retryCount, attempts, crashes, lastOutcome);
     }
 }

@@ -7,10 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.task.AttemptHistory;
+import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskSubject;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -70,77 +74,48 @@ public final class SampleTasks {
 
     /** A leased task as {@link TransitionPolicy} sees it. */
     public static LeasedTask task(String bizType, int retryCount, Duration age) {
-        return new LeasedTask(
+        return task(
                 new Lease(new TaskId(7), 3),
-                "shop",
-                "shop",
-                "stripe",
-                "orders",
-                bizType,
-                "order-7",
-                "evt_7",
-                "payment.succeeded",
-                "shop:paid:pi_7",
-                OptionalLong.of(1099),
-                "USD",
-                retryCount,
-                retryCount + 1,
-                0,
-                Instant.parse("2026-11-30T10:00:00Z"),
-                age,
-                "",
-                REQUEST,
-                REQUEST.body());
+                subject("shop", "orders", bizType, "evt_7", "shop:paid:pi_7"),
+                new AttemptHistory(retryCount, retryCount + 1, 0, LastOutcome.NONE),
+                age);
     }
 
     /** A leased task that so many nodes lost before. */
     static LeasedTask leased(long id, String route, int crashes) {
-        LeasedTask task = task("payment", 0, Duration.ZERO);
-        return new LeasedTask(
+        return task(
                 new Lease(new TaskId(id), 1),
-                task.source(),
-                task.endpoint(),
-                task.provider(),
-                route,
-                task.bizType(),
-                task.bizId(),
-                task.eventId(),
-                task.eventType(),
-                task.effectKey(),
-                task.amountMinor(),
-                task.currency(),
-                task.retryCount(),
-                task.attempts(),
-                crashes,
-                task.createdAt(),
-                task.age(),
-                task.statusUrl(),
-                task.request(),
-                task.content());
+                subject("shop", route, "payment", "evt_7", "shop:paid:pi_7"),
+                new AttemptHistory(0, 1, crashes, LastOutcome.NONE),
+                Duration.ZERO);
     }
 
     static LeasedTask identified(String source, String effectKey, String eventId) {
-        LeasedTask task = task("payment", 0, Duration.ZERO);
+        return task(
+                new Lease(new TaskId(7), 3),
+                subject(source, "orders", "payment", eventId, effectKey),
+                AttemptHistory.FIRST_ATTEMPT,
+                Duration.ZERO);
+    }
+
+    private static LeasedTask task(Lease lease, TaskSubject subject, AttemptHistory history, Duration age) {
         return new LeasedTask(
-                task.lease(),
+                lease, subject, history, Instant.parse("2026-11-30T10:00:00Z"), age, "", REQUEST, REQUEST.body());
+    }
+
+    private static TaskSubject subject(String source, String route, String bizType, String eventId, String effectKey) {
+        return new TaskSubject(
                 source,
-                task.endpoint(),
-                task.provider(),
-                task.route(),
-                task.bizType(),
-                task.bizId(),
+                "shop",
+                "stripe",
+                route,
+                bizType,
+                "order-7",
                 eventId,
-                task.eventType(),
+                "payment.succeeded",
                 effectKey,
-                task.amountMinor(),
-                task.currency(),
-                task.retryCount(),
-                task.attempts(),
-                task.crashes(),
-                task.createdAt(),
-                task.age(),
-                task.statusUrl(),
-                task.request(),
-                task.content());
+                OptionalLong.of(1099),
+                "USD",
+                PaymentInfo.NONE);
     }
 }

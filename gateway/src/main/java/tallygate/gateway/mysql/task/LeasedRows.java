@@ -12,12 +12,14 @@ import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.encryption.UnreadableException;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.RowValues;
+import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskSubject;
 
 /** Maps rows of {@link WorkSql#CLAIM} to leased tasks, with epoch and attempts already incremented. */
 public final class LeasedRows {
@@ -38,8 +40,7 @@ public final class LeasedRows {
         byte @Nullable [] overlong = row.getBytes(29);
         TaskContent held = PayloadRows.content(row, 21, claimed(row), cipher);
         PaymentInfo payment = payment(row);
-        LeasedTask task = new LeasedTask(
-                new Lease(new TaskId(row.getLong(1)), row.getInt(2) + 1),
+        var subject = new TaskSubject(
                 payment.account(key(row, 3, "source", overlong)),
                 row.getString(4),
                 row.getString(5),
@@ -53,16 +54,18 @@ public final class LeasedRows {
                 payment.publicKey(key(row, 11, "effect_key", overlong)),
                 RowValues.amount(row, 13),
                 row.getString(14),
-                row.getInt(15),
-                row.getInt(16) + 1,
-                row.getInt(17) + crash,
+                payment);
+        var history = new AttemptHistory(
+                row.getInt(15), row.getInt(16) + 1, row.getInt(17) + crash, lastOutcome(row.getInt(34)));
+        var task = new LeasedTask(
+                new Lease(new TaskId(row.getLong(1)), row.getInt(2) + 1),
+                subject,
+                history,
                 Params.instant(row, 18),
                 Duration.ofMillis(row.getLong(19) / 1000),
                 new String(RowValues.bytes(row, 30), StandardCharsets.UTF_8),
                 held.request(),
-                held.content(),
-                payment,
-                lastOutcome(row.getInt(34)));
+                held.content());
         return new Claimed(task, Params.instant(row, 20), row.getLong(12));
     }
 

@@ -9,6 +9,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -16,9 +17,10 @@ import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.TaskSubject;
 import tallygate.gateway.task.WaitReason;
 
-/** The columns of {@link AdminSql}'s task queries. */
+/** Maps the rows of {@link AdminSql}'s task queries to {@link TaskRow}s. */
 public final class TaskRows {
     private static final Logger log = LoggerFactory.getLogger(TaskRows.class);
 
@@ -50,7 +52,6 @@ public final class TaskRows {
     }
 
     private static TaskRow read(Row row) throws SQLException {
-
         long effectOf = row.getLong("effect_of");
         String effectKey = effectOf == 0
                 ? LongIds.text(row, "effect_key")
@@ -64,8 +65,7 @@ public final class TaskRows {
             suppressed = false;
         }
 
-        return new TaskRow(
-                row.taskId("id"),
+        var subject = new TaskSubject(
                 payment.account(LongIds.text(row, "source")),
                 row.getString("endpoint"),
                 row.getString("provider"),
@@ -74,24 +74,29 @@ public final class TaskRows {
                 LongIds.text(row, "biz_id"),
                 LongIds.text(row, "event_id"),
                 LongIds.text(row, "event_type"),
-                LongIds.text(row, "provider_txn_id"),
+                payment.has(Flag.IGNORED) ? "" : payment.publicKey(effectKey),
                 row.optionalLong("amount_minor"),
                 row.getString("currency"),
-                payment.has(Flag.IGNORED) ? "" : payment.publicKey(effectKey),
-                effectOf == 0 || payment.has(Flag.IGNORED) ? Optional.empty() : Optional.of(new TaskId(effectOf)),
-                TaskStatus.of(row.getInt("status")),
+                payment);
+        var history = new AttemptHistory(
                 row.getInt("retry_count"),
                 row.getInt("attempts"),
                 row.getInt("crashes"),
+                LastOutcome.of(row.getInt("last_outcome")));
+        return new TaskRow(
+                row.taskId("id"),
+                subject,
+                LongIds.text(row, "provider_txn_id"),
+                effectOf == 0 || payment.has(Flag.IGNORED) ? Optional.empty() : Optional.of(new TaskId(effectOf)),
+                TaskStatus.of(row.getInt("status")),
+                history,
                 row.instant("next_retry_time"),
                 row.getLong("lease_owner"),
                 row.getInt("lease_epoch"),
                 WaitReason.of(row.getInt("wait_reason")),
                 row.text("last_error"),
-                LastOutcome.of(row.getInt("last_outcome")),
                 row.instant("created_at"),
                 row.instant("updated_at"),
-                payment,
                 suppressed ? Optional.of(TaskStatus.of(row.getInt("carrier_status"))) : Optional.empty());
     }
 }

@@ -1,0 +1,74 @@
+package tallygate.gateway.task;
+
+import java.util.OptionalLong;
+
+/** What workers and operators both see of a stored task, with shorthands for the values of its two groups. */
+public sealed interface StoredTask permits LeasedTask, TaskRow {
+    TaskSubject subject();
+
+    AttemptHistory history();
+
+    default String source() {
+        return subject().source();
+    }
+
+    default String endpoint() {
+        return subject().endpoint();
+    }
+
+    default String provider() {
+        return subject().provider();
+    }
+
+    default String route() {
+        return subject().route();
+    }
+
+    default String bizType() {
+        return subject().bizType();
+    }
+
+    default String bizId() {
+        return subject().bizId();
+    }
+
+    default String eventId() {
+        return subject().eventId();
+    }
+
+    default String eventType() {
+        return subject().eventType();
+    }
+
+    default String effectKey() {
+        return subject().effectKey();
+    }
+
+    default OptionalLong amountMinor() {
+        return subject().amountMinor();
+    }
+
+    default String currency() {
+        return subject().currency();
+    }
+
+    default PaymentInfo payment() {
+        return subject().payment();
+    }
+
+    default int retryCount() {
+        return history().retryCount();
+    }
+
+    default int attempts() {
+        return history().attempts();
+    }
+
+    default int crashes() {
+        return history().crashes();
+    }
+
+    default LastOutcome lastOutcome() {
+        return history().lastOutcome();
+    }
+}
