@@ -22,7 +22,7 @@ import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
 /**
- * A packaged gateway under attack over real sockets: providers go on beside it, each of their callbacks is acknowledged at its first
+ * Floods a packaged gateway over loopback sockets. Genuine callbacks sent meanwhile must be acknowledged on their first
  * delivery and stored once. {@code -Dflood.perSecond=5000 -Dflood.seconds=30} also logs the p99 latency.
  */
 @Tag("full")
@@ -30,11 +30,11 @@ class FloodIT {
     private static final Logger log = LoggerFactory.getLogger(FloodIT.class);
     private static final int PER_SECOND = Integer.getInteger("flood.perSecond", 0);
     private static final int SECONDS = Integer.getInteger("flood.seconds", 30);
-    private static final int BAD = PER_SECOND > 0 ? PER_SECOND * SECONDS : 5_000;
+    private static final int INVALID_REQUESTS = PER_SECOND > 0 ? PER_SECOND * SECONDS : 5_000;
     private static final Duration DONE_MAX = Duration.ofSeconds(90);
     private static final int PROVIDERS = 4;
     private static final int CONNECTIONS_MAX = 300;
-    private static final int CONNECTIONS_OF_ADDRESS_MAX = 200;
+    private static final int CONNECTIONS_PER_ADDRESS_MAX = 200;
     private static final long DIRECT_BYTES_MAX = 64L << 20;
 
     @TempDir
@@ -61,14 +61,14 @@ class FloodIT {
                                         database.settings().password(),
                                         Sender.SECRET),
                         Map.of(
-                                // what is slow here is the machine of the test
+                                // The test machine may be slow.
                                 limits + "ANSWER_DEADLINE", "20s",
                                 limits + "HEADER_TIMEOUT", "4s",
                                 limits + "BODY_TIMEOUT", "4s",
                                 limits + "WRITE_TIMEOUT", "4s",
                                 limits + "REQUESTS_PER_CONNECTION_MAX", "1000000",
                                 limits + "CONNECTIONS_MAX", Integer.toString(CONNECTIONS_MAX),
-                                limits + "CONNECTIONS_PER_ADDRESS_MAX", Integer.toString(CONNECTIONS_OF_ADDRESS_MAX)))
+                                limits + "CONNECTIONS_PER_ADDRESS_MAX", Integer.toString(CONNECTIONS_PER_ADDRESS_MAX)))
                 .awaitReady();
     }
 
@@ -88,7 +88,7 @@ class FloodIT {
         return load;
     }
 
-    private static void nothingWasLost(ProviderLoad load) throws Exception {
+    private static void assertEachCallbackStoredOnce(ProviderLoad load) throws Exception {
         assertThat(load.failures()).as("of %d callbacks", load.sent()).isEmpty();
         Set<String> ids = new TreeSet<>(load.acknowledged());
         assertThat(ids).hasSize(load.sent());
@@ -101,41 +101,41 @@ class FloodIT {
 
     @Test
     @Tag("T-37")
-    void providersAreServedBesideAFloodOfForgeriesGarbageAndHugeBodies() throws Exception {
+    void servesProvidersDuringAFloodOfInvalidRequests() throws Exception {
         try (ProviderLoad load = load();
                 Attackers attackers = new Attackers(gateway.callbacksPort())) {
-            attackers.flood(BAD, PER_SECOND);
+            attackers.flood(INVALID_REQUESTS, PER_SECOND);
             load.end();
-            nothingWasLost(load);
+            assertEachCallbackStoredOnce(load);
             Map<Integer, Integer> answers = attackers.answers();
             assertThat(answers).doesNotContainKey(200).containsKeys(400, 401, 413, 503);
             assertThat(answers.values().stream().mapToInt(Integer::intValue).sum())
-                    .isGreaterThan(BAD / 2);
-            assertThat(answers.get(503)).as("not even judged").isGreaterThan(answers.get(401));
+                    .isGreaterThan(INVALID_REQUESTS / 2);
+            assertThat(answers.get(503)).as("rate-limited before verification").isGreaterThan(answers.get(401));
             assertThat(gateway.metric("tallygate_callbacks_total", "answer=\"limited\""))
                     .isPositive();
             if (PER_SECOND > 0) {
-                log.warn("bad={} answers={} good={} p99={}", BAD, answers, load.sent(), load.took(0.99));
+                log.warn("bad={} answers={} good={} p99={}", INVALID_REQUESTS, answers, load.sent(), load.took(0.99));
             }
         }
     }
 
     @Test
     @Tag("T-11")
-    void providersAreServedWhileSlowSendersHoldEveryConnectionTheyCanGet() throws Exception {
+    void servesProvidersWhileSlowClientsHoldConnections() throws Exception {
         try (ProviderLoad load = load();
                 Attackers attackers = new Attackers(gateway.callbacksPort())) {
             for (Hold how : Hold.unfinished()) {
-                attackers.hold(how, how == Hold.NO_READING ? 5 : CONNECTIONS_OF_ADDRESS_MAX / 3);
+                attackers.hold(how, how == Hold.NO_READING ? 5 : CONNECTIONS_PER_ADDRESS_MAX / 3);
             }
             await().atMost(DONE_MAX)
                     .until(() -> gateway.metric(
                                     "tallygate_http_connections_refused_total", "reason=\"connections-of-address\"")
                             > 0);
-            assertThat(open()).isLessThanOrEqualTo(CONNECTIONS_MAX);
+            assertThat(openConnections()).isLessThanOrEqualTo(CONNECTIONS_MAX);
             await().atMost(DONE_MAX).pollInterval(Duration.ofMillis(300)).until(() -> {
                 attackers.drip();
-                return open() <= PROVIDERS + 1;
+                return openConnections() <= PROVIDERS + 1;
             });
             for (String phase : List.of("head", "body-too-slow", "write")) {
                 assertThat(gateway.metric("tallygate_http_connections_expired_total", "phase=\"" + phase + "\""))
@@ -145,55 +145,55 @@ class FloodIT {
             assertThat(gateway.metric("tallygate_http_buffers_direct_bytes", "callbacks"))
                     .isBetween(1.0, (double) DIRECT_BYTES_MAX);
             load.end();
-            nothingWasLost(load);
+            assertEachCallbackStoredOnce(load);
         }
     }
 
-    /** Two addresses together have more places than there are, and leave them unused: a provider that comes gets one at once. */
+    /** Two addresses fill the connection limit with idle connections. A provider is still admitted at once. */
     @Test
     @Tag("T-11")
-    void providersThatComeWhileIdleConnectionsOfTwoAddressesFillEveryPlaceAreServed() throws Exception {
+    void evictsIdleConnectionsToAdmitProviders() throws Exception {
         try (Attackers first = new Attackers(gateway.callbacksPort());
                 Attackers second = new Attackers(gateway.callbacksPort(), "127.0.0.67")) {
-            first.hold(Hold.KEPT_ALIVE, CONNECTIONS_OF_ADDRESS_MAX);
-            second.hold(Hold.KEPT_ALIVE, CONNECTIONS_OF_ADDRESS_MAX);
-            await().atMost(DONE_MAX).until(() -> open() == CONNECTIONS_MAX);
-            // to be idle takes a second
+            first.hold(Hold.KEPT_ALIVE, CONNECTIONS_PER_ADDRESS_MAX);
+            second.hold(Hold.KEPT_ALIVE, CONNECTIONS_PER_ADDRESS_MAX);
+            await().atMost(DONE_MAX).until(() -> openConnections() == CONNECTIONS_MAX);
+            // A connection counts as idle after one second.
             await().atMost(DONE_MAX).until(() -> {
                 second.hold(Hold.KEPT_ALIVE, 1);
                 return gateway.metric("tallygate_http_connections_displaced_total") > 0;
             });
             try (ProviderLoad load = load()) {
                 load.end();
-                nothingWasLost(load);
+                assertEachCallbackStoredOnce(load);
             }
             assertThat(gateway.metric("tallygate_http_connections_displaced_total"))
                     .isGreaterThanOrEqualTo(PROVIDERS);
         }
     }
 
-    /** The same with half a request head on each of them, which a deadline ends only seconds later. */
+    /** Each connection holds half a request head, which would time out only seconds later. */
     @Test
     @Tag("T-11")
-    void providersThatComeWhileHalfHeadsOfTwoAddressesFillEveryPlaceAreServed() throws Exception {
+    void evictsIncompleteRequestsToAdmitProviders() throws Exception {
         double before = gateway.metric("tallygate_http_connections_displaced_total");
         try (Attackers first = new Attackers(gateway.callbacksPort());
                 Attackers second = new Attackers(gateway.callbacksPort(), "127.0.0.67")) {
-            // nothing is idle here: who makes place for the one too many holds half a head
+            // No connection is idle, so any eviction is that of an incomplete request.
             await().atMost(DONE_MAX).until(() -> {
-                int free = CONNECTIONS_MAX - open();
+                int free = CONNECTIONS_MAX - openConnections();
                 first.hold(Hold.HALF_A_HEAD, free / 2);
                 second.hold(Hold.HALF_A_HEAD, free - free / 2 + 1);
                 return gateway.metric("tallygate_http_connections_displaced_total") > before;
             });
             try (ProviderLoad load = load()) {
                 load.end();
-                nothingWasLost(load);
+                assertEachCallbackStoredOnce(load);
             }
         }
     }
 
-    private static int open() throws Exception {
+    private static int openConnections() throws Exception {
         return (int) gateway.metric("tallygate_http_connections_open", "callbacks");
     }
 }

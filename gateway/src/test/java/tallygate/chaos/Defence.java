@@ -2,12 +2,9 @@ package tallygate.chaos;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import tallygate.defences.Cut;
+import tallygate.defences.SourcePatch;
 
-/**
- * What keeps a promise, and how it is taken away: a piece of the product's source is replaced, compiled, and loaded into a
- * packaged gateway by {@link PatchAgent}. Nothing in the product knows of it.
- */
+/** A safeguard that the chaos tests remove: its source is patched, compile and loaded into a packaged gateway by {@link PatchAgent}. */
 public enum Defence {
     ACKNOWLEDGE_ONLY_AFTER_COMMIT(
             "I1",
@@ -15,7 +12,7 @@ public enum Defence {
             "            handleStoreFailure(batch, e);\n            return;",
             "            committed = batch.tasks().stream()"
                     + ".<Insertion>map(task -> new Insertion.Fresh(task.id())).toList();"),
-    EPOCH_IN_EACH_COMPLETION(
+    LEASE_FENCING(
             "I3",
             "gateway:gateway/mysql/task/WorkSql",
             "         WHERE status = 1 AND (id, lease_epoch) IN ((…), (0, 0))\n"
@@ -25,7 +22,7 @@ public enum Defence {
                     + "        \"\"\", \"(?, 0 * ?)\");\n\n"
                     + "    /** All"),
     UNIQUE_KEY("I1", "", "", ""),
-    THE_SAME_KEY_ON_EACH_TRY(
+    STABLE_IDEMPOTENCY_KEY(
             "I3",
             "gateway:gateway/worker/IdempotencyKey",
             "return of(task.source(), task.effectKey(), task.eventId());",
@@ -50,17 +47,17 @@ public enum Defence {
         this.to = to;
     }
 
-    /** The one that the checker must say is broken without it. */
+    /** The invariant that the checker must report as violated without this safeguard. */
     String invariant() {
         return invariant;
     }
 
-    /** The option of a JVM without this defence; empty when it is taken away in the database. */
+    /** The JVM option that removes this safeguard; empty if it is removed in the database. */
     String without(Path folder) throws IOException {
-        return type.isEmpty() ? "" : AgentJar.option(folder, PatchAgent.class, "$1") + cut().compiled(folder);
+        return type.isEmpty() ? "" : AgentJar.option(folder, PatchAgent.class, "$1") + patch().compile(folder);
     }
 
-    public Cut cut() {
-        return Cut.of(type, from, to);
+    public SourcePatch patch() {
+        return SourcePatch.of(type, from, to);
     }
 }

@@ -16,16 +16,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.chaos.Evidence.Notice;
 import tallygate.chaos.Evidence.Script;
 
-/**
- * A gateway without one of its defences is told from one that has all of them, by what is left behind: the checker that passes
- * the chaos would not have passed them.
- */
+/** Checks the chaos checker itself: it must report a gateway from which a safeguard was removed, and pass a complete one. */
 @Tag("full")
 class DefencesIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** A call may take as long as the test needs on a busy machine, and no renewal finds out before its answer. */
-    private static final Map<String, String> PATIENT = Map.of(
+    /** No call times out on a busy machine, and no lease renewal notices a takeover before the response arrives. */
+    private static final Map<String, String> LONG_TIMEOUTS = Map.of(
             "TALLYGATE__WORK__LEASE", "5m", "TALLYGATE__ROUTES__ORDERS__HANDLER__TIMEOUT", SOON.toSeconds() + "s");
 
     @TempDir
@@ -38,13 +35,13 @@ class DefencesIT {
 
     @ParameterizedTest
     @EnumSource
-    void aDefenceThatIsTakenAwayIsMissed(Defence defence) throws Exception {
+    void removingASafeguardViolatesItsInvariant(Defence defence) throws Exception {
         try (Run run = new Run(folder, 1, false, 1, new Watch(), options(defence.without(folder)))) {
             Evidence evidence = run.play(stage -> {
                 if (defence == Defence.UNIQUE_KEY) {
                     stage.world().database.sql("ALTER TABLE async_task DROP INDEX uk_event, DROP INDEX uk_effect");
                 }
-                needed(defence, stage);
+                injectFaultFor(defence, stage);
             });
             assertThat(Checker.broken(evidence))
                     .anySatisfy(line -> assertThat(line).startsWith(defence.invariant()));
@@ -53,11 +50,11 @@ class DefencesIT {
 
     @Test
     @Tag("F-57")
-    void withAllOfThemNothingIsBroken() throws Exception {
+    void invariantsHoldWithEverySafeguard() throws Exception {
         try (Run run = new Run(folder, 1, false, 2, new Watch(), options(""))) {
             Evidence evidence = run.play(stage -> {
                 for (Defence defence : Defence.values()) {
-                    needed(defence, stage);
+                    injectFaultFor(defence, stage);
                 }
             });
             assertThat(Checker.broken(evidence)).isEmpty();
@@ -65,21 +62,21 @@ class DefencesIT {
     }
 
     private static NodeOptions options(String jvm) {
-        return new NodeOptions(jvm, PATIENT);
+        return new NodeOptions(jvm, LONG_TIMEOUTS);
     }
 
-    /** What happens only to those who lack it. */
-    private static void needed(Defence defence, Run.Stage stage) throws Exception {
+    /** Injects the fault that this safeguard protects against. */
+    private static void injectFaultFor(Defence defence, Run.Stage stage) throws Exception {
         switch (defence) {
-            case ACKNOWLEDGE_ONLY_AFTER_COMMIT -> aDatabaseThatTakesNothing(stage);
-            case EPOCH_IN_EACH_COMPLETION -> aTakeOverInTheMiddleOfACall(stage);
-            case UNIQUE_KEY -> aCopyThatIsNotRemembered(stage);
-            case THE_SAME_KEY_ON_EACH_TRY -> anEffectWhoseAnswerIsLost(stage);
-            case AUDIT_IN_THE_SAME_TRANSACTION -> anAuditLogThatTakesNothing(stage);
+            case ACKNOWLEDGE_ONLY_AFTER_COMMIT -> makeDatabaseReadOnly(stage);
+            case LEASE_FENCING -> takeOverLeaseDuringACall(stage);
+            case UNIQUE_KEY -> sendDuplicateAfterCacheReset(stage);
+            case STABLE_IDEMPOTENCY_KEY -> dropReceiverResponse(stage);
+            case AUDIT_IN_THE_SAME_TRANSACTION -> failAuditInsert(stage);
         }
     }
 
-    private static void aDatabaseThatTakesNothing(Run.Stage stage) throws Exception {
+    private static void makeDatabaseReadOnly(Run.Stage stage) throws Exception {
         stage.world().database.sql("SET GLOBAL read_only = 1");
         Notice notice = stage.notice(Script.PLAIN);
         stage.senders().one(notice);
@@ -92,10 +89,10 @@ class DefencesIT {
         settle(stage);
     }
 
-    /** The claim of another node, which dies once the first one has brought its answer: that is a lost lease's. */
-    private static void aTakeOverInTheMiddleOfACall(Run.Stage stage) throws Exception {
+    /** Simulates a claim by another node, which crashes after the first node has reported its outdated result. */
+    private static void takeOverLeaseDuringACall(Run.Stage stage) throws Exception {
         int before = stage.world().business.arrivals();
-        double lost = dropped(stage);
+        double lost = lostLeases(stage);
         stage.world().business.be(Business.Manner.HANGS);
         stage.senders().one(stage.notice(Script.PLAIN));
         await().atMost(SOON)
@@ -109,7 +106,7 @@ class DefencesIT {
         assertThat(stage.tables().number("SELECT COUNT(*) FROM" + taken)).isEqualTo(1);
         stage.world().business.be(Business.Manner.OPEN);
         await().atMost(SOON)
-                .until(() -> dropped(stage) > lost || stage.tables().number("SELECT COUNT(*) FROM" + taken) == 0);
+                .until(() -> lostLeases(stage) > lost || stage.tables().number("SELECT COUNT(*) FROM" + taken) == 0);
         stage.world()
                 .database
                 .sql("UPDATE async_task SET next_retry_time = UTC_TIMESTAMP(3)"
@@ -117,11 +114,11 @@ class DefencesIT {
         settle(stage);
     }
 
-    private static double dropped(Run.Stage stage) throws Exception {
+    private static double lostLeases(Run.Stage stage) throws Exception {
         return stage.world().nodes.getFirst().metric("tallygate_work_total", "outcome=\"lease-lost\"");
     }
 
-    private static void aCopyThatIsNotRemembered(Run.Stage stage) throws Exception {
+    private static void sendDuplicateAfterCacheReset(Run.Stage stage) throws Exception {
         Notice notice = stage.notice(Script.PLAIN);
         stage.senders().one(notice);
         settle(stage);
@@ -131,7 +128,7 @@ class DefencesIT {
         settle(stage);
     }
 
-    private static void anEffectWhoseAnswerIsLost(Run.Stage stage) {
+    private static void dropReceiverResponse(Run.Stage stage) {
         int before = stage.world().business.arrivals();
         stage.world().business.be(Business.Manner.APPLIES_AND_DROPS);
         stage.senders().one(stage.notice(Script.PLAIN));
@@ -140,7 +137,7 @@ class DefencesIT {
         settle(stage);
     }
 
-    private static void anAuditLogThatTakesNothing(Run.Stage stage) throws Exception {
+    private static void failAuditInsert(Run.Stage stage) throws Exception {
         Notice notice = stage.notice(Script.POISON);
         while (Run.isMended(notice.event())) {
             notice = stage.notice(Script.POISON);

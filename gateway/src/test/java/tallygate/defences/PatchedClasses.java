@@ -7,29 +7,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The product and its tests once more beside the running ones, with some classes exchanged. Everything else is the parent's. */
+/** Loads a second copy of the product and its tests, with some classes replaced. Libraries come from the parent loader. */
 final class PatchedClasses extends ClassLoader {
-    private static final String OURS = "tallygate.";
-    /** Compiled templates are loaded by their engine's loader and name our classes. */
+    private static final String OWN_PACKAGES = "tallygate.";
+    /** The template engine is loaded again too, because compiled templates refer to our classes. */
     private static final String TEMPLATES = "gg.jte.";
 
-    /** Of the other modules, which are jars on the class path, the tests are nowhere but here. */
-    private static final List<Path> MORE = List.of(
+    /** The other modules' tests are not on this module's class path. */
+    private static final List<Path> OTHER_TEST_CLASSES = List.of(
             Path.of("..", "callback-handlers", "target", "test-classes"),
             Path.of("..", "signature", "target", "test-classes"),
             Path.of("..", "config", "target", "test-classes"));
 
-    private final Path exchanged;
+    private final Path patched;
 
-    /** @param exchanged holds the other classes, by their packages */
-    PatchedClasses(Path exchanged) {
+    /** @param patched the class path folder of the replacement classes */
+    PatchedClasses(Path patched) {
         super(PatchedClasses.class.getClassLoader());
-        this.exchanged = exchanged;
+        this.patched = patched;
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(OURS) && !name.startsWith(TEMPLATES)) {
+        if (!name.startsWith(OWN_PACKAGES) && !name.startsWith(TEMPLATES)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -49,7 +49,7 @@ final class PatchedClasses extends ClassLoader {
     }
 
     private byte[] bytes(String file) throws IOException {
-        Path other = exchanged.resolve(file);
+        Path other = patched.resolve(file);
         if (Files.exists(other)) {
             return Files.readAllBytes(other);
         }
@@ -58,7 +58,7 @@ final class PatchedClasses extends ClassLoader {
                 return in.readAllBytes();
             }
         }
-        for (Path folder : MORE) {
+        for (Path folder : OTHER_TEST_CLASSES) {
             if (Files.exists(folder.resolve(file))) {
                 return Files.readAllBytes(folder.resolve(file));
             }
@@ -66,10 +66,10 @@ final class PatchedClasses extends ClassLoader {
         throw new IOException(file + " is in no module");
     }
 
-    /** By its name below {@code tallygate}. */
+    /** Loads a class by its name relative to {@code tallygate}. */
     Class<?> named(String name) {
         try {
-            return loadClass(OURS + name);
+            return loadClass(OWN_PACKAGES + name);
         } catch (ClassNotFoundException e) {
             throw new UncheckedIOException(new IOException(e));
         }

@@ -8,25 +8,22 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.chaos.Defence;
 
 /** The full tier removes defences by patching source text. This reports at once when a change has outdated a patch. */
 class PatchesApplyTest {
     @ParameterizedTest
-    @MethodSource("tallygate.defences.RemovalTest#all")
-    void patchAppliesAndItsTestExists(Removable removal, @TempDir Path folder) throws Exception {
-        assertThat(removal.cut().patchedSource())
-                .contains(removal.cut().pieces().values());
-        Witness witness = removal.witness(folder);
-        assertThat(witness.type().getDeclaredMethods())
-                .extracting(Method::getName)
-                .contains(witness.method());
+    @EnumSource
+    void patchAppliesAndItsTestExists(Safeguard safeguard, @TempDir Path folder) throws Exception {
+        assertThat(safeguard.patch().patchedSource())
+                .contains(safeguard.patch().replacements().values());
+        TestMethodRunner test = safeguard.test(folder);
+        assertThat(test.type().getDeclaredMethods()).extracting(Method::getName).contains(test.method());
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNIQUE_KEY") // removed in the database
     void chaosPatchCompiles(Defence defence, @TempDir Path folder) throws IOException {
-        assertThat(defence.cut().compiled(folder)).isNotEmptyDirectory();
+        assertThat(defence.patch().compile(folder)).isNotEmptyDirectory();
     }
 }

@@ -1,4 +1,4 @@
-/** What keeps the promises, in one list, and what misses it when it is taken away. */
+/** Removes each safeguard from the source and checks that a test notices. */
 @NullMarked
 package tallygate.defences;
 

@@ -9,16 +9,16 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is built today is built tomorrow of the same parts, from the same place. */
+/** Build inputs are reproducible: exact versions, all from the default repository. */
 @Tag("T-40")
 class PinnedTest {
     private static final Pattern VERSION = Pattern.compile("<(?:version|[a-z0-9.-]+\\.version)>([^<]*)<");
     private static final Pattern PINNED = Pattern.compile("\\$\\{[a-z0-9.-]+}|\\d[\\w.-]*");
-    private static final Pattern FOREIGN = Pattern.compile(
+    private static final Pattern CUSTOM_OR_PLAIN_HTTP_SOURCE = Pattern.compile(
             "<repositor(?:y|ies)>|<pluginRepositor|http://(?!maven\\.apache\\.org/(?:POM|xsd)|www\\.w3\\.org)");
 
-    /** What Maven and Java may be: demands on the machine, not on what is fetched. */
-    private static final Pattern OF_THE_MACHINE =
+    /** The version ranges of Maven and Java, which are installed and not downloaded. */
+    private static final Pattern TOOL_REQUIREMENTS =
             Pattern.compile("<require(?:Maven|Java)Version>.*?</require|<configuration><version>\\[25,26\\)</version>");
 
     private static List<Path> poms() {
@@ -28,10 +28,10 @@ class PinnedTest {
     }
 
     @Test
-    void everyVersionIsOneVersion() {
+    void everyVersionIsPinned() {
         List<String> loose = new ArrayList<>();
         for (Path pom : poms()) {
-            VERSION.matcher(OF_THE_MACHINE.matcher(Repository.text(pom)).replaceAll(""))
+            VERSION.matcher(TOOL_REQUIREMENTS.matcher(Repository.text(pom)).replaceAll(""))
                     .results()
                     .map(found -> found.group(1))
                     .forEach(version -> {
@@ -44,7 +44,8 @@ class PinnedTest {
     }
 
     @Test
-    void nothingComesFromARepositoryOfItsOwnOrWithoutEncryption() {
-        assertThat(poms()).allSatisfy(pom -> assertThat(Repository.text(pom)).doesNotContainPattern(FOREIGN));
+    void usesNoCustomRepositoryOrPlainHttp() {
+        assertThat(poms())
+                .allSatisfy(pom -> assertThat(Repository.text(pom)).doesNotContainPattern(CUSTOM_OR_PLAIN_HTTP_SOURCE));
     }
 }

@@ -8,40 +8,40 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.defences.Cut;
+import tallygate.defences.SourcePatch;
 
-/** Rules that keep a defence where it is: source that goes round it is seen. */
+/** Checks that each security rule fails on code that violates it. */
 class SecurityRulesTest {
-    private static final String COMPARES = "return MessageDigest.isEqual(of(parts), signature);";
+    private static final String COMPARISON = "return MessageDigest.isEqual(of(parts), signature);";
 
     @TempDir
     private Path folder;
 
-    /** @param with what stands in the source instead of a piece that the rule has nothing against */
-    private void isSeen(ArchRule rule, String where, String piece, String with) throws IOException {
-        assertThat(broken(rule, Cut.of(where, piece, piece), folder.resolve("as-it-is")))
+    /** The rule accepts the original source and rejects it with the replacement. */
+    private void assertDetected(ArchRule rule, String where, String original, String replacement) throws IOException {
+        assertThat(isViolated(rule, SourcePatch.of(where, original, original), folder.resolve("as-it-is")))
                 .isFalse();
-        assertThat(broken(rule, Cut.of(where, piece, with), folder.resolve("changed")))
+        assertThat(isViolated(rule, SourcePatch.of(where, original, replacement), folder.resolve("changed")))
                 .isTrue();
     }
 
-    private static boolean broken(ArchRule rule, Cut cut, Path into) throws IOException {
-        return rule.evaluate(new ClassFileImporter().importPath(cut.compiled(into)))
+    private static boolean isViolated(ArchRule rule, SourcePatch patch, Path into) throws IOException {
+        return rule.evaluate(new ClassFileImporter().importPath(patch.compile(into)))
                 .hasViolation();
     }
 
     @Test
-    void anEarlyEndInAComparisonOfSignatures() throws IOException {
-        isSeen(
+    void detectsVariableTimeSignatureComparison() throws IOException {
+        assertDetected(
                 ArchitectureTest.whatSignersSendIsComparedInConstantTime,
                 "signature:signature/Hmac",
-                COMPARES,
+                COMPARISON,
                 "return java.util.Arrays.equals(of(parts), signature);");
     }
 
     @Test
-    void anObjectThatIsDeserialized() throws IOException {
-        isSeen(ArchitectureTest.objectsAreNeverDeserialized, "signature:signature/Hmac", COMPARES, """
+    void detectsJavaDeserialization() throws IOException {
+        assertDetected(ArchitectureTest.objectsAreNeverDeserialized, "signature:signature/Hmac", COMPARISON, """
             try (var in = new java.io.ObjectInputStream(new java.io.ByteArrayInputStream(signature))) {
                 return in.readObject() != null;
             } catch (java.io.IOException | ClassNotFoundException e) {
@@ -51,11 +51,11 @@ class SecurityRulesTest {
     }
 
     @Test
-    void aSecondReaderOfXml() throws IOException {
-        isSeen(
+    void detectsASecondXmlParser() throws IOException {
+        assertDetected(
                 ArchitectureTest.xmlIsReadInOnePlace,
                 "signature:signature/Hmac",
-                COMPARES,
+                COMPARISON,
                 "return javax.xml.parsers.SAXParserFactory.newDefaultInstance().isNamespaceAware();");
     }
 }

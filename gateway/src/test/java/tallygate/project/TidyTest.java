@@ -45,24 +45,24 @@ class TidyTest {
             "data");
 
     @Test
-    void nothingBannedIsWritten() {
-        List<String> untidy = new ArrayList<>();
+    void sourcesContainNoBannedPattern() {
+        List<String> violations = new ArrayList<>();
         for (Path file : Repository.files(".java")) {
             int number = 0;
             for (String line : Repository.text(file).split("\n", -1)) {
                 number++;
                 for (Map.Entry<Pattern, String> banned : BANNED_IN_JAVA.entrySet()) {
                     if (banned.getKey().matcher(line).find()) {
-                        untidy.add(file + ":" + number + " '" + line.strip() + "': use " + banned.getValue());
+                        violations.add(file + ":" + number + " '" + line.strip() + "': use " + banned.getValue());
                     }
                 }
             }
         }
-        assertThat(untidy).isEmpty();
+        assertThat(violations).isEmpty();
     }
 
     @Test
-    void everyMainPackageSaysWhatItIs() {
+    void everyMainPackageIsDocumentedAndNullMarked() {
         Set<Path> packages = Repository.files(".java").stream()
                 .filter(p -> p.toString().contains("src/main/java"))
                 .map(Path::getParent)
@@ -77,7 +77,7 @@ class TidyTest {
     }
 
     @Test
-    void theTopLevelIsTheOwnersLayout() throws Exception {
+    void theRepositoryRootHasOnlyKnownEntries() throws Exception {
         try (Stream<Path> top = Files.list(Repository.root())) {
             assertThat(top.map(p -> p.getFileName().toString()).filter(n -> !n.startsWith(".")))
                     .isSubsetOf(TOP_LEVEL);

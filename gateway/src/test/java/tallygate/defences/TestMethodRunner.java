@@ -29,44 +29,44 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One test method of the product, run by hand: as JUnit runs it, without extensions. Its parameters, if it has any, come from a method
- * or are texts.
+ * Runs one test method by reflection, with JUnit's lifecycle methods and {@code @TempDir} but no other extensions. Parameters may come
+ * from {@code @MethodSource} or from the strings of {@code @ValueSource}.
  */
-record Witness(Class<?> type, String method, Set<Field> isSet) {
-    Witness(Class<?> type, String method) {
+record TestMethodRunner(Class<?> type, String method, Set<Field> assignedFields) {
+    TestMethodRunner(Class<?> type, String method) {
         this(type, method, new HashSet<>());
     }
 
-    /** @return what it says is wrong; empty when it passes. What fails before it begins is thrown. */
+    /** Returns the test's failure, or empty if it passes. A failure during setup is thrown instead. */
     Optional<Throwable> run(Path folder) throws ReflectiveOperationException {
-        // Templates are looked for where the thread says.
+        // The template engine uses the context class loader.
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(type.getClassLoader());
         try {
-            return runHere(folder);
+            return runEachCase(folder);
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
     }
 
-    private Optional<Throwable> runHere(Path folder) throws ReflectiveOperationException {
+    private Optional<Throwable> runEachCase(Path folder) throws ReflectiveOperationException {
         Object instance = instance(folder);
         Method test = Arrays.stream(type.getDeclaredMethods())
                 .filter(one -> one.getName().equals(method))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchMethodException(type + "#" + method));
-        all(BeforeAll.class, instance);
+        invokeAll(BeforeAll.class, instance);
         try {
             for (Object[] arguments : arguments(test)) {
                 Object own = type.isAnnotationPresent(TestInstance.class) ? instance : instance(folder);
-                Optional<Throwable> wrong = once(test, own, arguments);
-                if (wrong.isPresent()) {
-                    return wrong;
+                Optional<Throwable> failure = runOnce(test, own, arguments);
+                if (failure.isPresent()) {
+                    return failure;
                 }
             }
             return Optional.empty();
         } finally {
-            all(AfterAll.class, instance);
+            invokeAll(AfterAll.class, instance);
         }
     }
 
@@ -75,26 +75,26 @@ record Witness(Class<?> type, String method, Set<Field> isSet) {
         constructor.setAccessible(true);
         Object instance = constructor.newInstance();
         for (Field field : type.getDeclaredFields()) {
-            boolean isToSet = !Modifier.isStatic(field.getModifiers()) || !isSet.contains(field);
-            if (field.isAnnotationPresent(TempDir.class) && isToSet) {
+            boolean needsValue = !Modifier.isStatic(field.getModifiers()) || !assignedFields.contains(field);
+            if (field.isAnnotationPresent(TempDir.class) && needsValue) {
                 field.setAccessible(true);
-                field.set(instance, made(folder));
-                isSet.add(field);
+                field.set(instance, temporaryFolder(folder));
+                assignedFields.add(field);
             }
         }
         return instance;
     }
 
-    private Optional<Throwable> once(Method test, Object instance, Object[] arguments)
+    private Optional<Throwable> runOnce(Method test, Object instance, Object[] arguments)
             throws ReflectiveOperationException {
-        all(BeforeEach.class, instance);
+        invokeAll(BeforeEach.class, instance);
         try {
             invoke(test, instance, arguments);
             return Optional.empty();
         } catch (InvocationTargetException e) {
             return Optional.of(e.getCause());
         } finally {
-            all(AfterEach.class, instance);
+            invokeAll(AfterEach.class, instance);
         }
     }
 
@@ -118,7 +118,7 @@ record Witness(Class<?> type, String method, Set<Field> isSet) {
         return List.<Object[]>of(new Object[0]);
     }
 
-    private static Path made(Path folder) {
+    private static Path temporaryFolder(Path folder) {
         try {
             return Files.createTempDirectory(folder, "witness");
         } catch (java.io.IOException e) {
@@ -126,7 +126,7 @@ record Witness(Class<?> type, String method, Set<Field> isSet) {
         }
     }
 
-    private void all(Class<? extends Annotation> kind, Object instance) throws ReflectiveOperationException {
+    private void invokeAll(Class<? extends Annotation> kind, Object instance) throws ReflectiveOperationException {
         List<Method> found = new ArrayList<>();
         for (Class<?> one = type; one != Object.class; one = one.getSuperclass()) {
             for (Method each : one.getDeclaredMethods()) {

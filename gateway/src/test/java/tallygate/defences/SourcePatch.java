@@ -13,44 +13,45 @@ import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
 /**
- * Pieces of one of the product's sources that are replaced, so that it is compiled without what they do. Nothing in the product
- * knows of it.
+ * Text replacements in one production source file. Tests compile the patched copy to see how the product behaves without a safeguard.
  *
- * @param pieces what stands there, each once, and what stands there instead
+ * @param replacements maps each original text to its replacement
  */
-public record Cut(Path source, Map<String, String> pieces) {
-    public Cut {
-        pieces = Collections.unmodifiableMap(new LinkedHashMap<>(pieces));
+public record SourcePatch(Path source, Map<String, String> replacements) {
+    public SourcePatch {
+        replacements = Collections.unmodifiableMap(new LinkedHashMap<>(replacements));
     }
 
-    /** @param where module, colon, source file below {@code tallygate} */
-    public static Cut of(String where, String from, String to) {
+    /** @param where {@code module:path}, with the path relative to {@code tallygate} and without {@code .java} */
+    public static SourcePatch of(String where, String from, String to) {
         String[] parts = where.split(":", 2);
-        return new Cut(
+        return new SourcePatch(
                 Path.of("..", parts[0], "src", "main", "java", "tallygate", parts[1] + ".java"), Map.of(from, to));
     }
 
-    /** One more piece of the same source. */
-    public Cut and(String from, String to) {
-        Map<String, String> more = new LinkedHashMap<>(pieces);
+    /** Adds a replacement in the same file. */
+    public SourcePatch and(String from, String to) {
+        Map<String, String> more = new LinkedHashMap<>(replacements);
         more.put(from, to);
-        return new Cut(source, more);
+        return new SourcePatch(source, more);
     }
 
-    /** Fails unless each piece occurs exactly once. */
+    /** Fails unless each original text occurs exactly once. */
     public String patchedSource() throws IOException {
         String text = Files.readString(source);
-        for (Map.Entry<String, String> piece : pieces.entrySet()) {
-            assertThat(text.split(Pattern.quote(piece.getKey()), -1).length - 1)
-                    .as("stands once in %s: the source has moved on, move this with it: %s", source, piece.getKey())
+        for (Map.Entry<String, String> replacement : replacements.entrySet()) {
+            assertThat(text.split(Pattern.quote(replacement.getKey()), -1).length - 1)
+                    .as(
+                            "occurrences in %s (update the patch if the source has changed) of: %s",
+                            source, replacement.getKey())
                     .isOne();
-            text = text.replace(piece.getKey(), piece.getValue());
+            text = text.replace(replacement.getKey(), replacement.getValue());
         }
         return text;
     }
 
-    /** @return the folder of the classes without it */
-    public Path compiled(Path folder) throws IOException {
+    /** Compiles the patched source and returns the folder of its classes. */
+    public Path compile(Path folder) throws IOException {
         Path classes = Files.createDirectories(folder.resolve("classes"));
         Path changed = Files.writeString(folder.resolve(source.getFileName()), patchedSource());
         List<String> options = List.of(

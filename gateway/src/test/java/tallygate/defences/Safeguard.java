@@ -1,74 +1,79 @@
 package tallygate.defences;
 
-/** What stands between an attacker of {@code threats.txt} and what they want. */
-enum Shield implements Removable {
-    A_SIGNED_TIME_IS_JUDGED(
+import java.nio.file.Path;
+
+/**
+ * A safeguard, the source patch that removes it, and the test that must then fail. {@code docs/testing/defences.txt} says what each is
+ * for, and also lists those that only a running gateway or a simulation can check.
+ */
+enum Safeguard {
+    TIMESTAMP_WINDOW(
             "callback-handlers:callback/provider/recipe/TimeRule",
             "if (age.compareTo(past) > 0) {",
             "if (age.isNegative() && age.isZero()) {",
             "callback.provider.catalog.ReplayWindowTest#acceptsWiderTolerance"),
-    A_REVOKED_KEY_COUNTS_NO_MORE(
+    KEY_REVOCATION(
             "callback-handlers:callback/provider/catalog/KeyValidity",
             "return !isEarly && !isOver(until, at) && !isOver(revoked, at);",
             "return !isEarly && !isOver(until, at);",
             "callback.provider.catalog.KeysTest#rejectsKeyOnlyFromRevocationTime"),
-    A_CERTIFICATE_COMES_FROM_ITS_PROVIDER(
+    CERTIFICATE_HOST_CHECK(
             "callback-handlers:callback/provider/query/PayPalCertificates",
             "                    && hosts.contains(url.getHost().toLowerCase(Locale.ROOT))\n",
             "",
             "callback.provider.query.CertificatesTest#aCertificateUrlThatIsNotPayPalsIsNeitherNamedNorFetched"),
-    ONLY_LISTED_ADDRESSES_ARE_JUDGED(
+    ADDRESS_ALLOWLIST(
             "gateway:gateway/ingest/CallbackIntake",
             "if (!endpoint.allowed().admits(request.remoteAddress())) {",
             "if (request.remoteAddress().isBlank()) {",
             "gateway.ingest.RejectionTest#rejectsUnlistedAddressBeforeVerifying"),
-    ONLY_NAMED_CLIENTS_ARE_JUDGED(
+    CLIENT_NAME_ALLOWLIST(
             "gateway:gateway/ingest/endpoint/Endpoint",
             "return clientNames.isEmpty() || names.stream().anyMatch(clientNames::contains);",
             "return clientNames.isEmpty() || names != null;",
             "gateway.ingest.RejectionTest#enforcesClientCertificateNames"),
-    A_LENGTH_AND_A_CODING_EXCLUDE_EACH_OTHER(
+    AMBIGUOUS_FRAMING_CHECK(
             "gateway:gateway/http/codec/HeadFields",
             "(lengths == 1 && (transferCodings > 0 || !lengthIsNumber))",
             "(lengths == 1 && !lengthIsNumber)",
             "gateway.http.RefusedRequestsTest#rejectsAmbiguousRequestAndCloses"),
-    NO_NAME_PASSES_FOR_ANOTHER(
+    LOOKALIKE_HEADER_CHECK(
             "gateway:gateway/http/codec/HeadParser",
             "if (imitatesControlHeader(at, nameEnd)) {",
             "if (indexOf((byte) ':', at, nameEnd) >= 0) {",
             "gateway.http.RefusedRequestsTest#rejectsAmbiguousRequestAndCloses"),
-    WHO_OWES_A_HEAD_MAKES_PLACE(
+    SLOW_CLIENT_EVICTION(
             "gateway:gateway/http/Connection",
             "(phase == Phase.IDLE || phase == Phase.HEAD)",
             "phase == Phase.IDLE",
             "gateway.http.ConnectionEvictorTest#evictsOldestPartialHeadBeforeKeepAliveConnections"),
-    A_HEAD_HAS_ITS_TIME(
+    HEADER_TIMEOUT(
             "gateway:gateway/http/Connection",
             "case HEAD -> deadlines.head();",
             "case HEAD -> Duration.ofDays(1);",
             "gateway.http.DeadlinesTest#tricklingDoesNotExtendHeadTimeout"),
-    HEADERS_ARE_COUNTED(
+    HEADER_COUNT_LIMIT(
             "gateway:gateway/http/codec/HeadParser",
             "if (headers.size() == headersMax) {",
             "if (headers.size() > headersMax + 10_000) {",
             "gateway.http.RefusedRequestsTest#rejectsAmbiguousRequestAndCloses"),
-    NOTHING_IS_UNPACKED(
+    NO_DECOMPRESSION(
             "gateway:gateway/http/codec/HeadFields",
             "            coding = Coding.CODED;",
             "            coding = Coding.PLAIN;",
             "gateway.http.RejectionResponsesTest#aCompressedBodyIsNeverUnpacked"),
-    NO_OTHER_PROTOCOL_IS_OFFERED(
+    HTTP_1_1_ONLY(
             "gateway:gateway/http/tls/TlsContexts",
             "ApplicationProtocolNames.HTTP_1_1));",
             "ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1));",
             "gateway.http.TlsTest#onlyHttp11IsOfferedToASenderThatKnowsHttp2"),
-    HANDSHAKES_ARE_BOUNDED(
+    TLS_HANDSHAKE_LIMIT(
             "gateway:gateway/http/TlsHandshakeHandler",
             ".tryAcquire(1, connection.config().connections().handshakes());",
             ".tryAcquire(1, Integer.MAX_VALUE);",
             "gateway.http.TlsTest#timesOutAndLimitsHandshakes"),
-    XML_FETCHES_NOTHING(
-            Cut.of(
+    NO_EXTERNAL_ENTITIES(
+            SourcePatch.of(
                             "callback-handlers:callback/provider/read/XmlReader",
                             "        factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);\n"
                                     + "        factory.setFeature(NO_DOCTYPE, true);\n"
@@ -81,125 +86,242 @@ enum Shield implements Removable {
                             "")
                     .and("return new InputSource(new ByteArrayInputStream(new byte[0]));", "return null;"),
             "callback.provider.read.XmlAttacksTest#neverResolvesExternalEntities"),
-    XML_HAS_NO_DOCTYPE(
+    NO_DOCTYPE(
             "callback-handlers:callback/provider/read/XmlReader",
             "        factory.setFeature(NO_DOCTYPE, true);\n",
             "",
             "callback.provider.read.XmlAttacksTest#boundsExpansionAndNesting"),
-    A_KEY_OF_JSON_STANDS_ONCE(
+    DUPLICATE_JSON_KEY_CHECK(
             "callback-handlers:callback/provider/read/JsonReader",
             "if (fields.put(name, value(parser)) != null) {",
             "if (fields.put(name, value(parser)) != null && fields.isEmpty()) {",
             "callback.provider.catalog.BodyBytesTest#rejectsDuplicateJsonKeyDespiteValidSignature"),
-    JSON_HAS_A_DEPTH(
+    JSON_DEPTH_LIMIT(
             "callback-handlers:callback/provider/read/JsonReader",
             ".maxNestingDepth(DEPTH_MAX)",
             ".maxNestingDepth(1_000_000)",
             "callback.provider.catalog.BodyBytesTest#rejectsDeepNesting"),
-    FIELDS_OF_A_FORM_ARE_COUNTED(
+    FORM_FIELD_LIMIT(
             "callback-handlers:callback/provider/read/FormFields",
             "if (fields.size() == FIELDS_MAX) {",
             "if (fields.size() == Integer.MAX_VALUE) {",
             "callback.provider.read.CollidingNamesTest#boundsCostOfCollidingFormFields"),
-    A_FIELD_THAT_STANDS_TWICE_IS_NONE(
+    DUPLICATE_FIELD_CHECK(
             "callback-handlers:callback/provider/read/FormFields",
             "                if (found.isPresent()) {\n"
                     + "                    return Optional.empty();\n"
                     + "                }\n",
             "",
             "callback.provider.read.ParsersTest#duplicateFieldHasNoValue"),
-    A_SECRET_PRINTS_AS_STARS(
+    SECRET_MASKING(
             "config:config/value/Secret",
             "return \"***\";",
             "return reveal;",
             "config.value.ValuesTest#aSecretNeverPrints"),
-    A_FILTER_IS_BOUND(
+    BOUND_SQL_PARAMETERS(
             "gateway:gateway/mysql/operations/TaskIndexScan",
             "filter.endpoint().ifPresent(endpoint -> add(\" AND t.endpoint = ?\", endpoint));",
             "filter.endpoint().ifPresent(endpoint -> conditions.add(\" AND t.endpoint = '\" + endpoint + \"'\"));",
             "gateway.mysql.TimeRangeScanTest#treatsFilterTextAsLiteral"),
-    NO_SCRIPT_OF_OTHERS_RUNS(
+    CONTENT_SECURITY_POLICY(
             "gateway:gateway/admin/web/SecurityHeaders",
             "\"default-src 'none'; script-src 'self';",
             "\"script-src * 'unsafe-inline';",
             "gateway.admin.web.ServerErrorResponsesTest#serverErrorsAreProblemDocuments"),
-    NO_PAGE_STANDS_IN_A_FRAME(
+    NO_FRAMING(
             "gateway:gateway/admin/web/SecurityHeaders",
             "                .add(\"x-frame-options\", \"DENY\")\n",
             "",
             "gateway.admin.web.ServerErrorResponsesTest#serverErrorsAreProblemDocuments"),
-    NOTHING_STAYS_IN_A_CACHE(
+    NO_PAGE_CACHING(
             "gateway:gateway/admin/web/SecurityHeaders",
             "head.add(\"cache-control\", \"no-store\");",
             "head.add(\"cache-control\", \"public\");",
             "gateway.admin.web.ServerErrorResponsesTest#serverErrorsAreProblemDocuments"),
-    A_SESSION_STAYS_ENCRYPTED(
+    SECURE_COOKIE(
             "gateway:gateway/admin/account/Cookies",
             ".equals(\"https\") ? \"; Secure\" : \"\";",
             ".equals(\"https\") ? \"\" : \"\";",
             "gateway.admin.account.CookiesTest#tlsCookiesAreSecureAndHostBound"),
-    THE_FIRST_PASSWORD_IS_NOBODYS_GUESS(
+    RANDOM_FIRST_PASSWORD(
             "gateway:gateway/admin/account/PasswordLoginService",
             "        String password = passwords.oneTime();\n        IdentityStore.NewUser admin",
             "        String password = \"tallygate\";\n        IdentityStore.NewUser admin",
             "gateway.admin.SessionAttacksTest#hasNoDefaultPasswordAndGeneratesTheFirstOnce"),
-    A_SIGN_IN_ENDS_IN_ITS_BROWSER(
+    OIDC_STATE_CHECK(
             "gateway:gateway/identity/oidc/OidcSignIn",
             "if (!Secrets.same(secret.state(), response.state())) {",
             "if (response.state().isEmpty()) {",
             "gateway.admin.OidcTest#aResponseIsSingleUseBrowserBoundAndExpires"),
-    A_TOKEN_ENDS(
+    TOKEN_EXPIRY(
             "gateway:gateway/identity/AccessToken",
             "return revokedAt.isEmpty() && expiresAt.map(now::isBefore).orElse(true);",
             "return revokedAt.isEmpty() && now != null;",
             "gateway.admin.RoleMatrixTest#tokensExpire"),
-    PAYLOADS_ARE_SEALED(
+    PAYLOAD_ENCRYPTION(
             "gateway:gateway/mysql/encryption/PayloadCipher",
             "return new Ciphertext(key.id(), Gcm.encrypt(key.secret(), plain, aad));",
             "return new Ciphertext(0 * key.id(), plain);",
             "gateway.mysql.EncryptedPayloadTest#encryptsAllPayloadColumnsAndReadsThemBack"),
-    A_SEAL_BELONGS_TO_ITS_ROW(
+    CIPHERTEXT_ROW_BINDING(
             "gateway:gateway/mysql/encryption/Gcm",
             "        cipher.updateAAD(aad);\n",
             "",
             "gateway.mysql.EncryptedPayloadTest#parksTaskWithSwappedCiphertext"),
-    A_PATH_HAS_ONE_SPELLING(
+    CANONICAL_PATH_CHECK(
             "gateway:gateway/ingest/EndpointRouter",
             "return slash < 0 || CanonicalPath.is(path) ? match : Optional.empty();",
             "return match;",
             "gateway.ingest.RoutingTest#returns404ForNonCanonicalPaths"),
-    A_CUT_ANSWER_IS_NONE(
+    TRUNCATED_RESPONSE_CHECK(
             "callback-handlers:callback/outbound/HttpExchange",
             "return new Called.Answered(status, headers, buffered.toByteArray(), body.isOver());",
             "return new Called.Answered(status, headers, buffered.toByteArray(), false);",
             "callback.outbound.GuardedOutboundTest#abortsOversizedResponse"),
-    A_NODE_WITH_A_WRONG_CLOCK_STANDS_ASIDE(
+    CLOCK_SKEW_LIMIT(
             "gateway:gateway/node/ClockGuard",
             "if (measured.abs().minus(uncertainty).compareTo(skewMax) > 0) {",
             "if (skewMax.isNegative()) {",
-            "gateway.node.ClockGuardTest#suspendsWorkWhileSkewExceedsLimit");
+            "gateway.node.ClockGuardTest#suspendsWorkWhileSkewExceedsLimit"),
+    RESULT_TOKEN(
+            "callback-handlers:callback/handler/ResultTokens",
+            "return MessageDigest.isEqual(expected, token.getBytes(StandardCharsets.UTF_8))",
+            "return expected.length > 0",
+            "callback.handler.FakeResultsTest#ignoresResultWithWrongToken"),
+    PRIVATE_ADDRESS_FILTER(
+            "callback-handlers:callback/outbound/AddressClass",
+            "Range.of(\"127.0.0.0\", 8, INSIDE)",
+            "Range.of(\"127.0.0.0\", 8, PUBLIC)",
+            "callback.outbound.OutboundGuardTest#rejectsUntrustedNameWithInternalAddress"),
+    DNS_PINNING(
+            "callback-handlers:callback/outbound/GuardedOutbound",
+            "new HttpCalls(bounds, options, nanos, _ -> addresses, pinsAddress)",
+            "new HttpCalls(bounds, options, nanos, names, pinsAddress)",
+            "callback.outbound.OutboundGuardTest" + "#resolvesOnceToPreventDnsRebinding"),
+    HMAC_VERIFICATION(
+            "signature:signature/Hmac",
+            "return MessageDigest.isEqual(of(parts), signature);",
+            "return true;",
+            "signature.HmacTest#aSignatureOfAnyLengthIsComparedWithoutAnError"),
+    REJECTION_RATE_LIMIT(
+            "gateway:gateway/ingest/RejectionRateLimiter",
+            "return allFullAt.get() - now <= 0\n",
+            "return now != Long.MIN_VALUE\n",
+            "gateway.ingest.RejectionRateLimiterTest#rateLimitsOnlyTheSourceOfInvalidSignatures"),
+    LOGIN_RATE_LIMIT(
+            "gateway:gateway/admin/account/LoginRateLimiter",
+            "return wait > 0 ? Optional.of(now.plusNanos(wait)) : Optional.empty();",
+            "return Optional.empty();",
+            "gateway.admin.account.LoginRateLimiterTest#allowsThirtyFailuresThenOneEveryThreeSeconds"),
+    CIRCUIT_BREAKER(
+            "gateway:gateway/worker/limit/RouteLimiter",
+            "        if (isBlocked() || running >= calls()) {\n            return false;\n        }\n"
+                    + "        boolean isWithinRate = !isClosed() || ramp.take(nanos.getAsLong());\n"
+                    + "        return isWithinRate && breaker.map(CircuitBreaker::tryAcquirePermission).orElse(true);",
+            "        return running < 1_000;",
+            "gateway.worker.limit.RouteLimiterTest#opensAtFailureThresholdAndBlocksCalls"),
+    LEASE_DEADLINE(
+            "gateway:gateway/worker/InFlightTasks",
+            "|| nanos.getAsLong() - inFlight.deadlineNanos >= 0;",
+            ";",
+            "gateway.worker.InFlightTasksTest#startsNoCallAfterLeaseDeadline"),
+    CRASH_LIMIT(
+            "gateway:gateway/worker/InFlightTask",
+            "return task.crashes() >= CrashSuspectQueue.CRASHES_BEFORE + crashesMax;",
+            "return crashesMax < 0;",
+            "gateway.worker.InFlightTasksTest#stopsIsolatedTaskAfterThreeCrashes"),
+    CRASH_ISOLATION(
+            "gateway:gateway/worker/InFlightTask",
+            "return task.crashes() >= CrashSuspectQueue.CRASHES_BEFORE;",
+            "return false;",
+            "gateway.worker.InFlightTasksTest#isolatesTaskAfterTwoCrashes"),
+    RECEIPT_PER_EVENT(
+            "gateway:gateway/ingest/Acknowledgement",
+            "if (receipts.isEmpty() || receipts.size() != genuine.events().size())",
+            "if (receipts.size() > 1_000)",
+            "gateway.ingest.AcknowledgementTest#requiresAReceiptForEveryEvent"),
+    CACHE_RESET_ON_FAILOVER(
+            "gateway:gateway/ingest/DedupCache",
+            "        generation.incrementAndGet();\n        entries.invalidateAll();\n",
+            "",
+            "gateway.ingest.DedupCacheTest#ignoresCommitsFromBeforeFailover"),
+    TRUSTED_PROXY_CHECK(
+            "gateway:gateway/http/proxy/Origin",
+            "        if (!peer.isTrusted()) {\n            return direct;\n        }\n",
+            "",
+            "gateway.http.proxy.OriginTest#ignoresHeadersFromUntrustedPeer"),
+    BODY_MEMORY_LIMIT(
+            "gateway:gateway/http/codec/Budget",
+            "if (used.addAndGet(amount) > max)",
+            "if (used.addAndGet(amount) > max + Integer.MAX_VALUE)",
+            "gateway.http.LimitsTest#enforcesAndReleasesBodyBudget"),
+    INGEST_QUEUE_LIMIT(
+            "gateway:gateway/ingest/IntakeQueue",
+            "if (rowsNow > rowsMax || bytesNow > bytesMax)",
+            "if (rowsNow > 1_000_000)",
+            "gateway.ingest.BoundsTest#fullQueueShedsNewRequestsAndKeepsQueuedOnes"),
+    CVV_REDACTION(
+            "gateway:gateway/ingest/EventSubmitter",
+            "RawRequest kept = CvvRedactor.dropped(request);",
+            "RawRequest kept = request;",
+            "gateway.ingest.CardValuesTest#redactsCvvFromRowAndDelivery"),
+    JOB_ERROR_RECOVERY(
+            "gateway:gateway/runtime/BackgroundJob",
+            "} catch (Throwable e) {",
+            "} catch (Exception e) {",
+            "gateway.runtime.JobSchedulerTest#survivesErrorsAndStrayInterrupts"),
+    STALLED_LOOP_DETECTION(
+            "gateway:gateway/bootstrap/LoopHealth",
+            "age.sinceRound().compareTo(STALLED) > 0;",
+            "false;",
+            "gateway.bootstrap.LoopHealthTest#oneStalledLoopFailsLiveness"),
+    CSRF_TOKEN(
+            "gateway:gateway/admin/web/AdminDispatcher",
+            "        return offered.isPresent() && Secrets.same(offered.get(), Secrets.formToken(call.cookie()));",
+            "        return call.cookie() != null;",
+            "gateway.admin.console.AdminModuleTest#rejectsCrossSiteForms"),
+    ACCOUNT_LOCKOUT(
+            "gateway:gateway/admin/account/PasswordLoginService",
+            "if (user.lockedUntil().map(now::isBefore).orElse(false))",
+            "if (user.lockedUntil().map(now::equals).orElse(false))",
+            "gateway.admin.console.AdminModuleTest#lockoutGrowsWithEachFailure"),
+    SECOND_USER_APPROVAL(
+            "gateway:gateway/mysql/operations/MySqlApprovalStore",
+            "if (isRequired && isApproved && TokenOwnership.isOwnedBy(session, open.requestedBy(), actor.name()))",
+            "if (isApproved && open.requestedBy().isEmpty())",
+            "gateway.admin.console.AdminModuleTest#resendNeedsAnotherUsersApproval"),
+    AUDIT_ROW_HASH(
+            "gateway:gateway/mysql/audit/MySqlAuditChainStore",
+            "boolean isIntact = Arrays.equals(link.own(), link.digest(last, expected));",
+            "boolean isIntact = link.own().length > 0;",
+            "gateway.admin.AuditChainTest#locatesEachKindOfTampering");
 
-    @SuppressWarnings("ImmutableEnumChecker") // a cut does not change
-    private final Cut cut;
+    @SuppressWarnings("ImmutableEnumChecker") // A patch is immutable.
+    private final SourcePatch patch;
 
-    private final String witness;
+    private final String test;
 
-    Shield(String where, String from, String to, String witness) {
-        this(Cut.of(where, from, to), witness);
+    Safeguard(String source, String original, String replacement, String test) {
+        this(SourcePatch.of(source, original, replacement), test);
     }
 
-    Shield(Cut cut, String witness) {
-        this.cut = cut;
-        this.witness = witness;
+    Safeguard(SourcePatch patch, String test) {
+        this.patch = patch;
+        this.test = test;
     }
 
-    @Override
-    public Cut cut() {
-        return cut;
+    SourcePatch patch() {
+        return patch;
     }
 
-    @Override
-    public String witness() {
-        return witness;
+    /** The test as {@code class#method}, with the class name relative to {@code tallygate}. */
+    String testName() {
+        return test;
+    }
+
+    /** Loads the test so that the classes in the given folder replace the product's. */
+    TestMethodRunner test(Path patchedClasses) {
+        String[] parts = test.split("#", 2);
+        return new TestMethodRunner(new PatchedClasses(patchedClasses).named(parts[0]), parts[1]);
     }
 }
