@@ -33,7 +33,6 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.ConnectionPool;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
-import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.node.MySqlAlertLedger;
 import tallygate.gateway.mysql.node.MySqlNodeStore;
 import tallygate.gateway.mysql.node.ResultKey;
@@ -384,17 +383,17 @@ public final class MySqlStores implements AutoCloseable {
 
     /** @param language of the finding about data loss on failover */
     public List<Finding> check(InstantSource clock, Language language) {
-        return pool.run("check", Transactor.Mode.READ, session -> new DatabaseChecks(session).run(clock, language));
+        return pool.read("check", session -> new DatabaseChecks(session).run(clock, language));
     }
 
     /** Checks only the plans of hot queries. */
     public List<Finding> plans() {
-        return pool.run("plans", Transactor.Mode.READ, PlanChecks::plans);
+        return pool.read("plans", PlanChecks::plans);
     }
 
     /** The checks plus usage data, for the go-live checklist. */
     public Evidence evidence(InstantSource clock) {
-        return pool.run("evidence", Transactor.Mode.READ, session -> new EvidenceQueries(session).run(clock));
+        return pool.read("evidence", session -> new EvidenceQueries(session).run(clock));
     }
 
     /** The open alerts of all live nodes, oldest first. */
@@ -409,7 +408,7 @@ public final class MySqlStores implements AutoCloseable {
 
     /** Summarises a database restored from a backup. */
     public Restored restored() {
-        return pool.run("restored", Transactor.Mode.READ, session -> new RestoredQueries(session).run());
+        return pool.read("restored", session -> new RestoredQueries(session).run());
     }
 
     public MySqlAccounts accounts() {

@@ -10,7 +10,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.AuditChainStore;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.signature.HashAlgorithm;
@@ -49,7 +48,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
         """;
     private static final String COUNT_UNCHAINED =
             "SELECT COUNT(*) FROM (SELECT 1 AS one FROM audit_log WHERE chain_seq IS NULL LIMIT 10000) some";
-    private static final String SETTLED_WITHOUT_AUDIT = Codes.expand("""
+    private static final String SETTLED_WITHOUT_AUDIT = """
         SELECT t.id, 'compensated' AS finding FROM async_task t
          WHERE t.status = {task.compensated} AND t.payment_flags & {flag.ignored} = 0 AND NOT EXISTS (
                SELECT 1
@@ -57,9 +56,9 @@ public final class MySqlAuditChainStore implements AuditChainStore {
                 WHERE a.object_type = 'task' AND a.object_id = CONVERT(t.id, CHAR) COLLATE utf8mb4_bin
                   AND a.action IN ('task-settle', 'task-cancel'))
          LIMIT ?
-        """);
+        """;
     /** A callback that was never leased cannot have been handled, unless another task carries out its effect. */
-    private static final String DONE_UNSTARTED = Codes.expand("""
+    private static final String DONE_UNSTARTED = """
         SELECT w.id, 'success, which was never started' AS finding
           FROM (SELECT id, status, lease_epoch, effect_of, endpoint
                   FROM async_task
@@ -67,10 +66,10 @@ public final class MySqlAuditChainStore implements AuditChainStore {
                  LIMIT 100000) w
          WHERE w.status = {task.success} AND w.lease_epoch = 0 AND w.effect_of IS NULL AND w.endpoint <> ''
          LIMIT ?
-        """);
+        """;
 
     /** Tasks that left the failed state without an audited action. */
-    private static final String REOPENED_WITHOUT_AUDIT = Codes.expand("""
+    private static final String REOPENED_WITHOUT_AUDIT = """
         SELECT t.id, CONCAT(ELT(t.status + 1, 'pending', 'processing', 'success'), ' after it had failed') AS finding
           FROM task_attempt p
           JOIN async_task t ON t.id = p.task_id
@@ -80,23 +79,23 @@ public final class MySqlAuditChainStore implements AuditChainStore {
                 WHERE a.object_type = 'task' AND a.object_id = CONVERT(t.id, CHAR) COLLATE utf8mb4_bin
                   AND a.action IN ('task-reopen', 'task-force') AND a.at >= p.ended_at)
          LIMIT ?
-        """);
+        """;
 
-    private static final String DONE_OTHERWISE = Codes.expand("""
+    private static final String DONE_OTHERWISE = """
         SELECT t.id, CONCAT('success, but its last try ended in ', p.outcome) AS finding
           FROM task_attempt p
           JOIN async_task t ON t.id = p.task_id AND t.lease_epoch = p.lease_epoch
          WHERE p.outcome IN ('retry', 'park', 'given-back') AND p.ended_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY
            AND t.status = {task.success}
          LIMIT ?
-        """);
+        """;
     private static final String HEAD_AT = "SELECT row_hash FROM audit_log WHERE chain_seq = ?";
-    private static final String FAILED_WITHOUT_ATTEMPT = Codes.expand("""
+    private static final String FAILED_WITHOUT_ATTEMPT = """
         SELECT t.id, 'failed' AS finding FROM async_task t
          WHERE t.status = {task.failed} AND COALESCE(t.last_error, '') NOT LIKE 'quarantined: %' AND NOT EXISTS (
                SELECT 1 FROM task_attempt p WHERE p.task_id = t.id AND p.outcome = 'failed')
          LIMIT ?
-        """);
+        """;
 
     private final Transactor transactor;
 
@@ -229,15 +228,11 @@ public final class MySqlAuditChainStore implements AuditChainStore {
     public Optional<Break> compare(List<Head> heads) {
         return transactor.read("compare heads", session -> {
             for (Head head : heads) {
-                try (Row row = session.prepare(HEAD_AT, head.chainSeq()).rows()) {
-                    boolean exists = row.next();
-                    if (!exists
-                            || !HexFormat.of()
-                                    .formatHex(row.getBytes("row_hash"))
-                                    .equals(head.rowHash())) {
-                        String what = exists ? "differs" : "is missing";
-                        return Optional.of(new Break(head.chainSeq(), "the externally anchored row " + what));
-                    }
+                Optional<String> hash = session.prepare(HEAD_AT, head.chainSeq())
+                        .first(row -> HexFormat.of().formatHex(row.getBytes("row_hash")));
+                if (!hash.equals(Optional.of(head.rowHash()))) {
+                    String what = hash.isPresent() ? "differs" : "is missing";
+                    return Optional.of(new Break(head.chainSeq(), "the externally anchored row " + what));
                 }
             }
             return Optional.empty();

@@ -133,8 +133,7 @@ public final class BatchRequests {
 
     private String batchId(TaskId task) throws SQLException {
         return session.prepare(OF_TASK, task)
-                .first(row -> PaymentColumns.read(row.results(), row.position("payment_flags"))
-                        .batchId())
+                .first(row -> PaymentColumns.read(row).batchId())
                 .orElse("");
     }
 

@@ -1,8 +1,8 @@
 package tallygate.gateway.mysql.encryption;
 
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
@@ -36,8 +36,8 @@ public final class Gcm {
             throw new UnreadableException("is too short to be a ciphertext");
         }
         try {
-            byte[] nonce = ByteBuffer.wrap(ciphertext, 0, NONCE).slice().array();
-            Cipher cipher = cipher(Cipher.DECRYPT_MODE, key, java.util.Arrays.copyOf(nonce, NONCE), aad);
+
+            Cipher cipher = cipher(Cipher.DECRYPT_MODE, key, Arrays.copyOf(ciphertext, NONCE), aad);
             return cipher.doFinal(ciphertext, NONCE, ciphertext.length - NONCE);
         } catch (AEADBadTagException e) {
             throw new UnreadableException(

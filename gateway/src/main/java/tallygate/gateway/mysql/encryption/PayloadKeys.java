@@ -4,16 +4,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.StoreException;
 
@@ -74,9 +74,7 @@ public final class PayloadKeys {
         if (known != null) {
             return known;
         }
-        Optional<Wrapped> row = database.read(
-                "find payload key",
-                session -> read(session.prepare(FIND, id)).stream().findFirst());
+        Optional<Wrapped> row = database.first("find payload key", PayloadKeys::wrapped, FIND, id);
         if (row.isEmpty()) {
             throw new UnreadableException("cannot be decrypted: the key is not in table payload_key");
         }
@@ -91,7 +89,7 @@ public final class PayloadKeys {
      * @return why payloads must not be written; empty if they may
      */
     Optional<String> prepare() {
-        List<Wrapped> all = database.read("payload keys", session -> read(session.prepare(ALL)));
+        List<Wrapped> all = all();
         if (!isEnabled()) {
             return all.isEmpty()
                     ? Optional.empty()
@@ -119,13 +117,12 @@ public final class PayloadKeys {
 
     /** Ids of wrapping keys that are in use but no longer configured. */
     List<String> missing() {
-        List<Wrapped> all = database.read("payload keys", session -> read(session.prepare(ALL)));
-        return wrappers(all).stream().filter(by -> wrapping.key(by).isEmpty()).toList();
+        return wrappers(all()).stream().filter(by -> wrapping.key(by).isEmpty()).toList();
     }
 
     private DataKey loadOrCreateCurrent(JdbcSession session) throws SQLException {
         session.prepare(LOCK_DUTY).exists();
-        List<Wrapped> recent = read(session.prepare(RECENT, wrapping.newest()));
+        List<Wrapped> recent = session.prepare(RECENT, wrapping.newest()).list(PayloadKeys::wrapped);
         if (!recent.isEmpty()) {
             try {
                 return new DataKey(recent.getFirst().id(), unwrap(recent.getFirst()));
@@ -152,7 +149,7 @@ public final class PayloadKeys {
      */
     public Map<String, Integer> rewrap(JdbcSession session) throws SQLException {
         Map<String, Integer> done = new TreeMap<>();
-        for (Wrapped row : read(session.prepare(ALL))) {
+        for (Wrapped row : session.prepare(ALL).list(PayloadKeys::wrapped)) {
             if (!row.by().equals(wrapping.newest()) && wrapping.key(row.by()).isPresent()) {
                 done.merge(row.by(), rewrap(session, row), Integer::sum);
             }
@@ -187,15 +184,16 @@ public final class PayloadKeys {
                 "payload_key", ByteBuffer.allocate(4).putInt(id).array(), by.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static List<Wrapped> read(Params query) throws SQLException {
-        return query.list(row -> new Wrapped(row.getInt("id"), row.getString("wrapped_by"), row.getBytes("wrapped")));
+    private List<Wrapped> all() {
+        return database.list("payload keys", PayloadKeys::wrapped, ALL);
+    }
+
+    private static Wrapped wrapped(Row row) throws SQLException {
+        return new Wrapped(row.getInt("id"), row.getString("wrapped_by"), row.getBytes("wrapped"));
     }
 
     /** The number of data keys per wrapping key. */
     Map<String, Integer> counts() {
-        List<Wrapped> all = database.read("payload keys", session -> read(session.prepare(ALL)));
-        Map<String, Integer> counts = new HashMap<>();
-        all.forEach(row -> counts.merge(row.by(), 1, Integer::sum));
-        return counts;
+        return all().stream().collect(Collectors.toMap(Wrapped::by, _ -> 1, Integer::sum));
     }
 }

@@ -5,13 +5,28 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.RowValues;
 import tallygate.gateway.task.TaskContent;
 import tallygate.signature.RawRequest;
 
 /** Reads the stored request and content of a task, decrypting them where needed. */
 public final class PayloadRows {
+    /** The columns that {@link #read} needs, in its order. */
+    public static final String COLUMNS = """
+        request_method, request_scheme, request_authority, request_target, request_headers, remote_address, payload, content,
+        source, event_id, biz_id, amount_minor, currency, payload_key\
+        """;
+
     private PayloadRows() {}
+
+    /** A task's decrypted payload, and what is needed to encrypt it again. */
+    public record Payload(RowBinding binding, TaskContent content) {}
+
+    public static Payload read(Row row, long id, PayloadCipher cipher) throws SQLException, UnreadableException {
+        RowBinding binding = RowBinding.read(row.results(), id, row.position("source"));
+        return new Payload(binding, content(row.results(), row.position("request_method"), binding, cipher));
+    }
 
     /** A task's id, associated data and payload key. */
     public record RowBinding(long id, byte[] aad, int key) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.RowValues;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
@@ -48,6 +49,11 @@ public final class PaymentColumns {
         List<String> ids = new ArrayList<>(payment.ids());
         ids.remove(transactionId);
         return ids;
+    }
+
+    /** Reads {@code payment_flags} and {@code payment_facts}, which must be selected next to each other. */
+    public static PaymentInfo read(Row row) throws SQLException {
+        return read(row.results(), row.position("payment_flags"));
     }
 
     /**

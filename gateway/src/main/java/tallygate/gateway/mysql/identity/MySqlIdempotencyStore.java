@@ -49,11 +49,10 @@ public final class MySqlIdempotencyStore implements IdempotencyStore {
             if (!row.getString("digest").equals(digest)) {
                 return new Known.Other();
             }
-            byte[] body = row.getBytes("body");
+
             return row.getInt("status") == 0
                     ? new Known.Unfinished()
-                    : new Known.Done(
-                            row.getInt("status"), row.getString("content_type"), body == null ? new byte[0] : body);
+                    : new Known.Done(row.getInt("status"), row.getString("content_type"), row.bytes("body"));
         }
     }
 

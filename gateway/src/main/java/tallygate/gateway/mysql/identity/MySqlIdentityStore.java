@@ -11,11 +11,10 @@ import tallygate.gateway.identity.Session;
 import tallygate.gateway.identity.User;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 
-/** Users and sessions; each change in one transaction with its audit row. */
+/** Stores users and their sessions. Each change commits together with its audit entry. */
 public final class MySqlIdentityStore implements IdentityStore {
     private final Transactor transactor;
 
@@ -45,12 +44,10 @@ public final class MySqlIdentityStore implements IdentityStore {
 
     @Override
     public boolean addFirst(NewUser user, Actor actor) {
-        return transactor.transaction("add first user", session -> {
-            if (session.prepare(IdentitySql.ANY_USER).exists()) {
-                return false;
-            }
-            return add(session, user, actor, "the first start");
-        });
+        return transactor.transaction(
+                "add first user",
+                session -> !session.prepare(IdentitySql.ANY_USER).exists()
+                        && add(session, user, actor, "the first start"));
     }
 
     private static boolean add(JdbcSession session, NewUser user, Actor actor, String reason) throws SQLException {
@@ -137,11 +134,9 @@ public final class MySqlIdentityStore implements IdentityStore {
 
     private void change(String what, long id, Actor actor, String action, String reason, UserChange change) {
         transactor.transaction(what, session -> {
-            List<User> found = session.prepare(IdentitySql.USER_LOCKED, id).list(IdentityRows::user);
-            if (found.isEmpty()) {
-                throw new IllegalArgumentException("there is no user " + id);
-            }
-            User before = found.getFirst();
+            User before = session.prepare(IdentitySql.USER_LOCKED, id)
+                    .first(IdentityRows::user)
+                    .orElseThrow(() -> new IllegalArgumentException("there is no user " + id));
             String after = change.on(session, before);
             String was = "role=" + before.role().word() + " disabled=" + before.isDisabled();
             audit(session, actor, action, before.name(), was, after, reason);
@@ -166,9 +161,7 @@ public final class MySqlIdentityStore implements IdentityStore {
 
     @Override
     public Optional<Session> session(String key) {
-        return transactor.read(
-                "find session",
-                session -> session.prepare(IdentitySql.SESSION_BY_KEY, key).first(IdentityRows::session));
+        return transactor.first("find session", IdentityRows::session, IdentitySql.SESSION_BY_KEY, key);
     }
 
     @Override
@@ -203,10 +196,9 @@ public final class MySqlIdentityStore implements IdentityStore {
 
     @Override
     public List<Session> sessions(Optional<Long> user) {
-        return transactor.read("list sessions", session -> {
-            Params params = session.prepare(user.isPresent() ? IdentitySql.SESSIONS_OF : IdentitySql.SESSIONS);
-            return (user.isPresent() ? params.add(user.get()) : params).list(IdentityRows::session);
-        });
+        String sql = user.isPresent() ? IdentitySql.SESSIONS_OF : IdentitySql.SESSIONS;
+        return transactor.list(
+                "list sessions", IdentityRows::session, sql, user.stream().toArray());
     }
 
     private static void audit(

@@ -3,7 +3,6 @@ package tallygate.gateway.mysql.identity;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.User;
@@ -81,9 +80,8 @@ public final class MySqlLoginAttemptStore implements LoginAttemptStore {
 
     private static Optional<User> find(JdbcSession session, VerifiedIdentity identity) throws SQLException {
         byte[] subject = identity.subject().getBytes(StandardCharsets.UTF_8);
-        List<User> found = session.prepare(IdentitySql.USER_BY_SUBJECT, identity.issuer(), subject)
-                .list(IdentityRows::user);
-        return found.stream().findFirst();
+        return session.prepare(IdentitySql.USER_BY_SUBJECT, identity.issuer(), subject)
+                .first(IdentityRows::user);
     }
 
     private static Optional<User> add(JdbcSession session, VerifiedIdentity identity, Actor actor) throws SQLException {

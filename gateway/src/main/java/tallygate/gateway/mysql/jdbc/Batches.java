@@ -53,6 +53,15 @@ public final class Batches {
         }
     }
 
+    /** The same, collecting the rows. */
+    public static <T> List<T> list(
+            JdbcSession session, MultiRowSql sql, Collection<?> keys, Row.Mapper<T> mapper, Object... leading)
+            throws SQLException {
+        List<T> found = new ArrayList<>();
+        forEach(session, sql, keys, row -> found.add(mapper.map(row)), leading);
+        return found;
+    }
+
     /** The same for an update or delete. Returns the number of affected rows. */
     public static int updateAll(JdbcSession session, MultiRowSql sql, Collection<?> keys, Object... leading)
             throws SQLException {

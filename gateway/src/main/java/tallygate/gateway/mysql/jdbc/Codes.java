@@ -100,11 +100,14 @@ public final class Codes {
     }
 
     /**
-     * Replaces each {@code {group.name}} by its number.
+     * Replaces each {@code {group.name}} by its number. {@link JdbcSession#prepare} does this for every statement.
      *
      * @throws IllegalArgumentException for an unknown name
      */
     public static String expand(String sql) {
+        if (sql.indexOf('{') < 0) {
+            return sql;
+        }
         return NAME.matcher(sql).replaceAll(name -> {
             Integer code = CODES.get(name.group(1));
             if (code == null) {

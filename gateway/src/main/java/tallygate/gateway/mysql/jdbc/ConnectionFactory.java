@@ -138,12 +138,9 @@ public final class ConnectionFactory {
             properties.setProperty(setting.substring(0, equals), setting.substring(equals + 1));
         }
         properties.setProperty(
-                "connectTimeout", Long.toString(min(settings.timeouts().connect(), socketTimeout)));
+                "connectTimeout",
+                Long.toString(Math.min(settings.timeouts().connect().toMillis(), socketTimeout.toMillis())));
         properties.setProperty("socketTimeout", Long.toString(socketTimeout.toMillis()));
         return properties;
-    }
-
-    private static long min(Duration a, Duration b) {
-        return Math.min(a.toMillis(), b.toMillis());
     }
 }

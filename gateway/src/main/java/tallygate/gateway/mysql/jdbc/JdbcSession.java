@@ -31,7 +31,7 @@ public final class JdbcSession implements AutoCloseable {
         this.staysInTransactions = staysInTransactions;
     }
 
-    /** @param sql must be a constant, since prepared statements are cached by text */
+    /** @param sql must be a constant, since prepared statements are cached by text; may name {@link Codes} */
     public Params prepare(String sql) throws SQLException {
         return cached(sql, Statement.NO_GENERATED_KEYS);
     }
@@ -54,7 +54,7 @@ public final class JdbcSession implements AutoCloseable {
     private Params cached(String sql, int keys) throws SQLException {
         Params params = prepared.get(sql);
         if (params == null) {
-            params = new Params(connection.prepareStatement(sql, keys));
+            params = new Params(connection.prepareStatement(Codes.expand(sql), keys));
             prepared.put(sql, params);
         }
         return params.fromFirst();

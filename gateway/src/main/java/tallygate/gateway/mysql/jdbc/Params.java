@@ -1,10 +1,12 @@
 package tallygate.gateway.mysql.jdbc;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -129,8 +131,8 @@ public final class Params {
     }
 
     /**
-     * Binds each value by its type: numbers, booleans, text, bytes, {@link Instant}, {@link LocalDate} and {@link TaskId}. Null and
-     * empty optionals are NULL.
+     * Binds each value by its type: numbers, booleans, text, bytes, {@link Instant}, {@link LocalDate} and {@link TaskId}. A
+     * {@link Duration} is bound for {@code INTERVAL ? MICROSECOND}, cut to milliseconds. Null and empty optionals are NULL.
      */
     public Params addAll(@Nullable Object... values) throws SQLException {
         for (Object value : values) {
@@ -148,6 +150,8 @@ public final class Params {
             case String text -> add(text);
             case byte[] bytes -> add(bytes);
             case Instant time -> add(time);
+            case Duration interval -> add(interval.toMillis() * 1000);
+            case BigDecimal number -> add(number.toPlainString());
             case LocalDate day -> add(day.toString());
             case TaskId task -> add(task.value());
             case OptionalLong number -> add(number);

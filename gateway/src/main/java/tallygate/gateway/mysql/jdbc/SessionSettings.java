@@ -74,7 +74,7 @@ final class SessionSettings {
                 }
             }
             try (ResultSet row = statement.executeQuery(ISOLATION)) {
-                require("transaction_isolation", "READ-COMMITTED", row.next() ? row.getString(2) : null);
+                require("transaction_isolation", "READ-COMMITTED", row.next() ? row.getString("Value") : null);
             }
         }
     }

@@ -26,6 +26,8 @@ public final class SqlErrorClassifier {
     /** The server closed the session, so a commit in progress has an unknown outcome. */
     private static final Set<Integer> SESSION_ENDED = Set.of(1053, 1077, 1079, 1927, 4031, 1158, 1159, 1160, 1161);
 
+    private static final int DUPLICATE_KEY = 1062;
+    private static final int QUERY_INTERRUPTED = 1317;
     private static final int NO_SUCH_KEY = 1176;
 
     private SqlErrorClassifier() {}
@@ -64,8 +66,14 @@ public final class SqlErrorClassifier {
     /** True if the connection is broken or its server is no longer writable. */
     static boolean endsConnection(SQLException error) {
         int code = error.getErrorCode();
-        boolean isOfTheRequest = TRANSIENT.contains(code) || REFUSED.contains(code) || code == 1062 || code == 1317;
-        return !isOfTheRequest;
+        return !TRANSIENT.contains(code)
+                && !REFUSED.contains(code)
+                && code != DUPLICATE_KEY
+                && code != QUERY_INTERRUPTED;
+    }
+
+    public static boolean isDuplicateKey(SQLException error) {
+        return error.getErrorCode() == DUPLICATE_KEY;
     }
 
     /** A statement names an index that was dropped. */

@@ -6,6 +6,11 @@ public final class TextColumns {
 
     private TextColumns() {}
 
+    /** For the columns that hold an error or a provider's answer. */
+    public static String error(String text) {
+        return truncate(text, ERROR_MAX);
+    }
+
     /** @param max in characters as the database counts them: a pair of surrogates is one */
     public static String truncate(String text, int max) {
         if (text.length() <= max || text.codePointCount(0, text.length()) <= max) {

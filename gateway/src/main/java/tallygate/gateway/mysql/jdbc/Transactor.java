@@ -51,6 +51,10 @@ public interface Transactor {
         return read(what, session -> session.prepare(sql, values).first(mapper));
     }
 
+    default boolean exists(String what, String sql, @Nullable Object... values) {
+        return read(what, session -> session.prepare(sql, values).exists());
+    }
+
     /** Runs one statement, which commits by itself, and returns the number of rows changed. */
     default int update(String what, String sql, @Nullable Object... values) {
         return autocommit(what, session -> session.update(sql, values));

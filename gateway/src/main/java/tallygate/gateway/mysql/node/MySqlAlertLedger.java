@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.node;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertLedger;
+import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.StoreException;
@@ -40,10 +41,9 @@ public final class MySqlAlertLedger implements AlertLedger {
     @Override
     public Optional<ClusterState> exchange(List<Aged> own) {
         try {
-            ClusterState standing =
-                    transactor.run("alerts", Transactor.Mode.TRANSACTION, session -> exchange(session, own));
+            ClusterState state = transactor.transaction("alerts", session -> exchange(session, own));
             isUnavailable = false;
-            return Optional.of(standing);
+            return Optional.of(state);
         } catch (StoreException e) {
             failed(e);
             return Optional.empty();
@@ -53,22 +53,22 @@ public final class MySqlAlertLedger implements AlertLedger {
     @Override
     public boolean recordSent(String channel, List<Alert> raised, List<Alert> ended) {
         try {
-            return transactor.run("record sent alerts", Transactor.Mode.TRANSACTION, session -> {
+            return transactor.transaction("record sent alerts", session -> {
                 for (Alert alert : raised) {
-                    session.prepare(AlertSql.RECORD_SENT)
-                            .add(channel)
-                            .add(alert.kind())
-                            .add(TextColumns.truncate(alert.subject(), SUBJECT_MAX))
-                            .add(alert.severity().name())
-                            .add(TextColumns.truncate(alert.summary(), SUMMARY_MAX))
-                            .update();
+                    session.update(
+                            AlertSql.RECORD_SENT,
+                            channel,
+                            alert.kind(),
+                            TextColumns.truncate(alert.subject(), SUBJECT_MAX),
+                            alert.severity().name(),
+                            TextColumns.truncate(alert.summary(), SUMMARY_MAX));
                 }
                 for (Alert alert : ended) {
-                    session.prepare(AlertSql.DELETE_SENT)
-                            .add(channel)
-                            .add(alert.kind())
-                            .add(TextColumns.truncate(alert.subject(), SUBJECT_MAX))
-                            .update();
+                    session.update(
+                            AlertSql.DELETE_SENT,
+                            channel,
+                            alert.kind(),
+                            TextColumns.truncate(alert.subject(), SUBJECT_MAX));
                 }
                 return true;
             });
@@ -86,61 +86,51 @@ public final class MySqlAlertLedger implements AlertLedger {
     }
 
     private ClusterState exchange(JdbcSession session, List<Aged> own) throws SQLException {
-        session.prepare(AlertSql.LEASE).add(incarnation).add(incarnation).update();
-        boolean isLeader;
-        try (ResultSet row = session.prepare(AlertSql.NOTIFIER).query()) {
-            isLeader = row.next() && row.getLong(1) == incarnation;
-        }
+        session.update(AlertSql.LEASE, incarnation, incarnation);
+        boolean isLeader = session.prepare(AlertSql.NOTIFIER)
+                .first(row -> row.getLong("owner") == incarnation)
+                .orElse(false);
         round++;
         for (Aged aged : own) {
             Alert alert = aged.alert();
-            session.prepare(AlertSql.SEEN)
-                    .add(alert.kind())
-                    .add(TextColumns.truncate(alert.subject(), SUBJECT_MAX))
-                    .add(incarnation)
-                    .add(alert.severity().name())
-                    .add(TextColumns.truncate(alert.summary(), SUMMARY_MAX))
-                    .add(text(alert.orderedFacts()))
-                    .add(aged.age().toNanos() / 1_000)
-                    .add(round)
-                    .update();
+            session.update(
+                    AlertSql.SEEN,
+                    alert.kind(),
+                    TextColumns.truncate(alert.subject(), SUBJECT_MAX),
+                    incarnation,
+                    alert.severity().name(),
+                    TextColumns.truncate(alert.summary(), SUMMARY_MAX),
+                    text(alert.orderedFacts()),
+                    aged.age().toNanos() / 1_000,
+                    round);
         }
-        session.prepare(AlertSql.ENDED).add(incarnation).add(round).update();
+        session.update(AlertSql.ENDED, incarnation, round);
         if (isLeader) {
-            session.prepare(AlertSql.SWEEP).update();
+            session.update(AlertSql.SWEEP);
         }
-        return new ClusterState(isLeader, active(session), sent(session));
+        List<Aged> active = active(session);
+        List<Sent> sent =
+                session.prepare(AlertSql.SENT).list(row -> new Sent(row.getString("channel"), aged(row, Map.of())));
+        return new ClusterState(isLeader, active, sent);
     }
 
     /** Reads without taking part in the exchange. */
     public static List<Aged> open(Transactor transactor) {
-        return transactor.run("open alerts", Transactor.Mode.READ, MySqlAlertLedger::active);
+        return transactor.read("open alerts", MySqlAlertLedger::active);
     }
 
     private static List<Aged> active(JdbcSession session) throws SQLException {
         List<Aged> active = new ArrayList<>();
         Set<String> seen = new HashSet<>();
-        try (ResultSet rows = session.prepare(AlertSql.ACTIVE).query()) {
-            while (rows.next()) {
-                if (seen.add(rows.getString("kind") + '\n' + rows.getString("subject"))) {
-                    active.add(aged(rows, facts(rows.getString("facts"))));
-                }
+        session.prepare(AlertSql.ACTIVE).forEach(row -> {
+            if (seen.add(row.getString("kind") + '\n' + row.getString("subject"))) {
+                active.add(aged(row, facts(row.getString("facts"))));
             }
-        }
+        });
         return active;
     }
 
-    private static List<Sent> sent(JdbcSession session) throws SQLException {
-        List<Sent> sent = new ArrayList<>();
-        try (ResultSet rows = session.prepare(AlertSql.SENT).query()) {
-            while (rows.next()) {
-                sent.add(new Sent(rows.getString("channel"), aged(rows, Map.of())));
-            }
-        }
-        return sent;
-    }
-
-    private static Aged aged(ResultSet row, Map<String, String> facts) throws SQLException {
+    private static Aged aged(Row row, Map<String, String> facts) throws SQLException {
         var alert = new Alert(
                 row.getString("kind"),
                 row.getString("subject"),
@@ -163,22 +153,8 @@ public final class MySqlAlertLedger implements AlertLedger {
         Map<String, String> facts = new TreeMap<>();
         text.lines().filter(line -> line.indexOf('=') > 0).forEach(line -> {
             int equals = line.indexOf('=');
-            facts.put(line.substring(0, equals), unescaped(line.substring(equals + 1)));
+            facts.put(line.substring(0, equals), RequestBytes.unescape(line.substring(equals + 1)));
         });
         return facts;
-    }
-
-    private static String unescaped(String value) {
-        var plain = new StringBuilder(value.length());
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            if (c == '\\' && i + 1 < value.length()) {
-                i++;
-                plain.append(value.charAt(i) == 'n' ? '\n' : value.charAt(i));
-            } else {
-                plain.append(c);
-            }
-        }
-        return plain.toString();
     }
 }

@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.node;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -55,7 +54,7 @@ public final class MySqlNodeStore implements NodeStore {
                 TextColumns.truncate(registration.version(), 64),
                 TextColumns.truncate(registration.configDigest(), 64),
                 term.toMillis(),
-                term.toMillis() * 1000,
+                term,
                 node);
         if (taken == 0) {
             return Optional.empty();
@@ -85,28 +84,22 @@ public final class MySqlNodeStore implements NodeStore {
                     heartbeat.clockSkew().toMillis(),
                     LaneReadings.text(heartbeat.lanes()),
                     heartbeat.idHighWaterMillis() + term.toMillis(),
-                    term.toMillis() * 1000,
+                    term,
                     lease.node(),
                     lease.incarnation());
             if (beaten == 0 && !isHeld(session, lease)) {
                 return new HeartbeatResult.Lost();
             }
-            return new HeartbeatResult.Held(now(session), server(session));
+            return new HeartbeatResult.Held(NodeSql.now(session), server(session));
         });
     }
 
-    private static Instant now(JdbcSession session) throws SQLException {
-        return session.prepare(NodeSql.NOW).one(row -> row.instant("now"));
-    }
-
     private static String server(JdbcSession session) throws SQLException {
-        StringBuilder names = new StringBuilder();
-        session.prepare(NodeSql.SERVER)
-                .forEach(row -> names.append(row.getString("Variable_name"))
-                        .append('=')
-                        .append(row.getString("Value"))
-                        .append(' '));
-        return names.toString().strip();
+        return String.join(
+                        " ",
+                        session.prepare(NodeSql.SERVER)
+                                .list(row -> row.getString("Variable_name") + "=" + row.getString("Value")))
+                .strip();
     }
 
     /** Two heartbeats within one millisecond change nothing. */

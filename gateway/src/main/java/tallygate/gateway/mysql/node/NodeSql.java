@@ -1,5 +1,9 @@
 package tallygate.gateway.mysql.node;
 
+import java.sql.SQLException;
+import java.time.Instant;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+
 /** SQL for {@code node}. Leases use the database's clock. */
 public final class NodeSql {
     /** The number that has been free the longest. */
@@ -47,7 +51,7 @@ public final class NodeSql {
          WHERE node = ? AND incarnation = ? AND lease_until > UTC_TIMESTAMP(3)
         """;
 
-    public static final String NOW = "SELECT UTC_TIMESTAMP(3) AS now";
+    private static final String NOW = "SELECT UTC_TIMESTAMP(3) AS now";
 
     /** Identifies the server. MySQL and MariaDB each have only some of these variables. */
     static final String SERVER = """
@@ -70,4 +74,9 @@ public final class NodeSql {
         """;
 
     private NodeSql() {}
+
+    /** The database's clock. */
+    public static Instant now(JdbcSession session) throws SQLException {
+        return session.prepare(NOW).one(row -> row.instant("now"));
+    }
 }

@@ -1,8 +1,7 @@
 package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
-import java.util.List;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.LocalizedText;
 
@@ -19,22 +18,19 @@ final class ApprovalRows {
 
     private ApprovalRows() {}
 
-    static List<Approval> read(Params query) throws SQLException {
-        return query.list(row -> {
-            String decidedBy = row.getString("decided_by");
+    static Approval read(Row row) throws SQLException {
+        String decidedBy = row.getString("decided_by");
 
-            return new Approval(
-                    row.getLong("id"),
-                    new Approval.Action(
-                            row.getString("action"), row.getString("object_type"), row.getString("object_id")),
-                    LocalizedText.decode(row.getString("arguments"), row.getString("effect")),
-                    HeldTaskReleaser.tasks(row.getString("task_lines")),
-                    new Approval.Request(
-                            row.getString("requested_by"), row.getString("reason"), row.instant("requested_at")),
-                    Approval.State.values()[row.getInt("status")],
-                    row.instant("expires_at"),
-                    row.optionalInstant("decided_at").map(at -> new Approval.Decided(decidedBy, at)),
-                    row.getString("note"));
-        });
+        return new Approval(
+                row.getLong("id"),
+                new Approval.Action(row.getString("action"), row.getString("object_type"), row.getString("object_id")),
+                LocalizedText.decode(row.getString("arguments"), row.getString("effect")),
+                HeldTaskReleaser.tasks(row.getString("task_lines")),
+                new Approval.Request(
+                        row.getString("requested_by"), row.getString("reason"), row.instant("requested_at")),
+                Approval.State.values()[row.getInt("status")],
+                row.instant("expires_at"),
+                row.optionalInstant("decided_at").map(at -> new Approval.Decided(decidedBy, at)),
+                row.getString("note"));
     }
 }

@@ -1,6 +1,9 @@
 package tallygate.gateway.mysql.operations;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -8,19 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.discrepancy.DiscrepancyFinding;
-import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.encryption.UnreadableException;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskContent;
@@ -41,33 +40,29 @@ final class ApprovedActionExecutor {
     static final String REWRAP = "payload-key-rewrap";
     static final String REENCRYPT = "payload-reencrypt";
 
-    private static final String REOPEN = Codes.expand("""
+    private static final String REOPEN = """
         UPDATE async_task
            SET status = {task.pending}, retry_count = 0, crashes = 0, wait_reason = {wait.none},
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = {task.success} AND payload IS NOT NULL
-        """);
+        """;
     /** A run of the discrepancy's day then delivers the row, if its webhook is still missing. */
     private static final String APPROVE_DELIVERY =
-            "UPDATE discrepancy SET delivery = %d WHERE id = ? AND theirs_minor = ? AND delivery = %d AND status <> %d"
-                    .formatted(
-                            DiscrepancyFinding.Delivery.APPROVED.ordinal(),
-                            DiscrepancyFinding.Delivery.AVAILABLE.ordinal(),
-                            DiscrepancyStatus.RESOLVED.code());
+            "UPDATE discrepancy SET delivery = {delivery.approved} WHERE id = ? AND theirs_minor = ? AND delivery ="
+                    + " {delivery.available} AND status <> {discrepancy.resolved}";
 
-    private static final String START = Codes.expand(
+    private static final String START =
             "UPDATE bulk_job SET status = {job.runs}, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status ="
-                    + " {job.waits_for_approval}");
+                    + " {job.waits_for_approval}";
     private static final String START_REENCRYPTION =
             "INSERT INTO retention_mark (name) VALUES ('reencrypt') ON DUPLICATE KEY UPDATE last_id = 0";
     private static final String TASK = """
-        SELECT request_method, request_scheme, request_authority, request_target, request_headers, remote_address,
-               payload, content, source, event_id, biz_id, amount_minor, currency, payload_key,
+        SELECT %s,
                CONCAT(status, '.', lease_epoch, '.', retry_count) AS version, status, wait_reason
           FROM async_task
          WHERE id = ? AND payload IS NOT NULL
            FOR UPDATE
-        """;
+        """.formatted(PayloadRows.COLUMNS);
     private static final String DRAFT =
             "SELECT content, payload_key, content_digest FROM payload_draft WHERE approval_id = ?";
     private static final String SET_CONTENT =
@@ -81,12 +76,12 @@ final class ApprovedActionExecutor {
     private static final String SAVE_HISTORY = """
         INSERT INTO payload_history (task_id, approval_id, content, payload_key, content_digest) VALUES (?, ?, ?, ?, ?)
         """;
-    private static final String ERASE_PAYLOAD = Codes.expand("""
+    private static final String ERASE_PAYLOAD = """
         UPDATE async_task
            SET payload = NULL, content = NULL, request_headers = NULL, request_target = NULL, remote_address = NULL,
                payload_key = 0, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status IN ({task.success}, {task.compensated})
-        """);
+        """;
     private static final String KEEP_OWN_EVENT = """
         UPDATE async_task
            SET payload = ?, payload_key = ?, content = NULL, request_target = NULL, request_headers = NULL,
@@ -101,8 +96,8 @@ final class ApprovedActionExecutor {
           JOIN saga_instance s ON s.biz_id = t.biz_id AND s.task_id = t.id
           LEFT JOIN saga_log l ON l.saga_id = s.saga_id
            SET s.payload = '', l.response = NULL
-         WHERE t.id = ? AND s.status IN (%d, %d)
-        """.formatted(SagaStatus.COMPLETED.code(), SagaStatus.COMPENSATED.code());
+         WHERE t.id = ? AND s.status IN ({saga.completed}, {saga.compensated})
+        """;
     private static final String ERASE_SENDERS = "UPDATE callback_copy SET last_address = NULL WHERE task_id = ?";
     private static final String EMPTY_CONFLICTS =
             "UPDATE callback_conflict SET request = ?, content = NULL, payload_key = 0 WHERE task_id = ?";
@@ -176,11 +171,11 @@ final class ApprovedActionExecutor {
             if (!row.next()) {
                 return Optional.empty();
             }
-            PayloadRows.RowBinding at = PayloadRows.RowBinding.read(row.results(), id.value(), row.position("source"));
+            PayloadRows.Payload payload = PayloadRows.read(row, id.value(), cipher);
             int status = row.getInt("status");
             return Optional.of(new LockedTask(
-                    PayloadRows.content(row.results(), row.position("request_method"), at, cipher),
-                    at,
+                    payload.content(),
+                    payload.binding(),
                     row.getString("version"),
                     status == TaskStatus.SUCCESS.code() || status == TaskStatus.COMPENSATED.code(),
                     status == TaskStatus.FAILED.code()
@@ -227,7 +222,7 @@ final class ApprovedActionExecutor {
 
     /** Associated data for a draft or an earlier version of a task's content. */
     static byte[] contentAad(String table, TaskId task, byte[] digest) {
-        byte[] id = java.nio.ByteBuffer.allocate(8).putLong(task.value()).array();
+        byte[] id = ByteBuffer.allocate(8).putLong(task.value()).array();
         return PayloadCipher.aad(table, id, digest);
     }
 
@@ -336,7 +331,7 @@ final class ApprovedActionExecutor {
     /** @param detail {@code KEY from INSTANT} */
     private Optional<Change> revoke(Approval.Action action, String detail, String requestedBy) throws SQLException {
         int at = detail.lastIndexOf(" from ");
-        String from = Params.text(java.time.Instant.parse(detail.substring(at + 6)));
+        String from = Params.text(Instant.parse(detail.substring(at + 6)));
         Params insert =
                 session.prepare(REVOCATION, action.objectId(), detail.substring(0, at), from, from, requestedBy);
         return updateOne(insert, "", detail + ": tasks received since then are put on hold");
@@ -346,8 +341,8 @@ final class ApprovedActionExecutor {
     static byte[] digest(Approval.Action action, String detail, String effect) {
         var sha = HashAlgorithm.SHA256.newDigest();
         for (String part : List.of(action.name(), action.objectType(), action.objectId(), detail, effect)) {
-            byte[] bytes = part.getBytes(java.nio.charset.StandardCharsets.UTF_8);
-            sha.update(java.nio.ByteBuffer.allocate(4).putInt(bytes.length).array());
+            byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
+            sha.update(ByteBuffer.allocate(4).putInt(bytes.length).array());
             sha.update(bytes);
         }
         return sha.digest();

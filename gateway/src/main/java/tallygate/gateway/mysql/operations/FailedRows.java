@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -16,11 +15,11 @@ import tallygate.gateway.task.TaskStatus;
  * share the limit, and an unused share passes to the next route.
  */
 final class FailedRows {
-    private static final String OF_LANE = Codes.expand("""
+    private static final String OF_LANE = """
         SELECT t.id, t.route, COALESCE(t.last_error, '') AS last_error, t.amount_minor, t.currency, t.updated_at
           FROM (SELECT id FROM async_task WHERE status = {task.failed} AND lane = ? ORDER BY next_retry_time DESC, id DESC LIMIT ?) f
           JOIN async_task t ON t.id = f.id
-        """);
+        """;
 
     private FailedRows() {}
 

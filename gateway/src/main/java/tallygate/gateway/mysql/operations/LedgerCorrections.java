@@ -83,7 +83,7 @@ final class LedgerCorrections {
             if (!row.next()) {
                 return Optional.empty();
             }
-            PaymentInfo info = PaymentColumns.read(row.results(), row.position("payment_flags"));
+            PaymentInfo info = PaymentColumns.read(row);
             return info.has(Flag.LEDGER) || info.needsBooking(row.getBoolean("has_effect"))
                     ? Optional.of(new Locked(info, row.instant("now").toEpochMilli()))
                     : Optional.empty();

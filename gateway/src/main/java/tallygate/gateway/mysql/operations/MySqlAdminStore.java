@@ -75,11 +75,8 @@ public final class MySqlAdminStore implements AdminStore {
             if (!rows.next()) {
                 return Optional.empty();
             }
-            PayloadRows.RowBinding at =
-                    PayloadRows.RowBinding.read(rows.results(), id.value(), rows.position("source"));
-            TaskContent own = PayloadRows.content(rows.results(), rows.position("request_method"), at, cipher);
-            return Optional.of(new BatchRequests(session, cipher)
-                    .restore(own, PaymentColumns.read(rows.results(), rows.position("payment_flags"))));
+            TaskContent own = PayloadRows.read(rows, id.value(), cipher).content();
+            return Optional.of(new BatchRequests(session, cipher).restore(own, PaymentColumns.read(rows)));
         } catch (UnreadableException e) {
             throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage());
         }
@@ -112,16 +109,16 @@ public final class MySqlAdminStore implements AdminStore {
     /** Lists the accounts, which prefix the event id index. There are a few dozen at most. */
     private static List<byte[]> sources(JdbcSession session) throws SQLException {
         List<byte[]> sources = new ArrayList<>();
-        byte @Nullable [] last = new byte[0];
-        while (last != null) {
-            try (Row row = session.prepare(AdminSql.NEXT_SOURCE, last).rows()) {
-                last = row.next() ? row.getBytes("next_source") : null;
-            }
-            if (last != null) {
-                sources.add(last);
-            }
+        for (byte[] last = nextSource(session, new byte[0]); last != null; last = nextSource(session, last)) {
+            sources.add(last);
         }
         return sources;
+    }
+
+    private static byte @Nullable [] nextSource(JdbcSession session, byte[] after) throws SQLException {
+        return session.prepare(AdminSql.NEXT_SOURCE, after)
+                .list(row -> row.getBytes("next_source"))
+                .getFirst();
     }
 
     private static Optional<TaskId> end(JdbcSession session, TaskQuery query) throws SQLException {
@@ -172,16 +169,12 @@ public final class MySqlAdminStore implements AdminStore {
             if (seen.get().status() != TaskStatus.PENDING || seen.get().waitReason() != WaitReason.HELD) {
                 return new ChangeResult.Stale(find(session, id).orElseThrow());
             }
-            if (isSuspect(session, id)) {
+            if (session.prepare(AdminSql.SUSPECT, id).exists()) {
                 return new ChangeResult.NeedsApproval(find(session, id).orElseThrow());
             }
             int changed = session.update(AdminSql.RELEASE, id);
             return auditChange(session, changed, id, seen.get(), actor, "task-release", reason);
         });
-    }
-
-    private static boolean isSuspect(JdbcSession session, TaskId id) throws SQLException {
-        return session.prepare(AdminSql.SUSPECT, id).exists();
     }
 
     /** The state under the row lock. */

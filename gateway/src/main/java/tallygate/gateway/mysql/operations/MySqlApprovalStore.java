@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -31,16 +30,17 @@ public final class MySqlApprovalStore implements ApprovalStore {
     private static final String LAST = "SELECT LAST_INSERT_ID()";
     private static final String LOCK = """
         SELECT action, object_type, object_id, detail, requested_by, reason,
-               status = 0 AND expires_at > UTC_TIMESTAMP(3), effect, detail_digest
+               status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) AS is_open, effect, detail_digest
           FROM approval
          WHERE id = ?
            FOR UPDATE
         """;
     private static final String DECIDE = """
-        UPDATE approval SET status = ?, decided_by = ?, decided_at = UTC_TIMESTAMP(3), note = ? WHERE id = ? AND status = 0
+        UPDATE approval SET status = ?, decided_by = ?, decided_at = UTC_TIMESTAMP(3), note = ? WHERE id = ? AND status = {approval.open}
         """;
     private static final String DROP =
-            "UPDATE bulk_job SET status = 6, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status = 5";
+            "UPDATE bulk_job SET status = {job.dropped}, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status ="
+                    + " {job.waits_for_approval}";
     private static final String DRAFT =
             "INSERT INTO payload_draft (approval_id, content, payload_key, content_digest) VALUES (?, ?, ?, ?)";
     private static final String DELETE_DRAFTS = """
@@ -71,23 +71,20 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     @Override
     public long requestDelivery(long discrepancy, long amountMinor, LocalizedText effect, Actor actor, String reason) {
-        return request(
-                new Approval.Action(ApprovedActionExecutor.DELIVER, "discrepancy", Long.toString(discrepancy)),
-                Long.toString(amountMinor),
-                effect,
-                actor,
-                reason);
+        var action = new Approval.Action(ApprovedActionExecutor.DELIVER, "discrepancy", Long.toString(discrepancy));
+        return request(action, Long.toString(amountMinor), effect, actor, reason);
     }
 
     @Override
     public long requestStart(long job, LocalizedText effect, Actor actor, String reason) {
-        return request(new Approval.Action("bulk-retry", "job", Long.toString(job)), "", effect, actor, reason);
+        return request(
+                new Approval.Action(ApprovedActionExecutor.BULK, "job", Long.toString(job)), "", effect, actor, reason);
     }
 
     @Override
     public long requestEdit(TaskId task, byte[] wanted, Actor actor, String reason) {
         byte[] content = CvvRedactor.dropped(wanted);
-        return transactor.run("request edit", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("request edit", session -> {
             ApprovedActionExecutor.LockedTask locked = lockTask(session, task);
             if (!locked.needsOperator()) {
                 throw refused(task, "is neither failed nor held, so its payload cannot be edited");
@@ -95,29 +92,19 @@ public final class MySqlApprovalStore implements ApprovalStore {
             byte[] digest = HashAlgorithm.SHA256.of(content);
             String hex = HexFormat.of().formatHex(digest);
             var effect = LocalizedText.of("effect.edit", task, locked.content().content().length, content.length, hex);
-            long id = request(
-                    session,
-                    onTask(ApprovedActionExecutor.EDIT, task),
-                    ApprovedActionExecutor.fingerprint(locked) + " -> " + hex,
-                    effect,
-                    actor,
-                    reason);
+            String detail = ApprovedActionExecutor.fingerprint(locked) + " -> " + hex;
+            long id = request(session, onTask(ApprovedActionExecutor.EDIT, task), detail, effect, actor, reason);
             PayloadCipher.Ciphertext draft =
                     cipher.encrypt(content, ApprovedActionExecutor.contentAad("payload_draft", task, digest));
-            session.prepare(DRAFT)
-                    .add(id)
-                    .add(draft.bytes())
-                    .add(draft.key())
-                    .add(digest)
-                    .update();
+            session.update(DRAFT, id, draft.bytes(), draft.key(), digest);
             return executeUnlessRequired(session, id, actor);
         });
     }
 
     @Override
     public Optional<byte[]> readDraft(long approval, Actor actor) {
-        return transactor.run("read draft", Transactor.Mode.TRANSACTION, session -> {
-            Optional<Open> open = lock(session, approval)
+        return transactor.transaction("read draft", session -> {
+            Optional<Locked> open = lock(session, approval)
                     .filter(found -> found.action().name().equals(ApprovedActionExecutor.EDIT));
             if (open.isEmpty()) {
                 return Optional.empty();
@@ -135,7 +122,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     @Override
     public long requestErasure(TaskId task, Actor actor, String reason) {
-        return transactor.run("request erasure", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("request erasure", session -> {
             ApprovedActionExecutor.LockedTask locked = lockTask(session, task);
             if (!locked.isEnded()) {
                 throw refused(task, "has not ended, so its payload is still needed");
@@ -152,25 +139,16 @@ public final class MySqlApprovalStore implements ApprovalStore {
             var effect = others.isEmpty()
                     ? LocalizedText.of("effect.erase", task)
                     : LocalizedText.of("effect.erase-batch", task, others.size());
-            long id = request(
-                    session,
-                    onTask(ApprovedActionExecutor.ERASE, task),
-                    ApprovedActionExecutor.fingerprint(locked),
-                    effect,
-                    actor,
-                    reason);
+            String detail = ApprovedActionExecutor.fingerprint(locked);
+            long id = request(session, onTask(ApprovedActionExecutor.ERASE, task), detail, effect, actor, reason);
             return executeUnlessRequired(session, id, actor);
         });
     }
 
     @Override
     public long requestAssignment(TaskId task, String order, Actor actor, String reason) {
-        return requestCorrection(
-                onTask(LedgerCorrections.ASSIGN, task),
-                order,
-                LocalizedText.of("effect.assign", task, order),
-                actor,
-                reason);
+        var effect = LocalizedText.of("effect.assign", task, order);
+        return requestCorrection(onTask(LedgerCorrections.ASSIGN, task), order, effect, actor, reason);
     }
 
     @Override
@@ -181,7 +159,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     private long requestCorrection(
             Approval.Action action, String detail, LocalizedText effect, Actor actor, String reason) {
-        return transactor.run("request correction", Transactor.Mode.TRANSACTION, session -> {
+        return transactor.transaction("request correction", session -> {
             new LedgerCorrections(session).check(action.name(), new TaskId(Long.parseLong(action.objectId())));
             return executeUnlessRequired(session, request(session, action, detail, effect, actor, reason), actor);
         });
@@ -196,44 +174,28 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     @Override
     public long requestRelease(List<TaskRow> seen, Actor actor, String reason) {
-        return request(
-                HeldTaskReleaser.action(seen),
-                HeldTaskReleaser.detail(seen),
-                HeldTaskReleaser.effect(seen),
-                actor,
-                reason);
+        var effect = HeldTaskReleaser.effect(seen);
+        return request(HeldTaskReleaser.action(seen), HeldTaskReleaser.detail(seen), effect, actor, reason);
     }
 
     @Override
     public long requestRewrap(Actor actor, String reason) {
-        String newest = newest();
-        var effect = LocalizedText.of("effect.rewrap", newest);
-        return request(
-                new Approval.Action(ApprovedActionExecutor.REWRAP, "payload-key", "all"),
-                newest,
-                effect,
-                actor,
-                reason);
+        return requestKeyChange(ApprovedActionExecutor.REWRAP, "effect.rewrap", actor, reason);
     }
 
     @Override
     public long requestReencryption(Actor actor, String reason) {
-        String newest = newest();
-        var effect = LocalizedText.of("effect.reencrypt", newest);
-        return request(
-                new Approval.Action(ApprovedActionExecutor.REENCRYPT, "payload-key", "all"),
-                newest,
-                effect,
-                actor,
-                reason);
+        return requestKeyChange(ApprovedActionExecutor.REENCRYPT, "effect.reencrypt", actor, reason);
     }
 
-    private String newest() {
+    private long requestKeyChange(String name, String effectKey, Actor actor, String reason) {
         if (!cipher.isEnabled()) {
             throw new StoreException(
                     StoreException.Kind.REFUSED, "no key is configured: write privacy.keys and restart first");
         }
-        return cipher.keys().newest();
+        String newest = cipher.keys().newest();
+        var action = new Approval.Action(name, "payload-key", "all");
+        return request(action, newest, LocalizedText.of(effectKey, newest), actor, reason);
     }
 
     private static Approval.Action onTask(String name, TaskId task) {
@@ -251,9 +213,8 @@ public final class MySqlApprovalStore implements ApprovalStore {
     }
 
     private long request(Approval.Action action, String detail, LocalizedText effect, Actor actor, String reason) {
-        return transactor.run(
+        return transactor.transaction(
                 "request approval",
-                Transactor.Mode.TRANSACTION,
                 session ->
                         executeUnlessRequired(session, request(session, action, detail, effect, actor, reason), actor));
     }
@@ -276,40 +237,25 @@ public final class MySqlApprovalStore implements ApprovalStore {
             String reason)
             throws SQLException {
         String effect = TextColumns.truncate(description.english(), 1000);
-        session.prepare(REQUEST)
-                .add(action.name())
-                .add(action.objectType())
-                .add(action.objectId())
-                .add(detail)
-                .add(effect)
-                .add(actor.name())
-                .add(TextColumns.truncate(reason, 1000))
-                .add(HOURS)
-                .add(ApprovedActionExecutor.digest(action, detail, effect))
-                .add(TextColumns.truncate(description.encode(), 16_000))
-                .update();
+        session.update(
+                REQUEST,
+                action.name(),
+                action.objectType(),
+                action.objectId(),
+                detail,
+                effect,
+                actor.name(),
+                TextColumns.truncate(reason, 1000),
+                HOURS,
+                ApprovedActionExecutor.digest(action, detail, effect),
+                TextColumns.truncate(description.encode(), 16_000));
         long id = session.prepare(LAST).number();
-        audit(session, actor, "approval-ask", action, new ApprovedActionExecutor.Change("", effect), reason);
+        AuditSql.write(session, actor, entry("approval-ask", action, "", effect, reason));
         return id;
     }
 
-    private static void audit(
-            JdbcSession session,
-            Actor actor,
-            String auditAction,
-            Approval.Action action,
-            ApprovedActionExecutor.Change change,
-            String reason)
-            throws SQLException {
-        AuditSql.write(
-                session,
-                actor,
-                new AuditSql.Entry(
-                        auditAction, action.objectType(), action.objectId(), change.before(), change.after(), reason));
-    }
-
     /** A request under its row lock. */
-    private record Open(
+    private record Locked(
             Approval.Action action,
             String detail,
             String requestedBy,
@@ -319,19 +265,16 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     @Override
     public Outcome decide(long id, boolean isApproved, Actor actor, String note) {
-        return transactor.run(
-                "decide approval",
-                Transactor.Mode.TRANSACTION,
-                session -> decide(session, id, isApproved, actor, note));
+        return transactor.transaction("decide approval", session -> decide(session, id, isApproved, actor, note));
     }
 
     private Outcome decide(JdbcSession session, long id, boolean isApproved, Actor actor, String note)
             throws SQLException {
-        Optional<Open> found = lock(session, id);
+        Optional<Locked> found = lock(session, id);
         if (found.isEmpty()) {
             return Outcome.MISSING;
         }
-        Open open = found.get();
+        Locked open = found.get();
         if (!open.isOpen()) {
             return Outcome.CLOSED;
         }
@@ -348,62 +291,51 @@ public final class MySqlApprovalStore implements ApprovalStore {
             case REFUSED -> Approval.State.REFUSED;
             default -> Approval.State.OVERTAKEN;
         };
-        session.prepare(DECIDE)
-                .add(state.ordinal())
-                .add(actor.name())
-                .add(TextColumns.truncate(note, 1000))
-                .add(id)
-                .update();
-        session.prepare(DELETE_DRAFTS).add(id).update();
+        session.update(DECIDE, state.ordinal(), actor.name(), TextColumns.truncate(note, 1000), id);
+        session.update(DELETE_DRAFTS, id);
         ApprovedActionExecutor.Change change = done.orElse(new ApprovedActionExecutor.Change("", ""));
         String after = "approval " + id + " asked by " + open.requestedBy() + ": " + outcome
                 + (change.after().isEmpty() ? "" : "; " + change.after());
-        audit(
-                session,
-                actor,
-                isApproved ? open.action().name() : "approval-refuse",
-                open.action(),
-                new ApprovedActionExecutor.Change(change.before(), after),
-                open.reason());
+        String auditAction = isApproved ? open.action().name() : "approval-refuse";
+        AuditSql.write(session, actor, entry(auditAction, open.action(), change.before(), after, open.reason()));
         return outcome;
     }
 
-    private static Optional<Open> lock(JdbcSession session, long id) throws SQLException {
-        try (ResultSet row = session.prepare(LOCK).add(id).query()) {
-            if (!row.next()) {
-                return Optional.empty();
-            }
-            var action = new Approval.Action(row.getString(1), row.getString(2), row.getString(3));
-            byte[] asked = row.getBytes(9);
-            boolean isUnchanged = asked == null
-                    || Arrays.equals(asked, ApprovedActionExecutor.digest(action, row.getString(4), row.getString(8)));
-            return Optional.of(new Open(
-                    action, row.getString(4), row.getString(5), row.getString(6), row.getBoolean(7), isUnchanged));
-        }
+    private static AuditSql.Entry entry(String name, Approval.Action on, String before, String after, String reason) {
+        return new AuditSql.Entry(name, on.objectType(), on.objectId(), before, after, reason);
     }
 
-    private static Outcome reject(JdbcSession session, Open open) throws SQLException {
+    private static Optional<Locked> lock(JdbcSession session, long id) throws SQLException {
+        return session.prepare(LOCK, id).first(row -> {
+            var action = new Approval.Action(
+                    row.getString("action"), row.getString("object_type"), row.getString("object_id"));
+            String detail = row.getString("detail");
+            byte[] digest = ApprovedActionExecutor.digest(action, detail, row.getString("effect"));
+            boolean isUnchanged = !row.has("detail_digest") || Arrays.equals(row.getBytes("detail_digest"), digest);
+            return new Locked(
+                    action,
+                    detail,
+                    row.getString("requested_by"),
+                    row.getString("reason"),
+                    row.getBoolean("is_open"),
+                    isUnchanged);
+        });
+    }
+
+    private static Outcome reject(JdbcSession session, Locked open) throws SQLException {
         if (open.action().name().equals(ApprovedActionExecutor.BULK)) {
-            session.prepare(DROP).add(Long.parseLong(open.action().objectId())).update();
+            session.update(DROP, Long.parseLong(open.action().objectId()));
         }
         return Outcome.REFUSED;
     }
 
     @Override
     public Optional<Approval> find(long id) {
-        return transactor.run(
-                "find approval",
-                Transactor.Mode.READ,
-                session -> ApprovalRows.read(session.prepare(ApprovalRows.BY_ID).add(id)).stream()
-                        .findFirst());
+        return transactor.first("find approval", ApprovalRows::read, ApprovalRows.BY_ID, id);
     }
 
     @Override
     public List<Approval> list(int limit) {
-        return transactor.run(
-                "list approvals",
-                Transactor.Mode.READ,
-                session ->
-                        ApprovalRows.read(session.prepare(ApprovalRows.NEWEST).add(limit)));
+        return transactor.list("list approvals", ApprovalRows::read, ApprovalRows.NEWEST, limit);
     }
 }

@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.audit.Actor;
@@ -9,7 +10,6 @@ import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
@@ -94,14 +94,9 @@ public final class MySqlBulkStore implements BulkStore {
     public boolean start(long job, BulkJob.Plan plan, boolean needsApproval, Actor actor) {
         return transactor.transaction("start job", session -> {
             BulkJob.State to = needsApproval ? BulkJob.State.WAITS_FOR_APPROVAL : BulkJob.State.RUNS;
-            boolean isStarted = session.update(
-                            BulkSql.START,
-                            to.ordinal(),
-                            TextColumns.truncate(plan.reason(), 1000),
-                            plan.pace(),
-                            plan.hasCanary(),
-                            job)
-                    == 1;
+            String reason = TextColumns.truncate(plan.reason(), 1000);
+            boolean isStarted =
+                    session.update(BulkSql.START, to.ordinal(), reason, plan.pace(), plan.hasCanary(), job) == 1;
             if (isStarted) {
                 audit(session, actor, "job-start", job, "state=" + to, plan.reason());
             }
@@ -112,11 +107,10 @@ public final class MySqlBulkStore implements BulkStore {
     @Override
     public boolean move(long job, BulkJob.State from, BulkJob.State to, Actor actor, String note) {
         return transactor.transaction("change job state", session -> {
-            boolean isMoved = session.update(
-                            BulkSql.SET_STATUS, to.ordinal(), TextColumns.truncate(note, 1000), job, from.ordinal())
-                    == 1;
+            String stored = TextColumns.truncate(note, 1000);
+            boolean isMoved = session.update(BulkSql.SET_STATUS, to.ordinal(), stored, job, from.ordinal()) == 1;
             if (isMoved) {
-                audit(session, actor, "job-" + to.name().toLowerCase(java.util.Locale.ROOT), job, "state=" + to, note);
+                audit(session, actor, "job-" + to.name().toLowerCase(Locale.ROOT), job, "state=" + to, note);
             }
             return isMoved;
         });
@@ -160,52 +154,42 @@ public final class MySqlBulkStore implements BulkStore {
     }
 
     private static boolean sendOne(JdbcSession session, long job) throws SQLException {
-        Actor actor;
-        String reason;
-        try (Row row = session.prepare(BulkSql.RUNNING, job).rows()) {
-            if (!row.next()) {
-                return false;
-            }
-            actor = new Actor(row.getString("requested_by"), row.getString("origin"));
-            reason = "job " + job + ": " + row.getString("reason");
+        Optional<Requester> requester = session.prepare(BulkSql.RUNNING, job)
+                .first(row -> new Requester(
+                        new Actor(row.getString("requested_by"), row.getString("origin")), row.getString("reason")));
+        if (requester.isEmpty()) {
+            return false;
         }
-        Item item;
-        try (Row row = session.prepare(BulkSql.NEXT, job).rows()) {
-            if (!row.next()) {
-                return false;
-            }
-            item = new Item(row.getInt("seq"), row.getLong("task_id"), row.getInt("lease_epoch"));
+        Optional<Item> next = session.prepare(BulkSql.NEXT, job)
+                .first(row -> new Item(row.getInt("seq"), row.getLong("task_id"), row.getInt("lease_epoch")));
+        if (next.isEmpty()) {
+            return false;
         }
+        Item item = next.get();
         Optional<TaskStatus> before = session.prepare(BulkSql.LOCK_TASK, item.task(), item.epoch(), item.epoch())
                 .first(row -> TaskStatus.of(row.getInt("status")));
-        int changed = before.isEmpty()
-                ? 0
-                : session.update(
-                        AdminSql.CHANGE,
-                        TaskStatus.PENDING.code(),
-                        TaskStatus.PENDING.code(),
-                        item.task(),
-                        before.get().code());
-        session.update(
-                BulkSql.SET_ITEM_STATE,
-                (changed == 1 ? Codes.BulkItem.SENT : Codes.BulkItem.SKIPPED).ordinal(),
-                job,
-                item.seq());
-        if (changed == 1) {
-            String task = Long.toString(item.task());
-            AuditSql.write(
-                    session,
-                    actor,
-                    new AuditSql.Entry(
-                            before.orElseThrow() == TaskStatus.SUCCESS ? "task-force" : "task-reopen",
-                            "task",
-                            task,
-                            "status=" + before.orElseThrow(),
-                            "status=PENDING",
-                            reason));
+        int pending = TaskStatus.PENDING.code();
+        boolean isSent = before.isPresent()
+                && session.update(
+                                AdminSql.CHANGE,
+                                pending,
+                                pending,
+                                item.task(),
+                                before.get().code())
+                        == 1;
+        Codes.BulkItem state = isSent ? Codes.BulkItem.SENT : Codes.BulkItem.SKIPPED;
+        session.update(BulkSql.SET_ITEM_STATE, state.ordinal(), job, item.seq());
+        if (isSent) {
+            String action = before.get() == TaskStatus.SUCCESS ? "task-force" : "task-reopen";
+            String reason = "job " + job + ": " + requester.get().reason();
+            var entry = new AuditSql.Entry(
+                    action, "task", Long.toString(item.task()), "status=" + before.get(), "status=PENDING", reason);
+            AuditSql.write(session, requester.get().actor(), entry);
         }
         return true;
     }
+
+    private record Requester(Actor actor, String reason) {}
 
     private static List<BulkJob> read(JdbcSession session, Params query) throws SQLException {
         return query.list(row -> new BulkJob(

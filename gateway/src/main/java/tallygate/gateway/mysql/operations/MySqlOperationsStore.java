@@ -134,17 +134,16 @@ public final class MySqlOperationsStore implements OperationsStore {
 
     @Override
     public Set<TaskId> withoutPayload(List<TaskId> tasks) {
-        return transactor.read("tasks without payload", session -> {
-            Set<TaskId> found = new HashSet<>();
-            Batches.forEach(session, OperationsSql.WITHOUT_PAYLOAD, tasks, row -> found.add(row.taskId("id")));
-            return found;
-        });
+        return transactor.read(
+                "tasks without payload",
+                session -> new HashSet<>(
+                        Batches.list(session, OperationsSql.WITHOUT_PAYLOAD, tasks, row -> row.taskId("id"))));
     }
 
     @Override
     public List<AuditRow> audit(AuditQuery query) {
         List<String> conditions = new ArrayList<>();
-        List<String> values = new ArrayList<>();
+        List<Object> values = new ArrayList<>(List.of(query.before()));
         query.actor().ifPresent(actor -> {
             conditions.add(" AND actor = ?");
             values.add(actor);
@@ -159,13 +158,9 @@ public final class MySqlOperationsStore implements OperationsStore {
             values.add(colon < 0 ? "task" : object.substring(0, colon));
             values.add(object.substring(colon + 1));
         });
-        return transactor.read("audit log", session -> {
-            Params params = session.prepare(OperationsSql.AUDIT.formatted(String.join("", conditions)), query.before());
-            for (String value : values) {
-                params.add(value);
-            }
-            return params.add(query.limit()).list(MySqlAdminStore::auditRow);
-        });
+        values.add(query.limit());
+        String sql = OperationsSql.AUDIT.formatted(String.join("", conditions));
+        return transactor.list("audit log", MySqlAdminStore::auditRow, sql, values.toArray());
     }
 
     @Override

@@ -4,10 +4,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.RequestBytes;
+import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.task.RetentionStore;
@@ -29,118 +30,86 @@ public final class MySqlRetentionStore implements RetentionStore {
     public Step step(Pass pass, Duration age, int rowsMax, Duration pause) {
         String name = pass.name().toLowerCase(Locale.ROOT);
         return transactor.transaction("retention step", session -> {
-            long from;
-            try (Row mark = session.prepare(RetentionSql.LOCK_CURSOR, name).rows()) {
-                if (!mark.next()) {
-                    return new Step.NotNow();
-                }
-                from = mark.getLong("last_id");
+            Optional<Long> cursor =
+                    session.prepare(RetentionSql.LOCK_CURSOR, name).first(row -> row.getLong("last_id"));
+            if (cursor.isEmpty()) {
+                return new Step.NotNow();
             }
-            if (pass == Pass.STATEMENTS) {
-                return statements(session, from, age, new StepLimits(name, rowsMax, pause));
-            }
-            if (pass == Pass.SAGAS) {
-                return sagas(session, from, age, new StepLimits(name, rowsMax, pause));
-            }
-            long to;
-            int seen;
-            try (Row window = session.prepare(RetentionSql.WINDOW, from, micros(age), rowsMax)
-                    .rows()) {
-                window.next();
-                to = window.getLong("last_id");
-                seen = window.getInt("total");
-            }
-            if (seen == 0) {
-                if (pass == Pass.PAYLOADS) {
-                    deleteCopiesWithoutTask(session, from, age);
-                }
-                advanceCursor(session, name, 0, BETWEEN_PASSES);
+            Optional<Progress> progress = switch (pass) {
+                case PAYLOADS, ROWS -> tasks(session, pass, cursor.get(), age, rowsMax);
+                case SAGAS -> sagas(session, cursor.get(), age, rowsMax);
+                case STATEMENTS -> statements(session, cursor.get(), age, rowsMax);
+            };
+            if (progress.isEmpty()) {
+                session.update(RetentionSql.ADVANCE_CURSOR, 0, BETWEEN_PASSES, name);
                 return new Step.PassEnded();
             }
-            int changed = switch (pass) {
-                case PAYLOADS -> {
-                    updateRange(session, RetentionSql.EMPTY_RESPONSES, from, to, age);
-                    int emptied = updateRange(session, RetentionSql.EMPTY, from, to, age);
-                    session.update(RetentionSql.EMPTY_CONFLICTS, NO_REQUEST, from, to, micros(age));
-                    yield emptied;
-                }
-                case ROWS -> {
-                    updateRange(session, RetentionSql.DELETE_ATTEMPTS, from, to, age);
-                    updateRange(session, RetentionSql.DELETE_CONFLICTS, from, to, age);
-                    updateRange(session, RetentionSql.DELETE_PROBES, from, to, age);
-                    int deleted = updateRange(session, RetentionSql.DELETE, from, to, age);
-                    session.update(RetentionSql.DELETE_DUPLICATES, from, to);
-                    session.update(RetentionSql.DELETE_REFERENCES, from, to);
-                    session.update(RetentionSql.DELETE_BATCH_DELIVERIES, from, to);
-                    yield deleted;
-                }
-                case STATEMENTS, SAGAS -> throw new IllegalStateException(pass + " has steps of its own");
-            };
-            session.update(RetentionSql.DELETE_HISTORY, from, to);
-            BatchRequests.deleteUnused(session, from, to);
-            advanceCursor(session, name, to, pause);
-            return new Step.Done(seen, changed);
+            session.update(RetentionSql.ADVANCE_CURSOR, progress.get().cursor(), pause, name);
+            return new Step.Done(progress.get().seen(), progress.get().changed());
         });
     }
 
-    private record StepLimits(String name, int rowsMax, Duration pause) {}
+    /** What one step did, and where the next one starts. There is none at the end of a pass. */
+    private record Progress(long cursor, int seen, int changed) {}
+
+    private static Optional<Progress> tasks(JdbcSession session, Pass pass, long from, Duration age, int rowsMax)
+            throws SQLException {
+        IdWindow window =
+                session.prepare(RetentionSql.WINDOW, from, age, rowsMax).one(IdWindow::read);
+        if (window.isEmpty()) {
+            if (pass == Pass.PAYLOADS) {
+                deleteCopiesWithoutTask(session, from, age);
+            }
+            return Optional.empty();
+        }
+        long to = window.lastId();
+        int changed;
+        if (pass == Pass.PAYLOADS) {
+            session.update(RetentionSql.EMPTY_RESPONSES, from, to, age);
+            changed = session.update(RetentionSql.EMPTY, from, to, age);
+            session.update(RetentionSql.EMPTY_CONFLICTS, NO_REQUEST, from, to, age);
+        } else {
+            session.update(RetentionSql.DELETE_ATTEMPTS, from, to, age);
+            session.update(RetentionSql.DELETE_CONFLICTS, from, to, age);
+            session.update(RetentionSql.DELETE_PROBES, from, to, age);
+            changed = session.update(RetentionSql.DELETE, from, to, age);
+            session.update(RetentionSql.DELETE_DUPLICATES, from, to);
+            session.update(RetentionSql.DELETE_REFERENCES, from, to);
+            session.update(RetentionSql.DELETE_BATCH_DELIVERIES, from, to);
+        }
+        session.update(RetentionSql.DELETE_HISTORY, from, to);
+        BatchRequests.deleteUnused(session, from, to);
+        return Optional.of(new Progress(to, window.rows(), changed));
+    }
 
     /** Once for each pass. These tables hold operators' edits and a capped number of rejections, so they are small. */
     private static void deleteCopiesWithoutTask(JdbcSession session, long lastTask, Duration age) throws SQLException {
         session.update(RetentionSql.DELETE_HISTORY, lastTask, Long.MAX_VALUE);
         session.update(RetentionSql.DELETE_EXPIRED_DRAFTS);
-        session.update(RetentionSql.DELETE_ACCEPTED_REJECTIONS, micros(age));
+        session.update(RetentionSql.DELETE_ACCEPTED_REJECTIONS, age);
     }
 
-    private static Step sagas(JdbcSession session, long from, Duration age, StepLimits limits) throws SQLException {
-        long to;
-        int seen;
-        try (Row window = session.prepare(RetentionSql.SAGA_WINDOW, micros(age), from, limits.rowsMax())
-                .rows()) {
-            window.next();
-            to = window.getLong("last_id");
-            seen = window.getInt("old_sagas");
-        }
-        if (seen == 0) {
-            advanceCursor(session, limits.name(), 0, BETWEEN_PASSES);
-            return new Step.PassEnded();
-        }
-        int emptied = updateRange(session, RetentionSql.EMPTY_SAGAS, from, to, age);
-        session.update(RetentionSql.EMPTY_SAGA_RESPONSES, from, to);
-        advanceCursor(session, limits.name(), to, limits.pause());
-        return new Step.Done(seen, emptied);
-    }
-
-    private static Step statements(JdbcSession session, long from, Duration age, StepLimits limits)
+    private static Optional<Progress> sagas(JdbcSession session, long from, Duration age, int rowsMax)
             throws SQLException {
-        long file;
-        try (Row found =
-                session.prepare(RetentionSql.OLD_FILE, from, micros(age)).rows()) {
-            if (!found.next()) {
-                advanceCursor(session, limits.name(), 0, BETWEEN_PASSES);
-                return new Step.PassEnded();
-            }
-            file = found.getLong("id");
+        IdWindow old =
+                session.prepare(RetentionSql.SAGA_WINDOW, age, from, rowsMax).one(IdWindow::read);
+        if (old.isEmpty()) {
+            return Optional.empty();
         }
-        // A file's rows stand in one of the two tables.
-        int deleted = 0;
-        for (String sql : new String[] {RetentionSql.DELETE_STATEMENT_ROWS, RetentionSql.DELETE_FUND_ROWS}) {
-            deleted += session.update(sql, file, limits.rowsMax());
-        }
-        advanceCursor(session, limits.name(), deleted < limits.rowsMax() ? file : from, limits.pause());
-        return new Step.Done(deleted, deleted);
+        int emptied = session.update(RetentionSql.EMPTY_SAGAS, from, old.lastId(), age);
+        session.update(RetentionSql.EMPTY_SAGA_RESPONSES, from, old.lastId());
+        return Optional.of(new Progress(old.lastId(), old.rows(), emptied));
     }
 
-    private static int updateRange(JdbcSession session, String sql, long from, long to, Duration age)
+    private static Optional<Progress> statements(JdbcSession session, long from, Duration age, int rowsMax)
             throws SQLException {
-        return session.update(sql, from, to, micros(age));
-    }
-
-    private static void advanceCursor(JdbcSession session, String name, long to, Duration pause) throws SQLException {
-        session.update(RetentionSql.ADVANCE_CURSOR, to, micros(pause), name);
-    }
-
-    private static long micros(Duration duration) {
-        return duration.toMillis() * 1000;
+        Optional<Long> file = session.prepare(RetentionSql.OLD_FILE, from, age).first(row -> row.getLong("id"));
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        // A file's rows are in one of the two tables.
+        int deleted = session.update(RetentionSql.DELETE_STATEMENT_ROWS, file.get(), rowsMax)
+                + session.update(RetentionSql.DELETE_FUND_ROWS, file.get(), rowsMax);
+        return Optional.of(new Progress(deleted < rowsMax ? file.get() : from, deleted, deleted));
     }
 }

@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Codes;
@@ -12,9 +13,8 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.WorkSql;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.PaymentInfo.Flag;
 
-/** Walks the tasks since a key leaked in order of their ids, which grow with time; each step is a transaction with its audit row. */
+/** Holds the tasks that arrived since a key leaked. It scans them by id, which grows with time, in audited transactions. */
 public final class MySqlRevocationStore implements RevocationStore {
     private static final String LIST = """
         SELECT id, endpoint, key_id, from_at, seen, held, status, asked_by, created_at
@@ -22,29 +22,28 @@ public final class MySqlRevocationStore implements RevocationStore {
          ORDER BY id DESC
          LIMIT ?
         """;
-    private static final String LOCK_NEXT = Codes.expand("""
+    private static final String LOCK_NEXT = """
         SELECT id, endpoint, key_id, last_id, created_at < UTC_TIMESTAMP(3) - INTERVAL 10 SECOND AS may_end
           FROM key_revocation
          WHERE status = {revocation.running}
          ORDER BY id
          LIMIT 1
            FOR UPDATE SKIP LOCKED
-        """);
+        """;
     private static final String WINDOW = """
         SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total, COALESCE(SUM(w.endpoint = ?), 0) AS of_endpoint
           FROM (SELECT id, endpoint FROM async_task WHERE id > ? ORDER BY id LIMIT ?) w
         """;
-    private static final String HOLD =
-            Codes.expand("""
-                UPDATE async_task
-                   SET wait_reason = {wait.held}, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, last_error = ?,
-                       updated_at = UTC_TIMESTAMP(3), %s,
-                       payment_flags = payment_flags | IF(payment_flags & %d <> 0, %d, 0)
-                 WHERE id > ? AND id <= ? AND endpoint = ? AND status = {task.pending} AND wait_reason <> {wait.held}
-                """.formatted(WorkSql.RECHECK, Flag.LEDGER.bit(), Flag.AWAITS_BOOKING.bit()));
+    private static final String HOLD = """
+        UPDATE async_task
+           SET wait_reason = {wait.held}, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, last_error = ?,
+               updated_at = UTC_TIMESTAMP(3), %s,
+               payment_flags = payment_flags | IF(payment_flags & {flag.ledger} <> 0, {flag.awaits_booking}, 0)
+         WHERE id > ? AND id <= ? AND endpoint = ? AND status = {task.pending} AND wait_reason <> {wait.held}
+        """.formatted(WorkSql.RECHECK);
     private static final String ADVANCE_CURSOR =
             "UPDATE key_revocation SET last_id = ?, seen = seen + ?, held = held + ? WHERE id = ?";
-    private static final String END = Codes.expand("UPDATE key_revocation SET status = {revocation.done} WHERE id = ?");
+    private static final String END = "UPDATE key_revocation SET status = {revocation.done} WHERE id = ?";
 
     private final Transactor transactor;
 
@@ -74,19 +73,14 @@ public final class MySqlRevocationStore implements RevocationStore {
     @Override
     public boolean step(int rows) {
         return transactor.transaction("hold tasks of a revoked key", session -> {
-            Run run;
-            try (var row = session.prepare(LOCK_NEXT).rows()) {
-                if (!row.next()) {
-                    return false;
-                }
-                run = new Run(
-                        row.getLong("id"),
-                        row.getString("endpoint"),
-                        row.getString("key_id"),
-                        row.getLong("last_id"),
-                        row.getBoolean("may_end"));
-            }
-            return step(session, run, rows);
+            Optional<Run> run = session.prepare(LOCK_NEXT)
+                    .first(row -> new Run(
+                            row.getLong("id"),
+                            row.getString("endpoint"),
+                            row.getString("key_id"),
+                            row.getLong("last_id"),
+                            row.getBoolean("may_end")));
+            return run.isPresent() && step(session, run.get(), rows);
         });
     }
 
@@ -105,7 +99,7 @@ public final class MySqlRevocationStore implements RevocationStore {
         }
         int held = session.update(
                 HOLD,
-                NewTask.Start.Held.WAIT.toMillis() * 1000,
+                NewTask.Start.Held.WAIT,
                 TextColumns.truncate(
                         "on hold: key " + run.key() + " is revoked; confirm at the provider, then release", 512),
                 run.after(),

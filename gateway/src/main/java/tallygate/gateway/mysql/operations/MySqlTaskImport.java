@@ -25,18 +25,18 @@ public final class MySqlTaskImport implements TaskImport {
 
     /** Processing rows are held with an unknown outcome unless they are to run again. Others keep their status. */
     private static String insert(Origin origin) {
-        String held = origin.runsProcessing() ? "FALSE" : "l.status = 1";
+        String held = origin.runsProcessing() ? "FALSE" : "l.status = {task.processing}";
         return """
             INSERT INTO async_task (source, route, biz_type, biz_id, event_id, payload, status, retry_count, wait_reason,
                                     last_outcome, last_error, next_retry_time, created_at, updated_at)
             SELECT ?, %3$s, l.biz_type, CAST(CONVERT(l.biz_id USING utf8mb4) AS BINARY), %1$s,
-                   CAST(l.payload AS CHAR CHARACTER SET utf8mb4), IF(l.status = 1, 0, l.status), l.retry_count,
-                   IF(%2$s, 5, 0), IF(l.status = 1, 2, 0), l.last_error,
+                   CAST(l.payload AS CHAR CHARACTER SET utf8mb4), IF(l.status = {task.processing}, {task.pending}, l.status), l.retry_count,
+                   IF(%2$s, {wait.held}, {wait.none}), IF(l.status = {task.processing}, {outcome.unknown}, {outcome.none}), l.last_error,
                    IF(%2$s, UTC_TIMESTAMP(3) + INTERVAL 73000 DAY,
                       COALESCE(CONVERT_TZ(l.next_retry_time, ?, '+00:00'), UTC_TIMESTAMP(3))),
                    CONVERT_TZ(l.created_at, ?, '+00:00'), CONVERT_TZ(l.updated_at, ?, '+00:00')
               FROM %4$s l
-             WHERE l.id > ? AND l.id <= ? AND l.status BETWEEN 0 AND 4
+             WHERE l.id > ? AND l.id <= ? AND l.status BETWEEN {task.pending} AND {task.compensated}
              ORDER BY l.event_id
             ON DUPLICATE KEY UPDATE async_task.id = async_task.id
             """.formatted(EVENT_ID, held, origin.route().isEmpty() ? "l.biz_type" : "?", table(origin));

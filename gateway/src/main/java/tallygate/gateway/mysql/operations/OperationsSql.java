@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -52,11 +51,11 @@ public final class OperationsSql {
 
     static final String IN_STATUS = " AND t.status + 0 = ?";
     public static final String IN_SPAN = " AND t.id >= ? AND t.id < ?";
-    static final String SKIP_BACKOFF = Codes.expand("""
+    static final String SKIP_BACKOFF = """
         UPDATE async_task
            SET next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = {task.pending} AND wait_reason IN ({wait.none}, {wait.early}) AND attempts > 0 AND next_retry_time > UTC_TIMESTAMP(3)
-        """);
+        """;
 
     static final MultiRowSql WITHOUT_PAYLOAD =
             MultiRowSql.of("SELECT id FROM async_task WHERE payload IS NULL AND id IN ((…))", "?");
@@ -159,26 +158,25 @@ public final class OperationsSql {
          LIMIT ?
         """;
 
-    static final String TALLY = Codes.expand("""
+    static final String TALLY = """
         SELECT status, status = {task.pending} AND (wait_reason <> {wait.none} OR next_retry_time > UTC_TIMESTAMP(3) AND lane <> %d) AS waits, COUNT(*) AS total,
                MIN(created_at) AS oldest, SUM(payment_flags & {flag.ignored} <> 0) AS ignored
           FROM (SELECT status, lane, wait_reason, next_retry_time, created_at, payment_flags
                   FROM async_task ORDER BY id DESC LIMIT ?) newest
          GROUP BY 1, 2
-        """.formatted(LaneIds.BOOKING));
+        """.formatted(LaneIds.BOOKING);
 
-    static final String WAIT_FAILED = Codes.expand(
-            "SELECT COUNT(*) FROM (SELECT 1 AS one FROM async_task WHERE status = {task.failed} LIMIT 1000) some");
-    static final String WAIT_CONFLICTS = "SELECT COUNT(*) FROM (SELECT 1 AS one FROM callback_conflict"
-            + " WHERE resolved_at IS NULL LIMIT 1000) some";
+    static final String WAIT_FAILED = cappedCount("async_task WHERE status = {task.failed}");
+    static final String WAIT_CONFLICTS = cappedCount("callback_conflict WHERE resolved_at IS NULL");
     static final String WAIT_DISCREPANCIES =
-            Codes.expand("SELECT COUNT(*) FROM (SELECT 1 AS one FROM discrepancy WHERE status IN ({discrepancy.open},"
-                    + " {discrepancy.in_work}) LIMIT 1000) some");
-    static final String WAIT_DEAD = Codes.expand(
-            "SELECT COUNT(*) FROM (SELECT 1 AS one FROM compensation_dead_letter WHERE status = {letter.open} LIMIT"
-                    + " 1000) some");
-    static final String WAIT_APPROVALS = Codes.expand("SELECT COUNT(*) FROM (SELECT 1 AS one FROM approval"
-            + " WHERE status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) LIMIT 1000) some");
+            cappedCount("discrepancy WHERE status IN ({discrepancy.open}, {discrepancy.in_work})");
+    static final String WAIT_DEAD = cappedCount("compensation_dead_letter WHERE status = {letter.open}");
+    static final String WAIT_APPROVALS =
+            cappedCount("approval WHERE status = {approval.open} AND expires_at > UTC_TIMESTAMP(3)");
 
     private OperationsSql() {}
+
+    private static String cappedCount(String rows) {
+        return "SELECT COUNT(*) FROM (SELECT 1 AS one FROM " + rows + " LIMIT 1000) some";
+    }
 }

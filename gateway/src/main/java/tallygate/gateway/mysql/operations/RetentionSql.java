@@ -1,8 +1,5 @@
 package tallygate.gateway.mysql.operations;
 
-import tallygate.gateway.mysql.jdbc.Codes;
-import tallygate.gateway.saga.SagaStatus;
-
 /** Retention statements. Each step covers a bounded range of the primary key. */
 public final class RetentionSql {
     static final String LOCK_CURSOR = """
@@ -24,16 +21,16 @@ public final class RetentionSql {
         """;
 
     /** {@code next_retry_time} of an ended task is its end. */
-    public static final String EMPTY = Codes.expand("""
+    public static final String EMPTY = """
         UPDATE async_task
            SET payload = NULL, content = NULL, request_headers = NULL, request_target = NULL
          WHERE id > ? AND id <= ? AND status IN ({task.success}, {task.compensated}) AND payload IS NOT NULL
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
-        """);
+        """;
 
-    private static final String ENDED = Codes.expand(
+    private static final String ENDED =
             " FROM async_task t WHERE t.id > ? AND t.id <= ? AND t.status IN ({task.success}, {task.compensated})"
-                    + " AND t.next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND");
+                    + " AND t.next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND";
 
     static final String EMPTY_RESPONSES = "UPDATE task_attempt a JOIN (SELECT t.id" + ENDED
             + ") ended ON ended.id = a.task_id SET a.response = NULL, a.payload_key = 0 WHERE a.response IS NOT NULL";
@@ -68,7 +65,7 @@ public final class RetentionSql {
     /** Saga ids do not encode their time, so the pass ends at the first window without an old saga. */
     static final String SAGA_WINDOW = """
         SELECT COALESCE(MAX(w.id), 0) AS last_id,
-               COALESCE(SUM(w.created_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND), 0) AS old_sagas
+               COALESCE(SUM(w.created_at < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND), 0) AS total
           FROM (SELECT id, created_at FROM saga_instance WHERE id > ? ORDER BY id LIMIT ?) w
         """;
 
@@ -76,10 +73,10 @@ public final class RetentionSql {
     static final String EMPTY_SAGAS = """
         UPDATE saga_instance
            SET payload = ''
-         WHERE id > ? AND id <= ? AND status IN (%d, %d) AND LENGTH(payload) > 0
+         WHERE id > ? AND id <= ? AND status IN ({saga.completed}, {saga.compensated}) AND LENGTH(payload) > 0
            AND COALESCE(ended_at, updated_at) < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
            AND NOT EXISTS (SELECT 1 FROM saga_rollback_review r WHERE r.saga_row = saga_instance.id)
-        """.formatted(SagaStatus.COMPLETED.code(), SagaStatus.COMPENSATED.code());
+        """;
 
     static final String EMPTY_SAGA_RESPONSES = """
         UPDATE saga_instance s JOIN saga_log l ON l.saga_id = s.saga_id
@@ -93,11 +90,11 @@ public final class RetentionSql {
 
     static final String DELETE_PROBES = "DELETE FROM task_probe WHERE task_id IN (SELECT t.id" + ENDED + ")";
 
-    public static final String DELETE = Codes.expand("""
+    public static final String DELETE = """
         DELETE FROM async_task
          WHERE id > ? AND id <= ? AND status IN ({task.success}, {task.compensated})
            AND next_retry_time < UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
-        """);
+        """;
 
     /** Runs after the tasks are deleted. An entry written concurrently is removed by the next pass. */
     static final String DELETE_DUPLICATES = """

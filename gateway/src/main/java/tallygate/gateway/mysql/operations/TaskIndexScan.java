@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.operations;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,8 +61,7 @@ final class TaskIndexScan {
                 .ifPresent(
                         type -> add(" AND t.event_type LIKE ?", escapeLike(type).replace('*', '%')));
         if (filter.status().equals(Optional.of(TaskStatus.COMPENSATED))) {
-            add(" AND t.payment_flags & " + PaymentInfo.Flag.IGNORED.bit() + " = ?", (long)
-                    PaymentInfo.Flag.IGNORED.when(filter.isIgnored()));
+            add(" AND t.payment_flags & {flag.ignored} = ?", PaymentInfo.Flag.IGNORED.when(filter.isIgnored()));
         }
         if (!isByStatus) {
             filter.route().ifPresent(route -> add(" AND t.route = ?", route));
@@ -79,11 +77,9 @@ final class TaskIndexScan {
     private boolean isShorterByStatus() throws SQLException {
         TaskStatus status = search.filter().status().orElseThrow();
         return status != TaskStatus.SUCCESS
-                && estimate(session.prepare(OperationsSql.ROWS_IN_STATUS).add(status.code()))
+                && estimate(session.prepare(OperationsSql.ROWS_IN_STATUS, status.code()))
                         <= OperationsSql.ENTRIES_OF_A_ROW
-                                * estimate(session.prepare(OperationsSql.ROWS_IN_SPAN)
-                                        .add(from)
-                                        .add(to));
+                                * estimate(session.prepare(OperationsSql.ROWS_IN_SPAN, from, to));
     }
 
     private static long estimate(Params explain) throws SQLException {
@@ -189,50 +185,29 @@ final class TaskIndexScan {
         return lanes;
     }
 
-    private Optional<Instant> end(TaskStatus status, int lane, Position position, int rows) throws SQLException {
-        Params params = session.prepare(OperationsSql.END_BY_STATUS)
-                .add(status.code())
-                .add(lane)
-                .add(position.at())
-                .add(position.at())
-                .add(position.id())
-                .add(rows);
-        try (ResultSet row = params.query()) {
-            return row.next() ? Optional.of(Params.instant(row, 1)) : Optional.empty();
-        }
+    private Optional<Instant> end(TaskStatus status, int lane, Position start, int rows) throws SQLException {
+        return session.prepare(
+                        OperationsSql.END_BY_STATUS, status.code(), lane, start.at(), start.at(), start.id(), rows)
+                .first(row -> row.instant("next_retry_time"));
     }
 
-    private List<TaskRow> lane(TaskStatus status, int lane, Position position, String end) throws SQLException {
-        Params params = session.prepare(AdminSql.tasks(OperationsSql.BY_STATUS.formatted(String.join("", conditions))))
-                .add(status.code())
-                .add(lane)
-                .add(position.at())
-                .add(position.at())
-                .add(position.id())
-                .add(end);
-        params.addAll(values.toArray());
-        return TaskRows.read(params.add(search.limit() + 1));
+    private List<TaskRow> lane(TaskStatus status, int lane, Position start, String end) throws SQLException {
+        return read(OperationsSql.BY_STATUS, status.code(), lane, start.at(), start.at(), start.id(), end);
+    }
+
+    /** Reads the filtered tasks of an index range: one more than a page holds, to tell whether another page follows. */
+    private List<TaskRow> read(String sql, Object... range) throws SQLException {
+        Params query = session.prepare(AdminSql.tasks(sql.formatted(String.join("", conditions))), range);
+        return TaskRows.read(query.addAll(values.toArray()).addAll(search.limit() + 1));
     }
 
     private FoundTasks byArrival(int rows) throws SQLException {
         long before = Math.min(search.after().map(TaskIndexScan::number).orElse(Long.MAX_VALUE), to);
-        Optional<Long> end = values.isEmpty() ? Optional.empty() : endByArrival(before, rows);
-        Params params = session.prepare(AdminSql.tasks(OperationsSql.BY_ARRIVAL.formatted(String.join("", conditions))))
-                .add(before)
-                .add(end.orElse(from));
-        params.addAll(values.toArray());
-        List<TaskRow> found = TaskRows.read(params.add(search.limit() + 1));
-        return page(found, end.map(id -> Long.toString(id)));
-    }
-
-    private Optional<Long> endByArrival(long before, int rows) throws SQLException {
-        Params params = session.prepare(OperationsSql.END_BY_ARRIVAL)
-                .add(before)
-                .add(from)
-                .add(rows);
-        try (ResultSet row = params.query()) {
-            return row.next() ? Optional.of(row.getLong(1)) : Optional.empty();
-        }
+        Optional<Long> end = values.isEmpty()
+                ? Optional.empty()
+                : session.prepare(OperationsSql.END_BY_ARRIVAL, before, from, rows)
+                        .first(row -> row.getLong("id"));
+        return page(read(OperationsSql.BY_ARRIVAL, before, end.orElse(from)), end.map(id -> Long.toString(id)));
     }
 
     private static long number(String cursor) {
@@ -246,36 +221,15 @@ final class TaskIndexScan {
     /** Scans a bounded range of the order index. The cursor is the id of the last task scanned. */
     private FoundTasks byOrderPrefix(byte[] prefix) throws SQLException {
         long after = search.after().map(TaskIndexScan::number).orElse(0L);
-        byte[] lower;
-        try (ResultSet row = session.prepare(OperationsSql.ORDER_OF_TASK)
-                .add(after)
-                .add(prefix)
-                .query()) {
-            lower = row.next() ? row.getBytes(1) : prefix;
-        }
+        byte[] lower = session.prepare(OperationsSql.ORDER_OF_TASK, after, prefix)
+                .first(row -> row.getBytes("biz_id"))
+                .orElse(prefix);
         byte[] upper = Arrays.copyOf(prefix, prefix.length + 1);
         upper[prefix.length] = (byte) 0xFF; // never occurs in UTF-8
         int rows = values.isEmpty() && !hasSpan() ? search.limit() + 1 : OperationsSql.MAX_SCAN_BY_ARRIVAL;
-        Optional<String> end;
-        try (ResultSet row = session.prepare(OperationsSql.END_BY_ORDER)
-                .add(lower)
-                .add(upper)
-                .add(lower)
-                .add(after)
-                .add(rows - 1)
-                .query()) {
-            end = row.next() ? Optional.of(row.getString(1)) : Optional.empty();
-        }
-        Params params = session.prepare(AdminSql.tasks(OperationsSql.BY_ORDER.formatted(String.join("", conditions))))
-                .add(lower)
-                .add(upper)
-                .add(lower)
-                .add(after)
-                .add(rows)
-                .add(from)
-                .add(to);
-        params.addAll(values.toArray());
-        return page(TaskRows.read(params.add(search.limit() + 1)), end);
+        Optional<String> end = session.prepare(OperationsSql.END_BY_ORDER, lower, upper, lower, after, rows - 1)
+                .first(row -> row.getString("id"));
+        return page(read(OperationsSql.BY_ORDER, lower, upper, lower, after, rows, from, to), end);
     }
 
     private static String escapeLike(String text) {

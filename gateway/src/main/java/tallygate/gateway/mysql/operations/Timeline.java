@@ -12,13 +12,15 @@ import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.TimelineEntry;
+import tallygate.gateway.operations.TimelineEntry.Actor;
 import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.task.DuplicateCount;
 import tallygate.gateway.task.ProbeStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
 
-/** Gathers what the tables know of an order's tasks. */
+/** Builds an order's timeline from its tasks, attempts, audit entries, statement rows and sagas. */
 final class Timeline {
     private static final Map<Integer, String> PROBE_KINDS = Map.of(
             ProbeStore.Answer.OPEN.code(),
@@ -40,6 +42,8 @@ final class Timeline {
             "saga-undone",
             StepStatus.COMPENSATION_FAILED.code(),
             "dead");
+
+    private static final Set<String> AUTOMATIC_ACTORS = Set.of("tallygate", "payment-linker", "probe", "reconcile");
 
     private final JdbcSession session;
     private final List<TimelineEntry> all = new ArrayList<>();
@@ -67,15 +71,12 @@ final class Timeline {
     }
 
     private void arrival(TaskRow task) {
-        String id = task.id().toString();
-        all.add(new TimelineEntry(task.createdAt(), TimelineEntry.Actor.PROVIDER, "received", id, task.eventType()));
-        all.add(new TimelineEntry(task.createdAt(), TimelineEntry.Actor.GATE, "verified", id, task.endpoint()));
+        add(task.createdAt(), Actor.PROVIDER, "received", task, task.eventType());
+        add(task.createdAt(), Actor.GATE, "verified", task, task.endpoint());
         task.effectOf()
-                .ifPresent(other -> all.add(new TimelineEntry(
-                        task.createdAt(), TimelineEntry.Actor.GATE, "duplicate-effect", id, other.toString())));
-        if (task.status() == tallygate.gateway.task.TaskStatus.SUCCESS
-                && task.carrierStatus().isEmpty()) {
-            all.add(new TimelineEntry(task.nextRetryTime(), TimelineEntry.Actor.WORKER, "done", id, ""));
+                .ifPresent(other -> add(task.createdAt(), Actor.GATE, "duplicate-effect", task, other.toString()));
+        if (task.status() == TaskStatus.SUCCESS && task.carrierStatus().isEmpty()) {
+            add(task.nextRetryTime(), Actor.WORKER, "done", task, "");
         }
     }
 
@@ -83,13 +84,8 @@ final class Timeline {
         session.prepare(OperationsSql.ATTEMPTS, task.id()).forEach(row -> {
             String outcome = row.getString("outcome");
             if (!outcome.equals("done")) {
-                String text = row.getString("error");
-                all.add(new TimelineEntry(
-                        row.instant("ended_at"),
-                        TimelineEntry.Actor.WORKER,
-                        outcome,
-                        task.id().toString(),
-                        row.getInt("lease_epoch") + (text.isEmpty() ? "" : ": " + text)));
+                String text = detailed(row.getInt("lease_epoch"), row.getString("error"));
+                add(row.instant("ended_at"), Actor.WORKER, outcome, task, text);
             }
         });
     }
@@ -102,10 +98,10 @@ final class Timeline {
         }
         DuplicateCount count = found.get();
         if (count.copies() > 1) {
-            add(count.firstSeen(), TimelineEntry.Actor.PROVIDER, "copy", task, "1");
+            add(count.firstSeen(), Actor.PROVIDER, "copy", task, "1");
         }
-        String text = count.copies() + (count.lastAddress().isEmpty() ? "" : ": " + count.lastAddress());
-        add(count.lastSeen(), TimelineEntry.Actor.PROVIDER, "copy", task, text);
+
+        add(count.lastSeen(), Actor.PROVIDER, "copy", task, detailed(count.copies(), count.lastAddress()));
     }
 
     static Optional<DuplicateCount> duplicates(JdbcSession session, TaskId task) throws SQLException {
@@ -120,35 +116,22 @@ final class Timeline {
     private void conflicts(TaskRow task) throws SQLException {
         session.prepare(OperationsSql.CONFLICTS_OF, task.id())
                 .forEach(row -> all.add(new TimelineEntry(
-                        row.instant("first_seen"), TimelineEntry.Actor.PROVIDER, "conflict", row.getString("id"), "")));
+                        row.instant("first_seen"), Actor.PROVIDER, "conflict", row.getString("id"), "")));
     }
 
     private void operatorActions(TaskRow task) throws SQLException {
         session.prepare(OperationsSql.AUDIT_OF, task.id().toString()).forEach(row -> {
-            String reason = row.getString("reason");
-            all.add(new TimelineEntry(
-                    row.instant("at"),
-                    isAutomatic(row.getString("actor")) ? TimelineEntry.Actor.GATE : TimelineEntry.Actor.PERSON,
-                    row.getString("action"),
-                    task.id().toString(),
-                    row.getString("actor") + (reason.isEmpty() ? "" : ": " + reason)));
+            String name = row.getString("actor");
+            Actor actor = AUTOMATIC_ACTORS.contains(name) ? Actor.GATE : Actor.PERSON;
+            add(row.instant("at"), actor, row.getString("action"), task, detailed(name, row.getString("reason")));
         });
-    }
-
-    private static boolean isAutomatic(String actor) {
-        return Set.of("tallygate", "payment-linker", "probe", "reconcile").contains(actor);
     }
 
     /** Adds the outcome probe's result. */
     private void probe(TaskRow task) throws SQLException {
         session.prepare(OperationsSql.PROBE_OF, task.id()).forEach(row -> {
             String kind = PROBE_KINDS.getOrDefault(row.getInt("answer"), "unknown");
-            add(
-                    row.instant("at"),
-                    TimelineEntry.Actor.WORKER,
-                    kind,
-                    task,
-                    asked(row.getInt("asked"), row.getString("detail")));
+            add(row.instant("at"), Actor.WORKER, kind, task, detailed(row.getInt("asked"), row.getString("detail")));
         });
     }
 
@@ -164,47 +147,38 @@ final class Timeline {
                 .forEach(row -> {
                     String kind = INQUIRY_KINDS.getOrDefault(row.getInt("status"), "unknown");
                     String answer = row.getString("answer");
-                    add(
-                            row.instant("updated_at"),
-                            TimelineEntry.Actor.GATE,
-                            kind,
-                            task,
-                            asked(row.getInt("asked"), answer.isEmpty() ? row.getString("detail") : answer));
+                    String text = detailed(row.getInt("asked"), answer.isEmpty() ? row.getString("detail") : answer);
+                    add(row.instant("updated_at"), Actor.GATE, kind, task, text);
                 });
     }
 
-    private static String asked(int times, String answer) {
-        return times + (answer.isEmpty() ? "" : ": " + answer);
+    private static String detailed(Object head, String detail) {
+        return head + (detail.isEmpty() ? "" : ": " + detail);
     }
 
     private void statementRows(TaskRow task) throws SQLException {
         session.prepare(OperationsSql.STATEMENT_ROWS_OF, task.id()).forEach(row -> {
-            String verdict = row.getString("verdict");
+            String line = row.getString("bill_day") + " " + row.getString("currency") + " " + row.getLong("gross_minor")
+                    + " " + row.getString("word");
             add(
                     row.instant("occurred_at"),
-                    TimelineEntry.Actor.PROVIDER,
+                    Actor.PROVIDER,
                     "statement-row",
                     task,
-                    row.getString("bill_day") + " " + row.getString("currency") + " " + row.getLong("gross_minor") + " "
-                            + row.getString("word") + (verdict.isEmpty() ? "" : ": " + verdict));
+                    detailed(line, row.getString("verdict")));
         });
     }
 
-    private void add(Instant at, TimelineEntry.Actor actor, String kind, TaskRow task, String text) {
+    private void add(Instant at, Actor actor, String kind, TaskRow task, String text) {
         all.add(new TimelineEntry(at, actor, kind, task.id().toString(), text));
     }
 
     private void sagas(String bizId) throws SQLException {
         session.prepare(OperationsSql.SAGA_STEPS, IdColumns.column(bizId)).forEach(row -> {
             String kind = STEP_KINDS.getOrDefault(row.getInt("action_status"), "unknown");
-            String error = row.getString("last_error");
-            all.add(new TimelineEntry(
-                    row.instant("updated_at"),
-                    TimelineEntry.Actor.SAGA,
-                    kind,
-                    row.getString("saga_id"),
-                    row.getString("request_id") + " " + row.getString("step_name")
-                            + (error.isEmpty() ? "" : ": " + error)));
+            String step = row.getString("request_id") + " " + row.getString("step_name");
+            String text = detailed(step, row.getString("last_error"));
+            all.add(new TimelineEntry(row.instant("updated_at"), Actor.SAGA, kind, row.getString("saga_id"), text));
         });
     }
 }

@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
-import java.util.List;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 
@@ -25,15 +24,12 @@ final class TokenOwnership {
         if (depth == 0) {
             return true;
         }
-        for (String owner : owners(session, requester.substring(AccessToken.CALLER.length()))) {
+        String token = requester.substring(AccessToken.CALLER.length());
+        for (String owner : session.prepare(OWNERS, token).list(row -> row.getString("owner"))) {
             if (isOwnedBy(session, owner, user, depth - 1)) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static List<String> owners(JdbcSession session, String token) throws SQLException {
-        return session.prepare(OWNERS, token).list(row -> row.getString("owner"));
     }
 }

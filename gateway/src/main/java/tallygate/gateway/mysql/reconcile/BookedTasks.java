@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,7 +33,7 @@ final class BookedTasks {
                t.overlong
         """;
 
-    private static final String NOT_VOIDED = " AND t.payment_flags & " + Flag.VOIDED.bit() + " = 0";
+    private static final String NOT_VOIDED = " AND t.payment_flags & {flag.voided} = 0";
     private static final MultiRowSql BY_ID = by("(PRIMARY) WHERE t.id IN ((…))");
     private static final MultiRowSql BY_EFFECT = by("(uk_effect) WHERE t.effect_key IN ((…))" + NOT_VOIDED);
     private static final MultiRowSql BY_ORDER = by("(k_biz) WHERE t.source = ? AND t.biz_id IN ((…))" + NOT_VOIDED);
@@ -91,10 +90,7 @@ final class BookedTasks {
     }
 
     List<LocalPayment> byOrders(Collection<String> orders) throws SQLException {
-        List<LocalPayment> found = new ArrayList<>();
-        Batches.forEach(
-                session, BY_ORDER, IdColumns.columns(orders), row -> found.add(task(row)), IdColumns.column(source));
-        return found;
+        return Batches.list(session, BY_ORDER, IdColumns.columns(orders), BookedTasks::task, IdColumns.column(source));
     }
 
     /** Has only the ids with a task. A Stripe charge also finds the tasks of its PaymentIntent. */

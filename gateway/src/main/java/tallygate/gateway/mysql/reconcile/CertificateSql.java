@@ -1,16 +1,12 @@
 package tallygate.gateway.mysql.reconcile;
 
-import tallygate.gateway.mysql.jdbc.Codes;
-import tallygate.gateway.reconcile.statement.RowKind;
-import tallygate.gateway.task.PaymentInfo.Flag;
-
 /** SQL for day totals and certificates. */
 final class CertificateSql {
     /** The account's tasks of one day, by the provider's clock, without ignored events. */
     static final String IN_DAY = """
-         t.source = ? AND t.payment_flags & %d = 0
+         t.source = ? AND t.payment_flags & {flag.ignored} = 0
         AND COALESCE(t.occurred_at, t.created_at) >= ? AND COALESCE(t.occurred_at, t.created_at) < ?
-        """.formatted(Flag.IGNORED.bit());
+        """;
 
     static final String TASK_RANGE_END =
             "SELECT id AS range_end FROM async_task FORCE INDEX (PRIMARY) WHERE id > ? ORDER BY id LIMIT 1 OFFSET ?";
@@ -19,7 +15,7 @@ final class CertificateSql {
             "SELECT line AS range_end FROM statement_row FORCE INDEX (PRIMARY) WHERE file_id = ? AND line > ? ORDER BY"
                     + " line LIMIT 1 OFFSET ?";
 
-    static final String TASK_TOTALS = Codes.expand("""
+    static final String TASK_TOTALS = """
         SELECT t.endpoint,
                CASE WHEN t.status = {task.success} THEN 'done' WHEN t.status = {task.compensated} THEN 'compensated' WHEN t.status = {task.failed} THEN 'failed'
                     WHEN t.status = {task.pending} AND t.wait_reason <> {wait.none} THEN 'parked' ELSE 'open' END AS state,
@@ -28,7 +24,7 @@ final class CertificateSql {
                COUNT(*) AS tasks
           FROM async_task t FORCE INDEX (PRIMARY)
          WHERE (…) AND
-        """ + IN_DAY + " GROUP BY t.endpoint, state, linked, recovered");
+        """ + IN_DAY + " GROUP BY t.endpoint, state, linked, recovered";
 
     /**
      * What is booked and delivered for a file's payments and refunds. A booking counts for its first row only. Rows that an
@@ -39,10 +35,10 @@ final class CertificateSql {
           FROM statement_row r FORCE INDEX (PRIMARY)
           LEFT JOIN statement_row e FORCE INDEX (k_task)
             ON e.task_id = r.task_id AND e.kind = r.kind AND e.bill_day = r.bill_day AND (e.file_id, e.line) < (r.file_id, r.line)
-         WHERE r.file_id = ? AND r.line > ? AND r.line <= ? AND r.kind IN (%d, %d) AND r.task_id IS NOT NULL AND e.file_id IS NULL
+         WHERE r.file_id = ? AND r.line > ? AND r.line <= ? AND r.kind IN ({row.pay}, {row.refund}) AND r.task_id IS NOT NULL AND e.file_id IS NULL
          GROUP BY r.kind, in_currency
         HAVING in_currency <> ''
-        """.formatted(RowKind.PAY.code(), RowKind.REFUND.code());
+        """;
 
     static final String SAVE = """
         INSERT INTO completeness_certificate (endpoint, source, bill_day, is_complete, body, digest)

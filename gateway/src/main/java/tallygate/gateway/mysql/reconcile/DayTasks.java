@@ -4,9 +4,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -23,7 +23,6 @@ final class DayTasks {
     /** Allows for clock skew between provider and gateway. */
     private static final Duration MARGIN = Duration.ofHours(1);
 
-    private static final int ID_SHIFT = 22;
     private static final int PAGE = 5_000;
     private static final String HISTORY_ENTERED = "SELECT 1 FROM ledger_history WHERE is_complete";
 
@@ -57,10 +56,12 @@ final class DayTasks {
     static List<Slice> slices(JdbcSession session, String source, StatementFormat.Day day) throws SQLException {
         byte[] account = IdColumns.column(source);
         // Until the history of an earlier version is entered, the ledger does not point to every late task.
-        long last = isHistoryEntered(session) ? firstIdAt(day.to().plus(MARGIN)) : Long.MAX_VALUE;
+        long last = isHistoryEntered(session) ? TaskIds.firstOf(day.to().plus(MARGIN)) : Long.MAX_VALUE;
         List<Slice> slices = new ArrayList<>();
         for (DayCounts.Range range : DayCounts.ranges(
-                firstIdAt(day.from().minus(MARGIN)), last, () -> session.prepare(CertificateSql.TASK_RANGE_END))) {
+                TaskIds.firstOf(day.from().minus(MARGIN)),
+                last,
+                () -> session.prepare(CertificateSql.TASK_RANGE_END))) {
             slices.add((on, query) ->
                     on.prepare(query.byRange(), range.after(), range.last(), account, day.from(), day.to()));
         }
@@ -70,14 +71,10 @@ final class DayTasks {
             session.prepare(UNFINISHED, status.code(), last, account, day.from(), day.to())
                     .forEach(row -> late.add(row.getLong("id")));
         }
-        long[] ids = late.build().filter(id -> id > last).sorted().distinct().toArray();
-        for (int from = 0; from < ids.length; from += MultiRowSql.MAX) {
-            long[] slice =
-                    MultiRowSql.padded(Arrays.copyOfRange(ids, from, Math.min(ids.length, from + MultiRowSql.MAX)));
-            slices.add((on, query) -> on.prepare(
-                            query.byIds().exactly(slice.length),
-                            LongStream.of(slice).boxed().toArray())
-                    .addAll(account, day.from(), day.to()));
+        for (List<Long> ids : Batches.parts(
+                late.build().filter(id -> id > last).sorted().distinct().boxed().toList())) {
+            slices.add((on, query) ->
+                    on.prepare(query.byIds().exactly(ids.size()), ids.toArray()).addAll(account, day.from(), day.to()));
         }
         return slices;
     }
@@ -99,10 +96,5 @@ final class DayTasks {
             read = page.size();
             last = page.isEmpty() ? last : page.getLast();
         }
-    }
-
-    /** Task ids grow with time. */
-    static long firstIdAt(Instant time) {
-        return Math.max(0, time.toEpochMilli() - TaskIds.EPOCH_MILLIS) << ID_SHIFT;
     }
 }

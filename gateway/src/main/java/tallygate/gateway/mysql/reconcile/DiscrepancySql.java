@@ -1,7 +1,5 @@
 package tallygate.gateway.mysql.reconcile;
 
-import tallygate.gateway.mysql.jdbc.Codes;
-
 /** SQL for the {@code discrepancy} table. */
 final class DiscrepancySql {
     static final String COLUMNS = """
@@ -26,55 +24,55 @@ final class DiscrepancySql {
     static final String BY_KEY_LOCKED = COLUMNS + " WHERE source = ? AND reference = ? AND kind = ? FOR UPDATE";
 
     /** Updates the details of a known discrepancy and keeps its assignee. */
-    static final String SEEN = Codes.expand("""
+    static final String SEEN = """
         UPDATE discrepancy
            SET statement = ?, task_id = ?, ours_minor = ?, theirs_minor = ?, currency = ?, detail = ?,
                bill_day = COALESCE(?, bill_day), sentence = ?, delivery = GREATEST(?, IF(delivery = {delivery.approved}, {delivery.approved}, {delivery.unavailable})), seen_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status <> {discrepancy.resolved}
-        """);
+        """;
 
-    static final String REOPEN_SEEN = Codes.expand("""
+    static final String REOPEN_SEEN = """
         UPDATE discrepancy
            SET statement = ?, task_id = ?, ours_minor = ?, theirs_minor = ?, currency = ?, detail = ?,
                bill_day = COALESCE(?, bill_day), sentence = ?, delivery = ?, seen_at = UTC_TIMESTAMP(3),
                status = {discrepancy.open}, resolution = '', resolved_by = '', resolved_at = NULL,
                version = version + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status = {discrepancy.resolved}
-        """);
+        """;
 
-    static final String ASSIGN = Codes.expand("""
+    static final String ASSIGN = """
         UPDATE discrepancy
            SET status = {discrepancy.in_work}, owner = ?, note = ?, version = version + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status IN ({discrepancy.open}, {discrepancy.in_work})
-        """);
+        """;
 
-    static final String PUT_BACK = Codes.expand("""
+    static final String PUT_BACK = """
         UPDATE discrepancy
            SET status = {discrepancy.open}, owner = '', note = ?, version = version + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status = {discrepancy.in_work}
-        """);
+        """;
 
-    static final String RESOLVE = Codes.expand("""
+    static final String RESOLVE = """
         UPDATE discrepancy
            SET status = {discrepancy.resolved}, delivery = LEAST(delivery, {delivery.available}), resolution = ?, resolved_by = ?, resolved_at = UTC_TIMESTAMP(3), version = version + 1,
                updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status IN ({discrepancy.open}, {discrepancy.in_work})
-        """);
+        """;
 
-    static final String REOPEN = Codes.expand("""
+    static final String REOPEN = """
         UPDATE discrepancy
            SET status = {discrepancy.open}, owner = '', note = ?, resolution = '', resolved_by = '', resolved_at = NULL,
                version = version + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status = {discrepancy.resolved}
-        """);
+        """;
 
-    static final String COUNTS = Codes.expand("""
+    static final String COUNTS = """
         SELECT source, kind, COUNT(*) AS total, TIMESTAMPDIFF(SECOND, MIN(opened_at), UTC_TIMESTAMP(3)) AS oldest_seconds
           FROM discrepancy
          WHERE status IN ({discrepancy.open}, {discrepancy.in_work})
          GROUP BY source, kind
          ORDER BY source, kind
-        """);
+        """;
 
     private DiscrepancySql() {}
 

@@ -1,12 +1,10 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import tallygate.gateway.mysql.jdbc.Batches;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -24,7 +22,7 @@ final class FileTotals {
 
     /** Imports and runs take the same lock before they change the file's rows. */
     private static final String LOCK =
-            Codes.expand("SELECT is_summed FROM statement_file WHERE id = ? AND status <> {file.replaced} FOR UPDATE");
+            "SELECT is_summed FROM statement_file WHERE id = ? AND status <> {file.replaced} FOR UPDATE";
 
     private static final String SUM = """
         SELECT MIN(source) AS account, MIN(bill_day) AS bill_day, kind, verdict, currency, fee_currency, net_currency, payout,
@@ -85,8 +83,8 @@ final class FileTotals {
                 .addAll(
                         group.count(),
                         group.grossMinor(),
-                        group.fee().amount().map(BigDecimal::toPlainString).orElse(null),
-                        group.settlement().net().map(BigDecimal::toPlainString).orElse(null));
+                        group.fee().amount(),
+                        group.settlement().net());
     }
 
     static RowGroup group(Row row) throws SQLException {

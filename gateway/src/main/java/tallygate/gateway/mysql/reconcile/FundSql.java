@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.reconcile;
 
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
 /** SQL for balance movements. */
@@ -29,27 +28,27 @@ final class FundSql {
          LIMIT 1
         """;
 
-    static final MultiRowSql MOVED = MultiRowSql.of(Codes.expand("""
+    static final MultiRowSql MOVED = MultiRowSql.of("""
         SELECT business, kind, SUM(amount_minor) AS sum_minor, COUNT(*) AS total
           FROM fund_row FORCE INDEX (k_business)
          WHERE source = ? AND kind IN ({row.pay}, {row.refund}, {row.fee}) AND business IN ((…))
          GROUP BY business, kind
-        """), "?");
+        """, "?");
 
     private static final String BOOKED =
             ", kind, SUM(net) AS net_sum, SUM(fee) AS fee_sum, COUNT(*) AS total, COUNT(net) AS with_net, COUNT(fee)"
                     + " AS with_fee, MAX(currency) AS any_currency FROM statement_row";
 
     static final MultiRowSql BOOKED_BY_TRANSACTION = MultiRowSql.of(
-            Codes.expand("SELECT txn AS business" + BOOKED
+            "SELECT txn AS business" + BOOKED
                     + " FORCE INDEX (k_txn) WHERE source = ? AND kind IN ({row.pay}, {row.refund}) AND txn IN"
-                    + " ((…)) GROUP BY txn, kind"),
+                    + " ((…)) GROUP BY txn, kind",
             "?");
 
     static final MultiRowSql BOOKED_BY_PAYMENT = MultiRowSql.of(
-            Codes.expand("SELECT original AS business" + BOOKED
+            "SELECT original AS business" + BOOKED
                     + " FORCE INDEX (k_original) WHERE source = ? AND kind = {row.refund} AND original IN ((…)) GROUP"
-                    + " BY original, kind"),
+                    + " BY original, kind",
             "?");
 
     private FundSql() {}

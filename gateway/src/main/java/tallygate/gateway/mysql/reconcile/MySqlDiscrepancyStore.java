@@ -81,9 +81,8 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     private static void seen(JdbcSession session, String sql, DiscrepancyRow row, DiscrepancyFinding finding)
             throws SQLException {
         Params params = session.prepare(sql, TextColumns.truncate(finding.statement(), 255), finding.task());
-        // The row is locked, so no change means that the same values were written within one millisecond.
-        requireOneAtMost(
-                amounts(params, finding).addAll(row.id(), row.version()).update(), row.id());
+        // The row is locked, so a count of 0 only means that the same values were written within one millisecond.
+        amounts(params, finding).addAll(row.id(), row.version()).update();
     }
 
     @Override
@@ -128,16 +127,14 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     private static DiscrepancyRow audit(JdbcSession session, Actor actor, DiscrepancyMove move, DiscrepancyRow before)
             throws SQLException {
         DiscrepancyRow after = find(session, before.id()).orElseThrow();
-        AuditSql.write(
-                session,
-                actor,
-                new AuditSql.Entry(
-                        move.action(),
-                        "discrepancy",
-                        Long.toString(before.id()),
-                        before.stateLine(),
-                        after.stateLine(),
-                        move.words()));
+        var entry = new AuditSql.Entry(
+                move.action(),
+                "discrepancy",
+                Long.toString(before.id()),
+                before.stateLine(),
+                after.stateLine(),
+                move.words());
+        AuditSql.write(session, actor, entry);
         return after;
     }
 
@@ -153,12 +150,8 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
         if (row.isEmpty() || row.get().status() == DiscrepancyStatus.RESOLVED) {
             return false;
         }
-        moved(
-                session,
-                row.get(),
-                row.get().version(),
-                new DiscrepancyMove.Resolve(TextColumns.truncate(how, 1000)),
-                RECONCILE);
+        var resolve = new DiscrepancyMove.Resolve(TextColumns.truncate(how, 1000));
+        moved(session, row.get(), row.get().version(), resolve, RECONCILE);
         return true;
     }
 
@@ -167,12 +160,6 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
         return session.prepare(
                         DiscrepancySql.BY_KEY_LOCKED, IdColumns.column(source), IdColumns.column(reference), kind)
                 .first(DiscrepancyRows::row);
-    }
-
-    private static void requireOneAtMost(int changed, long id) {
-        if (changed > 1) {
-            throw new IllegalStateException(changed + " rows share the discrepancy id " + id);
-        }
     }
 
     @Override

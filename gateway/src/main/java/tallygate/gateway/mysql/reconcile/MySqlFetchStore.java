@@ -6,10 +6,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.Batches;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -25,39 +23,39 @@ public final class MySqlFetchStore implements FetchStore {
             ON DUPLICATE KEY UPDATE source = source
         """;
 
-    private static final String ENQUEUE_NOW = Codes.expand("""
+    private static final String ENQUEUE_NOW = """
         INSERT INTO statement_fetch (source, bill_day, report)
         VALUES (?, ?, ?)
             ON DUPLICATE KEY UPDATE status = {fetch.wanted}, next_try_time = UTC_TIMESTAMP(3), going = ''
-        """);
+        """;
 
-    private static final MultiRowSql DUE = MultiRowSql.of(Codes.expand("""
+    private static final MultiRowSql DUE = MultiRowSql.of("""
         SELECT source, bill_day, report, going, tries
           FROM statement_fetch
          WHERE status = {fetch.wanted} AND next_try_time <= UTC_TIMESTAMP(3) AND source IN ((…))
          ORDER BY next_try_time
          LIMIT 1
            FOR UPDATE SKIP LOCKED
-        """), "?");
+        """, "?");
 
-    private static final String LEASE = Codes.expand("""
+    private static final String LEASE = """
         UPDATE statement_fetch
            SET tries = tries + 1, next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
          WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
-        """);
+        """;
 
-    private static final String RESCHEDULE = Codes.expand("""
+    private static final String RESCHEDULE = """
         UPDATE statement_fetch
            SET next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, going = ?, detail = ?,
                updated_at = UTC_TIMESTAMP(3)
          WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
-        """);
+        """;
 
-    private static final String END = Codes.expand("""
+    private static final String END = """
         UPDATE statement_fetch
            SET status = ?, going = '', detail = ?, updated_at = UTC_TIMESTAMP(3)
          WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
-        """);
+        """;
 
     private static final String SELECT =
             "SELECT source, bill_day, report, status, tries, next_try_time, detail FROM statement_fetch";
@@ -70,22 +68,14 @@ public final class MySqlFetchStore implements FetchStore {
         this.transactor = transactor;
     }
 
-    private static Params bindKey(Params params, Item item) throws SQLException {
-        return params.addAll(IdColumns.column(item.source()), item.day(), IdColumns.column(item.report()));
-    }
-
     @Override
     public boolean enqueue(Item item) {
-        return transactor.autocommit(
-                "enqueue statement download",
-                session -> bindKey(session.prepare(ENQUEUE), item).update() == 1);
+        return transactor.update("enqueue statement download", ENQUEUE, key(item)) == 1;
     }
 
     @Override
     public void enqueueNow(Item item) {
-        transactor.autocommit(
-                "enqueue immediate statement download",
-                session -> bindKey(session.prepare(ENQUEUE_NOW), item).update());
+        transactor.update("enqueue immediate statement download", ENQUEUE_NOW, key(item));
     }
 
     @Override
@@ -95,13 +85,16 @@ public final class MySqlFetchStore implements FetchStore {
         }
         return transactor.transaction("lease statement download", session -> {
             for (List<byte[]> part : Batches.parts(IdColumns.columns(sources))) {
-                Optional<Leased> due = due(session.prepare(DUE.exactly(part.size()), part.toArray()));
+                Optional<Leased> due = session.prepare(DUE.exactly(part.size()), part.toArray())
+                        .first(row -> new Leased(item(row), row.getString("going"), row.getInt("tries") + 1));
                 if (due.isPresent()) {
-                    requireOne(bindKey(
-                                    session.prepare(LEASE, micros(lease)),
-                                    due.get().item())
-                            .add(due.get().attempts() - 1)
-                            .update());
+                    int changed = session.prepare(LEASE, lease)
+                            .addAll(key(due.get().item()))
+                            .addAll(due.get().attempts() - 1)
+                            .update();
+                    if (changed != 1) {
+                        throw new IllegalStateException(changed + " statements to fetch changed under their lock");
+                    }
                     return due;
                 }
             }
@@ -109,53 +102,38 @@ public final class MySqlFetchStore implements FetchStore {
         });
     }
 
-    private static Optional<Leased> due(Params params) throws SQLException {
-        return params.first(row -> new Leased(item(row), row.getString("going"), row.getInt("tries") + 1));
-    }
-
     private static Item item(Row row) throws SQLException {
         return new Item(row.text("source"), row.date("bill_day"), row.text("report"));
     }
 
-    private static void requireOne(int changed) {
-        if (changed != 1) {
-            throw new IllegalStateException(changed + " statements to fetch changed under their lock");
-        }
-    }
-
     @Override
     public boolean reschedule(Leased leased, Duration delay, String resumeToken, String detail) {
-        return transactor.autocommit(
-                "fetch later",
-                session -> bindKey(
-                                        session.prepare(
-                                                RESCHEDULE,
-                                                micros(delay),
-                                                resumeToken,
-                                                TextColumns.truncate(detail, TextColumns.ERROR_MAX)),
-                                        leased.item())
-                                .add(leased.attempts())
-                                .update()
-                        == 1);
+        return updateLeased("fetch later", RESCHEDULE, leased, delay, resumeToken, TextColumns.error(detail));
     }
 
     @Override
     public boolean end(Leased leased, Outcome end, String detail) {
+        return updateLeased("end fetch", END, leased, end.code(), TextColumns.error(detail));
+    }
+
+    /** Returns false if the download has been leased again meanwhile. */
+    private boolean updateLeased(String what, String sql, Leased leased, Object... values) {
         return transactor.autocommit(
-                "end fetch",
-                session -> bindKey(
-                                        session.prepare(
-                                                END, end.code(), TextColumns.truncate(detail, TextColumns.ERROR_MAX)),
-                                        leased.item())
-                                .add(leased.attempts())
+                what,
+                session -> session.prepare(sql, values)
+                                .addAll(key(leased.item()))
+                                .addAll(leased.attempts())
                                 .update()
                         == 1);
     }
 
+    private static Object[] key(Item item) {
+        return new Object[] {IdColumns.column(item.source()), item.day(), IdColumns.column(item.report())};
+    }
+
     @Override
     public Optional<View> find(Item item) {
-        return transactor.read(
-                "find fetch", session -> bindKey(session.prepare(FIND), item).first(MySqlFetchStore::view));
+        return transactor.first("find fetch", MySqlFetchStore::view, FIND, key(item));
     }
 
     @Override
@@ -170,9 +148,5 @@ public final class MySqlFetchStore implements FetchStore {
                 row.getInt("tries"),
                 row.instant("next_try_time"),
                 row.getString("detail"));
-    }
-
-    private static long micros(Duration duration) {
-        return duration.toMillis() * 1000;
     }
 }

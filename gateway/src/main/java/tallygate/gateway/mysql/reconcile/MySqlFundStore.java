@@ -63,27 +63,23 @@ public final class MySqlFundStore implements FundStore {
 
     @Override
     public OptionalLong lastBalance(String source, LocalDate day) {
-        return transactor.read("balance of a day", session -> {
-            try (Row rows = session.prepare(FundSql.LAST_BALANCE, IdColumns.column(source), day)
-                    .rows()) {
-                return rows.next() ? OptionalLong.of(rows.getLong("balance_minor")) : OptionalLong.empty();
-            }
-        });
+        return transactor
+                .first(
+                        "balance of a day",
+                        row -> OptionalLong.of(row.getLong("balance_minor")),
+                        FundSql.LAST_BALANCE,
+                        IdColumns.column(source),
+                        day)
+                .orElse(OptionalLong.empty());
     }
 
     @Override
     public Map<String, Map<RowKind, Moved>> moved(String source, Collection<String> businesses) {
         return transactor.read("movements of payments", session -> {
             Map<String, Map<RowKind, Moved>> found = new HashMap<>();
-            Batches.forEach(
-                    session,
-                    FundSql.MOVED,
-                    IdColumns.columns(businesses),
-                    row -> kinds(found, row)
-                            .put(
-                                    RowKind.of(row.getInt("kind")),
-                                    new Moved(row.getLong("sum_minor"), row.getLong("total"))),
-                    IdColumns.column(source));
+            Row.Handler collect = row -> kinds(found, row)
+                    .put(RowKind.of(row.getInt("kind")), new Moved(row.getLong("sum_minor"), row.getLong("total")));
+            Batches.forEach(session, FundSql.MOVED, IdColumns.columns(businesses), collect, IdColumns.column(source));
             return found;
         });
     }
@@ -109,14 +105,12 @@ public final class MySqlFundStore implements FundStore {
         long rows = row.getLong("total");
         boolean isNetWhole = row.getLong("with_net") == rows;
         boolean isFeeWhole = row.getLong("with_fee") == rows;
-        kinds(found, row)
-                .put(
-                        RowKind.of(row.getInt("kind")),
-                        new Booked(
-                                row.optionalDecimal("net_sum").filter(_ -> isNetWhole),
-                                row.optionalDecimal("fee_sum").filter(_ -> isFeeWhole),
-                                rows,
-                                row.getString("any_currency")));
+        var booked = new Booked(
+                row.optionalDecimal("net_sum").filter(_ -> isNetWhole),
+                row.optionalDecimal("fee_sum").filter(_ -> isFeeWhole),
+                rows,
+                row.getString("any_currency"));
+        kinds(found, row).put(RowKind.of(row.getInt("kind")), booked);
     }
 
     private static <T> Map<RowKind, T> kinds(Map<String, Map<RowKind, T>> found, Row row) throws SQLException {

@@ -10,7 +10,6 @@ import java.util.Set;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.GapStore;
 
@@ -74,10 +73,9 @@ public final class MySqlGapStore implements GapStore {
     private static boolean register(JdbcSession session, String source) throws SQLException {
         boolean isNew = session.update(REGISTER, IdColumns.column(source)) > 0;
         if (isNew) {
-            try (Row row = session.prepare(EARLY_TASK, IdColumns.column(source)).rows()) {
-                if (row.next()) {
-                    session.update(BACKDATE, row.instant("created_at"), IdColumns.column(source));
-                }
+            for (Instant first :
+                    session.prepare(EARLY_TASK, IdColumns.column(source)).list(row -> row.instant("created_at"))) {
+                session.update(BACKDATE, first, IdColumns.column(source));
             }
         }
         return isNew;
@@ -85,19 +83,15 @@ public final class MySqlGapStore implements GapStore {
 
     @Override
     public Set<String> receivedTypes(String source) {
-        return transactor.read("received event types", session -> {
-            Set<String> types = new HashSet<>();
-            session.prepare(RECEIVED_TYPES, IdColumns.column(source))
-                    .forEach(row -> types.add(row.getString("event_type")));
-            return types;
-        });
+        return new HashSet<>(transactor.list(
+                "received event types", row -> row.getString("event_type"), RECEIVED_TYPES, IdColumns.column(source)));
     }
 
     @Override
     public Optional<Mark> lease(String source, Duration lease) {
         return transactor.transaction("lease gap checkpoint", session -> {
             register(session, source);
-            int leased = session.update(LEASE, lease.toMillis() * 1000, IdColumns.column(source));
+            int leased = session.update(LEASE, lease, IdColumns.column(source));
             if (leased > 1) {
                 throw new IllegalStateException(leased + " gap marks share account " + source);
             }
@@ -111,7 +105,7 @@ public final class MySqlGapStore implements GapStore {
 
     @Override
     public void release(String source) {
-        transactor.autocommit("release gap checkpoint", session -> session.update(RELEASE, IdColumns.column(source)));
+        transactor.update("release gap checkpoint", RELEASE, IdColumns.column(source));
     }
 
     @Override

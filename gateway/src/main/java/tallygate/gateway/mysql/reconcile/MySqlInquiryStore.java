@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -28,23 +29,21 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     @Override
     public boolean open(Inquiry inquiry, Duration first, Duration until) {
-        return transactor.autocommit(
-                "open inquiry",
-                session -> session.prepare(
-                                        InquirySql.OPEN,
-                                        IdColumns.column(inquiry.source()),
-                                        inquiry.reason().code(),
-                                        IdColumns.column(inquiry.reference()),
-                                        inquiry.endpoint(),
-                                        IdColumns.column(inquiry.transaction()),
-                                        IdColumns.column(inquiry.order()),
-                                        inquiry.amountMinor(),
-                                        inquiry.currency(),
-                                        inquiry.task(),
-                                        micros(first),
-                                        micros(until))
-                                .update()
-                        > 0);
+        return transactor.update(
+                        "open inquiry",
+                        InquirySql.OPEN,
+                        IdColumns.column(inquiry.source()),
+                        inquiry.reason().code(),
+                        IdColumns.column(inquiry.reference()),
+                        inquiry.endpoint(),
+                        IdColumns.column(inquiry.transaction()),
+                        IdColumns.column(inquiry.order()),
+                        inquiry.amountMinor(),
+                        inquiry.currency(),
+                        inquiry.task(),
+                        first,
+                        until)
+                > 0;
     }
 
     @Override
@@ -54,7 +53,7 @@ public final class MySqlInquiryStore implements InquiryStore {
                     .list(row -> new Leased(
                             row.getLong("id"), inquiry(row), row.getInt("asked") + 1, row.getBoolean("is_last")));
             for (Leased one : due) {
-                int leased = session.update(InquirySql.LEASE, micros(lease), one.id(), one.attempts() - 1);
+                int leased = session.update(InquirySql.LEASE, lease, one.id(), one.attempts() - 1);
                 if (leased != 1) {
                     throw new IllegalStateException(leased + " questions " + one.id() + " changed under their lock");
                 }
@@ -79,35 +78,18 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     @Override
     public boolean reschedule(Leased leased, Duration delay, String answer, String detail) {
-        return transactor.autocommit(
-                "reschedule inquiry",
-                session -> isOne(session.update(
-                        InquirySql.RESCHEDULE,
-                        micros(delay),
-                        answer,
-                        TextColumns.truncate(detail, TextColumns.ERROR_MAX),
-                        leased.id(),
-                        leased.attempts())));
+        return updateLeased("reschedule inquiry", InquirySql.RESCHEDULE, leased, delay, answer, detail);
     }
 
     @Override
     public boolean end(Leased leased, Outcome end, String answer, String detail) {
-        return transactor.autocommit(
-                "end inquiry",
-                session -> isOne(session.update(
-                        InquirySql.END,
-                        end.code(),
-                        answer,
-                        TextColumns.truncate(detail, TextColumns.ERROR_MAX),
-                        leased.id(),
-                        leased.attempts())));
+        return updateLeased("end inquiry", InquirySql.END, leased, end.code(), answer, detail);
     }
 
-    private static boolean isOne(int changed) {
-        if (changed > 1) {
-            throw new IllegalStateException(changed + " inquiries share an id");
-        }
-        return changed == 1;
+    /** Returns false if the inquiry has been leased again meanwhile. */
+    private boolean updateLeased(String what, String sql, Leased leased, Object first, String answer, String detail) {
+        return transactor.update(what, sql, first, answer, TextColumns.error(detail), leased.id(), leased.attempts())
+                == 1;
     }
 
     @Override
@@ -117,16 +99,11 @@ public final class MySqlInquiryStore implements InquiryStore {
                 return Optional.empty();
             }
             long from = session.prepare(InquirySql.READ_CURSOR).number();
-            long to;
-            int seen;
-            try (Row window = session.prepare(InquirySql.WINDOW, from, micros(oldest), micros(settle), rowsMax)
-                    .rows()) {
-                window.next();
-                to = window.getLong("last_id");
-                seen = window.getInt("total");
-            }
-            List<Candidate> found = seen == 0 ? List.of() : candidates(session, eventTypes, from, to);
-            return Optional.of(new Scan(new ScanResult(seen, found), to));
+            IdWindow window = session.prepare(InquirySql.WINDOW, from, oldest, settle, rowsMax)
+                    .one(IdWindow::read);
+            List<Candidate> found =
+                    window.isEmpty() ? List.of() : candidates(session, eventTypes, from, window.lastId());
+            return Optional.of(new Scan(new ScanResult(window.rows(), found), window.lastId()));
         });
     }
 
@@ -135,9 +112,7 @@ public final class MySqlInquiryStore implements InquiryStore {
         List<String> all = new ArrayList<>(types);
         // An IN list cannot be empty. The caller filters out types that it did not request.
         all.add("");
-        List<Candidate> found = new ArrayList<>();
-        Batches.forEach(session, InquirySql.CANDIDATES, all, row -> found.add(candidate(row)), from, to);
-        return found;
+        return Batches.list(session, InquirySql.CANDIDATES, all, MySqlInquiryStore::candidate, from, to);
     }
 
     private static Candidate candidate(Row row) throws SQLException {
@@ -182,9 +157,5 @@ public final class MySqlInquiryStore implements InquiryStore {
                                 STATES[row.getInt("status")],
                                 row.getString("answer"),
                                 row.getString("detail"))));
-    }
-
-    private static long micros(Duration duration) {
-        return duration.toMillis() * 1000;
     }
 }

@@ -14,8 +14,6 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
-import tallygate.gateway.task.PaymentInfo.Flag;
-import tallygate.gateway.task.TaskStatus;
 
 /** Stores order states reported by the shop, and finds payments across accounts. */
 public final class MySqlOrderStore implements OrderStore {
@@ -41,18 +39,17 @@ public final class MySqlOrderStore implements OrderStore {
           FROM ledger_entry e FORCE INDEX (k_order) LEFT JOIN async_task t ON t.id = e.task_id
          WHERE e.account <> ? AND e.order_id IN ((…))
          GROUP BY e.order_id, e.account, effect
-        HAVING SUM(e.delta_minor) > 0 AND (effect LIKE 'paid:%%' OR effect LIKE 'captured:%%')
-           AND MAX(e.delta_minor > 0 AND (t.id IS NULL OR t.status = %d))
-        """.formatted(TaskStatus.SUCCESS.code()), "?");
+        HAVING SUM(e.delta_minor) > 0 AND (effect LIKE 'paid:%' OR effect LIKE 'captured:%')
+           AND MAX(e.delta_minor > 0 AND (t.id IS NULL OR t.status = {task.success}))
+        """, "?");
 
     /** The same for tasks of an earlier version that the ledger has not entered yet. */
-    private static final MultiRowSql ELSEWHERE_IN_HISTORY =
-            MultiRowSql.of("""
-                SELECT biz_id AS order_id, source AS account, provider_txn_id AS txn, id AS first_task
-                  FROM async_task FORCE INDEX (k_biz)
-                 WHERE source <> ? AND LOCATE('@', source) = 0 AND status = %d AND payment_flags & %d = 0 AND biz_id IN ((…))
-                   AND (LOCATE(CONCAT(source, ':paid:'), effect_key) = 1 OR LOCATE(CONCAT(source, ':captured:'), effect_key) = 1)
-                """.formatted(TaskStatus.SUCCESS.code(), Flag.LEDGER.bit()), "?");
+    private static final MultiRowSql ELSEWHERE_IN_HISTORY = MultiRowSql.of("""
+        SELECT biz_id AS order_id, source AS account, provider_txn_id AS txn, id AS first_task
+          FROM async_task FORCE INDEX (k_biz)
+         WHERE source <> ? AND LOCATE('@', source) = 0 AND status = {task.success} AND payment_flags & {flag.ledger} = 0 AND biz_id IN ((…))
+           AND (LOCATE(CONCAT(source, ':paid:'), effect_key) = 1 OR LOCATE(CONCAT(source, ':captured:'), effect_key) = 1)
+        """, "?");
 
     private final Transactor transactor;
 
@@ -77,16 +74,10 @@ public final class MySqlOrderStore implements OrderStore {
     public Map<String, ShopOrder> find(Collection<String> orders) {
         return transactor.read("find orders", session -> {
             Map<String, ShopOrder> found = new HashMap<>();
-            Batches.forEach(
-                    session,
-                    FIND,
-                    IdColumns.columns(orders),
-                    row -> found.put(
-                            row.text("order_no"),
-                            new ShopOrder(
-                                    ShopOrder.State.values()[row.getInt("status")],
-                                    row.optionalInstant("closed_at"),
-                                    due(row))));
+            Batches.forEach(session, FIND, IdColumns.columns(orders), row -> {
+                ShopOrder.State state = ShopOrder.State.values()[row.getInt("status")];
+                found.put(row.text("order_no"), new ShopOrder(state, row.optionalInstant("closed_at"), due(row)));
+            });
             return found;
         });
     }

@@ -7,15 +7,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
-import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.mysql.audit.AuditSql;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -27,13 +22,14 @@ import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.task.TaskIds;
 
 /** Queries statement totals, payouts and discrepancies by period. */
 public final class MySqlReportStore implements ReportStore {
-    private static final String STALE_FILES = Codes.expand("""
+    private static final String STALE_FILES = """
         SELECT id FROM statement_file
          WHERE source = ? AND bill_day BETWEEN ? AND ? AND status = {file.imported} AND is_summed = 0 AND format NOT LIKE '%-fund'
-        """);
+        """;
 
     private static final String GROUPS = FileTotals.COLUMNS + " WHERE source = ? AND bill_day BETWEEN ? AND ?";
     private static final MultiRowSql OF_PAYOUTS =
@@ -51,7 +47,7 @@ public final class MySqlReportStore implements ReportStore {
     private static final String CERTIFICATES =
             CertificateSql.LATEST + " AND c.source = ? AND c.bill_day BETWEEN ? AND ? ORDER BY c.bill_day, c.endpoint";
 
-    private static final String IS_OPEN = "d.status <> " + DiscrepancyStatus.RESOLVED.code();
+    private static final String IS_OPEN = "d.status <> {discrepancy.resolved}";
     private static final String UNDATED = """
         SELECT d.id, COALESCE(t.occurred_at, t.created_at, d.opened_at) AS occurred_at,
                IF(d.statement LIKE 'statement% of ____-__-__%', SUBSTRING(d.statement, LOCATE(' of ', d.statement) + 4, 10), NULL) AS named_day
@@ -64,8 +60,8 @@ public final class MySqlReportStore implements ReportStore {
                     + " AND d.bill_day BETWEEN ? AND ? AND "
                     + IS_OPEN + " GROUP BY d.bill_day";
 
-    private static final String APPROVED = DiscrepancySql.COLUMNS + " d FORCE INDEX (k_delivery) WHERE d.delivery = "
-            + DiscrepancyFinding.Delivery.APPROVED.ordinal() + " AND " + IS_OPEN + " LIMIT 1000";
+    private static final String APPROVED = DiscrepancySql.COLUMNS
+            + " d FORCE INDEX (k_delivery) WHERE d.delivery = {delivery.approved} AND " + IS_OPEN + " LIMIT 1000";
     /** Entering the history of an earlier version changes nothing that a run has seen, and its tasks are older than the run. */
     private static final String BOOKED_SINCE = """
         SELECT 1 FROM ledger_entry FORCE INDEX (PRIMARY)
@@ -75,8 +71,7 @@ public final class MySqlReportStore implements ReportStore {
         """;
 
     private static final String WITHDRAW =
-            "UPDATE discrepancy SET delivery = " + DiscrepancyFinding.Delivery.AVAILABLE.ordinal()
-                    + " WHERE id = ? AND delivery = " + DiscrepancyFinding.Delivery.APPROVED.ordinal();
+            "UPDATE discrepancy SET delivery = {delivery.available} WHERE id = ? AND delivery = {delivery.approved}";
 
     private final Transactor transactor;
 
@@ -140,11 +135,8 @@ public final class MySqlReportStore implements ReportStore {
     public void enterBankAmount(String source, String payout, String currency, long minor, Actor actor) {
         transactor.transaction("enter payout amount", session -> {
             session.update(ENTER, IdColumns.column(source), IdColumns.column(payout), currency, minor);
-            AuditSql.write(
-                    session,
-                    actor,
-                    new AuditSql.Entry(
-                            "payout-amount", "account", source, "", payout + ": " + Amounts.text(minor, currency), ""));
+            String after = payout + ": " + Amounts.text(minor, currency);
+            AuditSql.write(session, actor, new AuditSql.Entry("payout-amount", "account", source, "", after, ""));
             return minor;
         });
     }
@@ -164,28 +156,26 @@ public final class MySqlReportStore implements ReportStore {
 
     @Override
     public boolean isBookedSince(String source, StatementFormat.Day day, Instant since) {
-        return transactor.read(
+        return transactor.exists(
                 "entries since a run",
-                session -> session.prepare(
-                                BOOKED_SINCE,
-                                day.from(),
-                                day.to(),
-                                IdColumns.column(source),
-                                since,
-                                DayTasks.firstIdAt(since))
-                        .exists());
+                BOOKED_SINCE,
+                day.from(),
+                day.to(),
+                IdColumns.column(source),
+                since,
+                TaskIds.firstOf(since));
     }
 
     @Override
     public void dateDiscrepancies(String source, Function<Instant, LocalDate> dayOf) {
         transactor.autocommit("date discrepancies", session -> {
-            List<Map.Entry<Long, String>> undated = session.prepare(UNDATED, IdColumns.column(source))
-                    .list(row -> Map.entry(
-                            row.getLong("id"),
-                            Objects.requireNonNullElse(
-                                    row.getString("named_day"),
-                                    dayOf.apply(row.instant("occurred_at")).toString())));
-            for (var one : undated) {
+            Map<Long, String> undated = session.prepare(UNDATED, IdColumns.column(source))
+                    .map(
+                            row -> row.getLong("id"),
+                            row -> row.optionalString("named_day")
+                                    .orElse(dayOf.apply(row.instant("occurred_at"))
+                                            .toString()));
+            for (var one : undated.entrySet()) {
                 session.update(SET_DAY, one.getValue(), one.getKey());
             }
             return undated.size();
@@ -194,14 +184,10 @@ public final class MySqlReportStore implements ReportStore {
 
     @Override
     public Map<LocalDate, Long> openDiscrepancies(String source, Period period) {
-        return list(
-                        "open discrepancies by day",
-                        OPEN_BY_DAY,
-                        source,
-                        period,
-                        row -> Map.entry(row.date("bill_day"), row.getLong("open_count")))
-                .stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return transactor.read(
+                "open discrepancies by day",
+                session -> bind(session.prepare(OPEN_BY_DAY), source, period)
+                        .map(row -> row.date("bill_day"), row -> row.getLong("open_count")));
     }
 
     @Override

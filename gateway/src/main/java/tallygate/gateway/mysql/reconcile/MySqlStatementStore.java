@@ -3,7 +3,6 @@ package tallygate.gateway.mysql.reconcile;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +39,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskIds;
 
 /** Stores statements, the pool of unmatched tasks, and certificates. */
 public final class MySqlStatementStore implements StatementStore {
@@ -120,17 +120,19 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public List<RowResult> matchesOf(RowKind kind, Collection<TaskId> tasks) {
-        return transactor.read("statement rows by task", session -> {
-            List<RowResult> found = new ArrayList<>();
-            Row.Handler collect = row -> found.add(new RowResult(
-                    row.getLong("file_id"),
-                    row.getLong("line"),
-                    row.getString("verdict"),
-                    row.optionalTaskId("task_id"),
-                    Optional.empty()));
-            Batches.forEach(session, StatementSql.MATCHES_OF, tasks, collect, kind.code());
-            return found;
-        });
+        return transactor.read(
+                "statement rows by task",
+                session ->
+                        Batches.list(session, StatementSql.MATCHES_OF, tasks, MySqlStatementStore::match, kind.code()));
+    }
+
+    private static RowResult match(Row row) throws SQLException {
+        return new RowResult(
+                row.getLong("file_id"),
+                row.getLong("line"),
+                row.getString("verdict"),
+                row.optionalTaskId("task_id"),
+                Optional.empty());
     }
 
     private static long linesDone(JdbcSession session, long file) throws SQLException {
@@ -281,14 +283,12 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public boolean hasUnfinishedTasks(String source, Instant storedFrom, Instant storedUntil) {
-        return transactor.read(
+        return transactor.exists(
                 "unfinished tasks",
-                session -> session.prepare(
-                                StatementSql.ANY_UNFINISHED,
-                                DayTasks.firstIdAt(storedFrom),
-                                DayTasks.firstIdAt(storedUntil),
-                                IdColumns.column(source))
-                        .exists());
+                StatementSql.ANY_UNFINISHED,
+                TaskIds.firstOf(storedFrom),
+                TaskIds.firstOf(storedUntil),
+                IdColumns.column(source));
     }
 
     @Override

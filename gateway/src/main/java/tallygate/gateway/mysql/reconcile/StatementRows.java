@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -42,11 +41,11 @@ final class StatementRows {
                 .addAll(
                         row.grossMinor(),
                         row.currency(),
-                        row.fee().amount().map(BigDecimal::toPlainString).orElse(null),
+                        row.fee().amount(),
                         row.fee().currency(),
                         TextColumns.truncate(row.status(), 64),
                         row.occurredAt(),
-                        row.settlement().net().map(BigDecimal::toPlainString).orElse(null),
+                        row.settlement().net(),
                         row.settlement().currency(),
                         IdColumns.column(row.settlement().payout()),
                         row.details().refundedMinor(),

@@ -2,11 +2,7 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.util.List;
 import java.util.stream.Stream;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.reconcile.statement.RowKind;
-import tallygate.gateway.task.TaskStatus;
-import tallygate.gateway.task.WaitReason;
 
 /** SQL for statement files, their rows and the pool of unmatched tasks. */
 public final class StatementSql {
@@ -22,12 +18,12 @@ public final class StatementSql {
 
     static final String FILE = FILE_COLUMNS + " WHERE source = ? AND sha256 = ? AND bill_day = ?";
 
-    static final String FILES = Codes.expand(FILE_COLUMNS
-            + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> {file.replaced} ORDER BY bill_day, id");
+    static final String FILES = FILE_COLUMNS
+            + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> {file.replaced} ORDER BY bill_day, id";
 
     /** Serialises concurrent imports of one file. */
     static final String LOCK_FILE =
-            Codes.expand("SELECT lines_done FROM statement_file WHERE id = ? AND status <> {file.replaced} FOR UPDATE");
+            "SELECT lines_done FROM statement_file WHERE id = ? AND status <> {file.replaced} FOR UPDATE";
 
     static final String ADDED = """
         UPDATE statement_file
@@ -36,15 +32,15 @@ public final class StatementSql {
         """;
 
     /** A repeated import can show that the file covers its day after all, for example once the day has ended. */
-    static final String END = Codes.expand("""
+    static final String END = """
         UPDATE statement_file SET covers_day = ?, status = {file.imported}, ended_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND (status = {file.importing} OR status = {file.imported} AND covers_day < ?)
-        """);
+        """;
 
     static final String OUTDATE_TOTALS = "UPDATE statement_file SET is_summed = 0 WHERE id = ?";
 
     static final String MARK_CHARGEBACK =
-            "UPDATE statement_row SET kind = " + RowKind.CHARGEBACK.code() + " WHERE file_id = ? AND line = ?";
+            "UPDATE statement_row SET kind = {row.chargeback} WHERE file_id = ? AND line = ?";
 
     static final MultiRowSql ADD = MultiRowSql.of("""
                 INSERT INTO statement_row (file_id, line, source, bill_day, row_key, kind, txn, original, order_no, refund_no,
@@ -74,19 +70,20 @@ public final class StatementSql {
             .map(condition -> MultiRowSql.of(ROW_COLUMNS + " FORCE INDEX " + condition + " IN ((…)) LIMIT 5000", "?"))
             .toList();
 
-    static final String ANY_UNFINISHED =
-            "SELECT id FROM async_task FORCE INDEX (PRIMARY) WHERE id >= ? AND id < ? AND source = ? AND status IN (%d, %d) AND wait_reason <> %d LIMIT 1"
-                    .formatted(TaskStatus.PENDING.code(), TaskStatus.PROCESSING.code(), WaitReason.HELD.code());
+    static final String ANY_UNFINISHED = """
+        SELECT id FROM async_task FORCE INDEX (PRIMARY)
+         WHERE id >= ? AND id < ? AND source = ? AND status IN ({task.pending}, {task.processing}) AND wait_reason <> {wait.held} LIMIT 1
+        """;
 
-    public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of(Codes.expand("""
+    public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of("""
         SELECT txn, kind, gross_minor, refund_no, file_id, line FROM statement_row FORCE INDEX (k_txn)
          WHERE source = ? AND kind IN ({row.pay}, {row.refund}) AND txn IN ((…))
-        """), "?");
+        """, "?");
 
-    public static final MultiRowSql PAYMENTS = MultiRowSql.of(Codes.expand("""
+    public static final MultiRowSql PAYMENTS = MultiRowSql.of("""
         SELECT order_no, txn, original, occurred_at, gross_minor, currency FROM statement_row FORCE INDEX (k_order)
          WHERE source = ? AND kind = {row.pay} AND order_no IN ((…))
-        """), "?");
+        """, "?");
 
     /** Most rows have no original, so with fresh statistics the optimizer takes this index for useless and scans the account. */
     public static final MultiRowSql BY_ORIGINAL = MultiRowSql.of("""
@@ -96,19 +93,19 @@ public final class StatementSql {
         """, "?");
 
     /** While its rows are being removed, a file counts as an unfinished import. */
-    static final String RESET_FILE = Codes.expand(
+    static final String RESET_FILE =
             "UPDATE statement_file SET status = {file.importing}, is_summed = 0, lines_done = 0, rows_new = 0,"
-                    + " rows_known = 0 WHERE id = ?");
+                    + " rows_known = 0 WHERE id = ?";
 
     static final String DELETE_ROWS = "DELETE FROM statement_row WHERE file_id = ? ORDER BY line LIMIT 2000";
     static final String DELETE_TOTALS = "DELETE FROM statement_total WHERE file_id = ?";
 
     static final String DELETE_FUND_ROWS = "DELETE FROM fund_row WHERE file_id = ? ORDER BY line LIMIT 2000";
 
-    /** Status 2 is replaced. The digest is changed so that the same bytes can be imported again. */
-    static final String MARK_REPLACED = Codes.expand(
+    /** The digest is changed so that the same bytes can be imported again. */
+    static final String MARK_REPLACED =
             "UPDATE statement_file SET status = {file.replaced}, sha256 = UNHEX(SHA2(CONCAT(sha256, id), 256)) WHERE"
-                    + " id = ?");
+                    + " id = ?";
 
     static final MultiRowSql MATCHES_OF = MultiRowSql.of("""
         SELECT file_id, line, verdict, task_id
@@ -142,7 +139,7 @@ public final class StatementSql {
         """;
 
     /** Earlier versions stored no effect, so theirs comes from the task. */
-    static final String POOLED = Codes.expand("""
+    static final String POOLED = """
         SELECT p.task_id, p.effect, t.effect_key, t.overlong, p.bill_day,
                (SELECT COUNT(DISTINCT f.bill_day) FROM statement_file f
                  WHERE f.source = p.source AND f.status = {file.imported} AND f.covers_day = 1 AND f.bill_day >= p.bill_day
@@ -151,7 +148,7 @@ public final class StatementSql {
          WHERE p.source = ?
          ORDER BY p.bill_day, p.task_id
          LIMIT ?
-        """);
+        """;
 
     private StatementSql() {}
 }

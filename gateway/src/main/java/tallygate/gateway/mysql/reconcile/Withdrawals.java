@@ -16,7 +16,6 @@ import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
-import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
@@ -24,9 +23,8 @@ import tallygate.gateway.reconcile.statement.StatementRow;
 final class Withdrawals {
     private static final String FILES_WITH_WITHDRAWALS =
             "SELECT DISTINCT file_id FROM statement_total WHERE source = ? AND bill_day BETWEEN ? AND ? AND net < 0"
-                    + " AND kind = "
-                    + RowKind.PAYOUT.code();
-    private static final String IS_WITHDRAWAL = "(r.kind = " + RowKind.PAYOUT.code() + " AND r.net < 0)";
+                    + " AND kind = {row.payout}";
+    private static final String IS_WITHDRAWAL = "(r.kind = {row.payout} AND r.net < 0)";
     private static final String IN_RANGE = " r.file_id = ? AND r.line > ? AND r.line <= ? AND ";
     private static final String WITHDRAWALS =
             StatementSql.ROW_COLUMNS + " FORCE INDEX (PRIMARY) WHERE" + IN_RANGE + IS_WITHDRAWAL;

@@ -136,6 +136,19 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         int make(JdbcSession session) throws SQLException;
     }
 
+    /** An operator's action on a saga whose row is locked. */
+    @FunctionalInterface
+    private interface SagaAction {
+        ActionResult run(JdbcSession session, LockedSaga locked) throws SQLException;
+    }
+
+    private ActionResult onLocked(SagaId id, String what, SagaAction action) {
+        return transactor.transaction(what, session -> {
+            Optional<LockedSaga> locked = lock(session, id.value());
+            return locked.isEmpty() ? ActionResult.MISSING : action.run(session, locked.get());
+        });
+    }
+
     private ActionResult decide(String requestId, Actor actor, String action, String reason, Change change) {
         return transactor.transaction(action, session -> {
             Optional<String> saga = sagaOf(session, requestId);
@@ -153,11 +166,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                     ? SagaStatus.COMPENSATING
                     : locked.get().status();
             resume(session, locked.get(), to);
-            AuditSql.write(
-                    session,
-                    actor,
-                    new AuditSql.Entry(
-                            action, "saga", saga.get(), locked.get().status().name(), requestId + " " + to, reason));
+            audit(session, actor, action, saga.get(), locked.get().status().name(), requestId + " " + to, reason);
             return ActionResult.MADE;
         });
     }
@@ -178,49 +187,35 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     @Override
     public ActionResult skip(String requestId, Actor actor, String reason) {
         StepStatus to = requestId.contains(":c:") ? StepStatus.COMPENSATED : StepStatus.DONE;
+        String note = TextColumns.error("skipped by " + actor.name() + ": " + reason);
         return decide(
                 requestId,
                 actor,
                 "saga-skip",
                 reason,
-                session -> session.update(
-                        SagaAdminSql.SKIP,
-                        to.code(),
-                        TextColumns.truncate("skipped by " + actor.name() + ": " + reason, TextColumns.ERROR_MAX),
-                        requestId));
+                session -> session.update(SagaAdminSql.SKIP, to.code(), note, requestId));
     }
 
     @Override
     public ActionResult compensate(SagaId id, Actor actor, String reason) {
-        return transactor.transaction("saga-compensate", session -> {
-            Optional<LockedSaga> locked = lock(session, id.value());
-            if (locked.isEmpty()) {
-                return ActionResult.MISSING;
-            }
-            SagaSnapshot saga = SagaRows.snapshot(session, locked.get().row());
+        return onLocked(id, "saga-compensate", (session, locked) -> {
+            SagaSnapshot saga = SagaRows.snapshot(session, locked.row());
             Optional<SagaDefinition> began = MySqlSagaDefinitionStore.of(session, saga);
-            if (locked.get().status() != SagaStatus.RUNNING
+            if (locked.status() != SagaStatus.RUNNING
                     || began.isEmpty()
                     || !began.get().mayRollBack(saga)) {
                 return ActionResult.STALE;
             }
-            resume(session, locked.get(), SagaStatus.COMPENSATING);
-            AuditSql.write(
-                    session,
-                    actor,
-                    new AuditSql.Entry("saga-compensate", "saga", id.value(), "RUNNING", "COMPENSATING", reason));
+            resume(session, locked, SagaStatus.COMPENSATING);
+            audit(session, actor, "saga-compensate", id.value(), "RUNNING", "COMPENSATING", reason);
             return ActionResult.MADE;
         });
     }
 
     @Override
     public ActionResult settle(SagaId id, Actor actor, String reason) {
-        return transactor.transaction("saga-settle", session -> {
-            Optional<LockedSaga> locked = lock(session, id.value());
-            if (locked.isEmpty()) {
-                return ActionResult.MISSING;
-            }
-            if (locked.get().status() != SagaStatus.COMPENSATION_FAILED) {
+        return onLocked(id, "saga-settle", (session, locked) -> {
+            if (locked.status() != SagaStatus.COMPENSATION_FAILED) {
                 return ActionResult.STALE;
             }
             try (var rows =
@@ -228,48 +223,38 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 if (rows.next()) {
                     return requiresApproval && rows.getString("asked_by").equals(actor.name())
                             ? ActionResult.SAME_PERSON
-                            : approve(session, locked.get(), id, rows.getLong("id"), actor, reason);
+                            : approve(session, locked, id, rows.getLong("id"), actor, reason);
                 }
             }
             session.update(SagaAdminSql.REQUEST_APPROVAL, id.value(), actor.name(), reason);
-            AuditSql.write(
-                    session,
-                    actor,
-                    new AuditSql.Entry("saga-settle-asked", "saga", id.value(), "COMPENSATION_FAILED", "", reason));
+            audit(session, actor, "saga-settle-asked", id.value(), "COMPENSATION_FAILED", "", reason);
             if (requiresApproval) {
                 return ActionResult.ASKED;
             }
             long request =
                     session.prepare(SagaAdminSql.PENDING_APPROVAL, id.value()).one(row -> row.getLong("id"));
-            return approve(session, locked.get(), id, request, actor, reason);
+            return approve(session, locked, id, request, actor, reason);
         });
     }
 
     private static ActionResult approve(
-            JdbcSession session, LockedSaga locked, SagaId id, long retryAfter, Actor actor, String reason)
+            JdbcSession session, LockedSaga locked, SagaId id, long request, Actor actor, String reason)
             throws SQLException {
-        session.update(SagaAdminSql.APPROVE, actor.name(), retryAfter);
+        session.update(SagaAdminSql.APPROVE, actor.name(), request);
         if (session.update(SagaAdminSql.SETTLE, locked.row()) != 1) {
             throw new IllegalStateException("saga row " + locked.row() + " changed under its lock");
         }
         session.update(
                 SagaAdminSql.RESOLVE_ALL, actor.name(), TextColumns.truncate("settled: " + reason, 1000), id.value());
-        AuditSql.write(
-                session,
-                actor,
-                new AuditSql.Entry("saga-settle", "saga", id.value(), "COMPENSATION_FAILED", "COMPENSATED", reason));
+        audit(session, actor, "saga-settle", id.value(), "COMPENSATION_FAILED", "COMPENSATED", reason);
         return ActionResult.MADE;
     }
 
     @Override
     public ActionResult rerun(SagaId id, Actor actor, String reason) {
-        return transactor.transaction("saga-rerun", session -> {
-            Optional<LockedSaga> locked = lock(session, id.value());
-            if (locked.isEmpty()) {
-                return ActionResult.MISSING;
-            }
+        return onLocked(id, "saga-rerun", (session, locked) -> {
             String rerun = id.rerun().value();
-            long row = locked.get().row();
+            long row = locked.row();
             SagaSnapshot saga = SagaRows.snapshot(session, row);
             Optional<SagaDefinition> newest = newestDefinition(session, saga.type());
             if (saga.status() != SagaStatus.COMPENSATED
@@ -280,15 +265,10 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
             }
             boolean takesLock = newest.get().lock() != SagaDefinition.Lock.NONE
                     && !saga.bizId().isEmpty();
-            session.update(
-                    SagaAdminSql.RERUN,
-                    rerun,
-                    newest.get().version(),
-                    takesLock ? MySqlSagaStore.lockKey(saga.bizId()) : null,
-                    row);
+            byte[] lockKey = takesLock ? MySqlSagaStore.lockKey(saga.bizId()) : null;
+            session.update(SagaAdminSql.RERUN, rerun, newest.get().version(), lockKey, row);
             session.update(SagaAdminSql.CLOSE_REVIEW, row);
-            AuditSql.write(
-                    session, actor, new AuditSql.Entry("saga-rerun", "saga", id.value(), "COMPENSATED", rerun, reason));
+            audit(session, actor, "saga-rerun", id.value(), "COMPENSATED", rerun, reason);
             return ActionResult.MADE;
         });
     }
@@ -300,20 +280,12 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     @Override
     public ActionResult acceptRollback(SagaId id, Actor actor, String reason) {
-        return transactor.transaction("saga-accept-rollback", session -> {
-            Optional<LockedSaga> locked = lock(session, id.value());
-            if (locked.isEmpty()) {
-                return ActionResult.MISSING;
-            }
-            if (locked.get().status() != SagaStatus.COMPENSATED
-                    || session.update(SagaAdminSql.CLOSE_REVIEW, locked.get().row()) != 1) {
+        return onLocked(id, "saga-accept-rollback", (session, locked) -> {
+            if (locked.status() != SagaStatus.COMPENSATED
+                    || session.update(SagaAdminSql.CLOSE_REVIEW, locked.row()) != 1) {
                 return ActionResult.STALE;
             }
-            AuditSql.write(
-                    session,
-                    actor,
-                    new AuditSql.Entry(
-                            "saga-accept-rollback", "saga", id.value(), "COMPENSATED", "COMPENSATED", reason));
+            audit(session, actor, "saga-accept-rollback", id.value(), "COMPENSATED", "COMPENSATED", reason);
             return ActionResult.MADE;
         });
     }
@@ -326,10 +298,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
 
     @Override
     public boolean awaitsReview(SagaId id) {
-        return transactor.read(
-                "find rollback review",
-                session -> !rows(session.prepare(SagaAdminSql.AWAITS_REVIEW, id.value()))
-                        .isEmpty());
+        return transactor.exists("find rollback review", SagaAdminSql.AWAITS_REVIEW, id.value());
     }
 
     @Override
@@ -348,5 +317,11 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 throw new IllegalStateException("the stored payload of saga " + id + " is not JSON", e);
             }
         });
+    }
+
+    private static void audit(
+            JdbcSession session, Actor actor, String action, String saga, String before, String after, String reason)
+            throws SQLException {
+        AuditSql.write(session, actor, new AuditSql.Entry(action, "saga", saga, before, after, reason));
     }
 }

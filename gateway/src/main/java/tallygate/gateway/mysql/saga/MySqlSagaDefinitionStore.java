@@ -1,12 +1,9 @@
 package tallygate.gateway.mysql.saga;
 
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.DefinitionText;
 import tallygate.gateway.saga.NewSaga;
@@ -15,7 +12,7 @@ import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.signature.HashAlgorithm;
 
-/** Definitions of sagas, by version. */
+/** Stores saga definitions by type and version. */
 public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
     private static final String INSERT = """
         INSERT INTO saga_definition (saga_type, version, digest, body)
@@ -29,7 +26,7 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
          WHERE saga_type = ? AND version = ?
         """;
 
-    private static final String REPLACE = Codes.expand("""
+    private static final String REPLACE = """
         UPDATE saga_definition
            SET digest = ?, body = ?
          WHERE saga_type = ? AND version = ?
@@ -37,7 +34,7 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
                             WHERE saga_instance.saga_type = saga_definition.saga_type
                               AND saga_instance.version = saga_definition.version
                               AND saga_instance.status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed}))
-        """);
+        """;
 
     private static final String TABLE_EXISTS = """
         SELECT COUNT(*)
@@ -45,11 +42,11 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
          WHERE table_schema = DATABASE() AND table_name = 'saga_definition'
         """;
 
-    private static final String OPEN = Codes.expand("""
+    private static final String OPEN = """
         SELECT COUNT(*)
           FROM saga_definition d JOIN saga_instance i ON i.saga_type = d.saga_type AND i.version = d.version
          WHERE d.saga_type = ? AND d.version = ? AND d.digest <> ? AND i.status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed})
-        """);
+        """;
 
     private static final String ALL = """
         SELECT saga_type, version, body
@@ -66,23 +63,18 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
     public boolean save(SagaDefinition definition) {
         String body = DefinitionText.write(definition);
         return transactor.transaction("save saga definition", session -> {
-            session.update(INSERT, definition.name(), definition.version(), digest(body), body);
-            if (isStored(session, definition, body)) {
-                return true;
-            }
-            return session.update(REPLACE, digest(body), body, definition.name(), definition.version()) == 1;
+            session.update(INSERT, definition.name(), definition.version(), HashAlgorithm.SHA256.of(body), body);
+            Optional<String> stored = session.prepare(BODY, definition.name(), definition.version())
+                    .first(row -> row.getString("body"));
+            return stored.equals(Optional.of(body))
+                    || session.update(
+                                    REPLACE,
+                                    HashAlgorithm.SHA256.of(body),
+                                    body,
+                                    definition.name(),
+                                    definition.version())
+                            == 1;
         });
-    }
-
-    private static byte[] digest(String body) {
-        return HashAlgorithm.SHA256.of(body);
-    }
-
-    private static boolean isStored(JdbcSession session, SagaDefinition definition, String body) throws SQLException {
-        try (Row rows =
-                session.prepare(BODY, definition.name(), definition.version()).rows()) {
-            return rows.next() && rows.getString("body").equals(body);
-        }
     }
 
     @Override
@@ -92,7 +84,7 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
             if (session.prepare(TABLE_EXISTS).number() == 0) {
                 return 0L;
             }
-            return session.prepare(OPEN, definition.name(), definition.version(), digest(body))
+            return session.prepare(OPEN, definition.name(), definition.version(), HashAlgorithm.SHA256.of(body))
                     .number();
         });
     }
@@ -109,13 +101,8 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
 
     @Override
     public Map<NewSaga.Kind, SagaDefinition> all() {
-        return transactor.read("read saga definitions", session -> {
-            Map<NewSaga.Kind, SagaDefinition> all = new HashMap<>();
-            session.prepare(ALL)
-                    .forEach(row -> all.put(
-                            new NewSaga.Kind(row.getString("saga_type"), row.getInt("version")),
-                            DefinitionText.read(row.getString("body"))));
-            return all;
-        });
+        return transactor.read(
+                "read saga definitions",
+                session -> session.prepare(ALL).map(SagaRows::kind, row -> DefinitionText.read(row.getString("body"))));
     }
 }

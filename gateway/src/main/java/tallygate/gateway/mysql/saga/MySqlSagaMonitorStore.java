@@ -6,9 +6,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaMonitorStore;
 import tallygate.gateway.saga.SagaStatus;
 
@@ -25,7 +23,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
          GROUP BY saga_type, version
         """;
 
-    private static final String STALLED = Codes.expand("""
+    private static final String STALLED = """
         SELECT s.saga_type, l.step_name, s.status, COUNT(*) AS total, MAX(s.biz_id) AS sample_order, COALESCE(MAX(l.last_error), '') AS sample_error
         FROM saga_instance s FORCE INDEX (k_due)
         STRAIGHT_JOIN saga_log l ON l.saga_id = s.saga_id
@@ -33,7 +31,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
           AND (l.request_id LIKE '%:c:%') = (s.status = {saga.compensating}) AND (l.last_error <> '' OR l.tries > 1)
           AND l.created_at <= UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND
         GROUP BY s.saga_type, l.step_name, s.status
-        """);
+        """;
 
     /** Creates the duty with an expired lease. */
     private static final String CREATE_DUTY = """
@@ -63,9 +61,9 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
         return transactor.read("overdue sagas", session -> {
             List<Overdue> overdue = new ArrayList<>();
             for (SagaStatus status : List.of(SagaStatus.CREATED, SagaStatus.RUNNING, SagaStatus.COMPENSATING)) {
-                session.prepare(OVERDUE, status.code(), since.toMillis() * 1000)
+                session.prepare(OVERDUE, status.code(), since)
                         .forEach(row -> overdue.add(new Overdue(
-                                new NewSaga.Kind(row.getString("saga_type"), row.getInt("version")),
+                                SagaRows.kind(row),
                                 row.getLong("total"),
                                 Duration.ofMillis(row.getLong("overdue_micros") / 1000))));
             }
@@ -77,7 +75,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
     public boolean tryLease(String duty, long owner, Duration lease) {
         return transactor.transaction("lease duty", session -> {
             session.update(CREATE_DUTY, duty);
-            return session.update(LEASE_DUTY, owner, lease.toMillis() * 1000, duty, owner) == 1;
+            return session.update(LEASE_DUTY, owner, lease, duty, owner) == 1;
         });
     }
 
@@ -94,7 +92,7 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
     public List<Stalled> stalled(Duration minAge) {
         return transactor.read(
                 "stalled sagas",
-                session -> session.prepare(STALLED, minAge.toMillis() * 1000)
+                session -> session.prepare(STALLED, minAge)
                         .list(row -> new Stalled(
                                 row.getString("saga_type"),
                                 row.getString("step_name"),

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaDefinition;
@@ -27,7 +27,6 @@ import tallygate.signature.HashAlgorithm;
 
 /** Starts and leases sagas and stores step results. {@link SagaTransition} writes transitions. */
 public final class MySqlSagaStore implements SagaStore {
-    private static final int DUPLICATE_KEY = 1062;
     private static final List<SagaStatus> CLAIMABLE =
             List.of(SagaStatus.COMPENSATING, SagaStatus.RUNNING, SagaStatus.CREATED);
 
@@ -42,7 +41,7 @@ public final class MySqlSagaStore implements SagaStore {
         try {
             return transactor.transaction("start saga", session -> start(session, saga, task));
         } catch (RolledBack e) {
-            return e.started();
+            return e.started;
         }
     }
 
@@ -56,10 +55,6 @@ public final class MySqlSagaStore implements SagaStore {
             super("rolled back", null, false, false);
             this.started = started;
         }
-
-        StartResult started() {
-            return started;
-        }
     }
 
     private static StartResult start(JdbcSession session, NewSaga saga, Optional<Lease> task) throws SQLException {
@@ -71,7 +66,8 @@ public final class MySqlSagaStore implements SagaStore {
             }
         }
         StartResult started = before.isPresent() ? before.get() : create(session, saga, task);
-        if (task.isPresent() && !completeTask(session, task.get())) {
+        if (task.isPresent()
+                && session.update(SagaSql.END_TASK, task.get().id(), task.get().epoch()) != 1) {
             throw new RolledBack(new StartResult.TaskLost());
         }
         return started;
@@ -89,20 +85,18 @@ public final class MySqlSagaStore implements SagaStore {
                         saga.id().value(),
                         saga.kind().type(),
                         saga.kind().version(),
-                        task.map(lease -> OptionalLong.of(lease.id().value())).orElse(OptionalLong.empty()),
+                        task.map(Lease::id),
                         IdColumns.column(saga.bizId()),
                         saga.payload(),
                         saga.takesLock() ? lockKey(saga.bizId()) : null,
                         saga.holder().map(NewSaga.Holder::owner).orElse(0L),
                         isHeld,
                         isHeld,
-                        saga.holder()
-                                .map(holder -> holder.lease().toMillis() * 1000)
-                                .orElse(0L));
+                        saga.holder().map(NewSaga.Holder::lease).orElse(Duration.ZERO));
         try {
             params.update();
         } catch (SQLException e) {
-            if (e.getErrorCode() == DUPLICATE_KEY) {
+            if (SqlErrorClassifier.isDuplicateKey(e)) {
                 // A concurrent start won. It is committed, since this insert waited for its lock.
                 return known(session, saga)
                         .orElseThrow(() -> new SQLException("the conflicting saga no longer exists", e));
@@ -110,14 +104,6 @@ public final class MySqlSagaStore implements SagaStore {
             throw e;
         }
         return new StartResult.Fresh(SagaRows.fresh(saga, params.key()));
-    }
-
-    private static boolean completeTask(JdbcSession session, Lease task) throws SQLException {
-        int changed = session.update(SagaSql.END_TASK, task.id().value(), task.epoch());
-        if (changed > 1) {
-            throw new IllegalStateException(changed + " rows share the id of task " + task.id());
-        }
-        return changed == 1;
     }
 
     /** Omits the saga type, so that different types on one order also exclude each other. */
@@ -139,7 +125,7 @@ public final class MySqlSagaStore implements SagaStore {
             for (SagaStatus status : CLAIMABLE) {
                 for (NewSaga.Kind kind : known) {
                     for (long row : due(session, kind, status, limit - claimed.size())) {
-                        session.update(SagaSql.LEASE, owner, lease.toMillis() * 1000, row);
+                        session.update(SagaSql.LEASE, owner, lease, row);
                         claimed.add(SagaRows.snapshot(session, row));
                     }
                 }
@@ -162,13 +148,10 @@ public final class MySqlSagaStore implements SagaStore {
 
     private static List<Long> due(JdbcSession session, NewSaga.Kind kind, SagaStatus status, int limit)
             throws SQLException {
-        List<Long> due = new ArrayList<>();
-        if (limit <= 0) {
-            return due;
-        }
-        Params params = session.prepare(SagaSql.CLAIM, kind.type(), kind.version(), status.code(), limit);
-        params.forEach(row -> due.add(row.getLong("id")));
-        return due;
+        return limit <= 0
+                ? List.of()
+                : session.prepare(SagaSql.CLAIM, kind.type(), kind.version(), status.code(), limit)
+                        .list(row -> row.getLong("id"));
     }
 
     @Override
@@ -179,8 +162,7 @@ public final class MySqlSagaStore implements SagaStore {
     @Override
     public Optional<SagaSnapshot> reread(SagaLease lease) {
         return transactor.read("read saga", session -> {
-            boolean isHeld;
-            isHeld =
+            boolean isHeld =
                     session.prepare(SagaSql.IS_HELD, lease.row(), lease.epoch()).exists();
             return isHeld
                     ? Optional.of(SagaRows.snapshot(session, lease.row()))

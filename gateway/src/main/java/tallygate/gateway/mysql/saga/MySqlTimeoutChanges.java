@@ -1,13 +1,14 @@
 package tallygate.gateway.mysql.saga;
 
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.Direction;
 import tallygate.gateway.saga.MeasuredTimeouts;
 
-/** The change log of steps' timeouts; the newest line of a series is in force. */
+/** Stores every change of a step's measured timeout. The newest row of a step and direction applies. */
 public final class MySqlTimeoutChanges implements MeasuredTimeouts.ChangeLog {
     private static final String INSERT = """
         INSERT INTO saga_timeout (saga_type, step_name, direction, p99_millis, samples, before_millis, timeout_millis)
@@ -44,15 +45,15 @@ public final class MySqlTimeoutChanges implements MeasuredTimeouts.ChangeLog {
 
     @Override
     public Map<MeasuredTimeouts.Series, Duration> current() {
-        return transactor.read("read timeouts", session -> {
-            Map<MeasuredTimeouts.Series, Duration> inForce = new HashMap<>();
-            session.prepare(CURRENT).forEach(row -> {
-                Direction direction = row.getInt("direction") == 0 ? Direction.FORWARD : Direction.COMPENSATION;
-                inForce.put(
-                        new MeasuredTimeouts.Series(row.getString("saga_type"), row.getString("step_name"), direction),
-                        Duration.ofMillis(row.getLong("timeout_millis")));
-            });
-            return inForce;
-        });
+        return transactor.read(
+                "read timeouts",
+                session -> session.prepare(CURRENT)
+                        .map(MySqlTimeoutChanges::series, row -> Duration.ofMillis(row.getLong("timeout_millis"))));
+    }
+
+    private static MeasuredTimeouts.Series series(Row row) throws SQLException {
+        Direction direction =
+                row.getInt("direction") == Direction.FORWARD.ordinal() ? Direction.FORWARD : Direction.COMPENSATION;
+        return new MeasuredTimeouts.Series(row.getString("saga_type"), row.getString("step_name"), direction);
     }
 }

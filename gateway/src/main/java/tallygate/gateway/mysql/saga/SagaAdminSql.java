@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.saga;
 
 import java.util.Optional;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.saga.SagaStatus;
 
 /** SQL for saga administration. */
@@ -38,16 +37,16 @@ final class SagaAdminSql {
          WHERE request_id = ?
         """;
 
-    static final String DEAD_LETTERS = Codes.expand("""
+    static final String DEAD_LETTERS = """
         SELECT id, saga_id, request_id, step_name, tries, last_error, status, owner, resolution, created_at,
                    COALESCE((SELECT s.biz_id FROM saga_instance s WHERE s.saga_id = d.saga_id), '') AS biz_id
             FROM compensation_dead_letter d
          WHERE status = {letter.open} OR ? = 0
          ORDER BY status, id
          LIMIT ?
-        """);
+        """;
 
-    static final String TIMELINE = Codes.expand("""
+    static final String TIMELINE = """
         SELECT created_at, 'sent' AS kind, request_id, step_name, 1 AS number, '' AS outcome, '' AS detail, '' AS actor, '' AS response
           FROM saga_log
          WHERE saga_id = ?
@@ -68,21 +67,21 @@ final class SagaAdminSql {
          WHERE object_type = 'saga' AND object_id = ?
          ORDER BY 1
          LIMIT 2000
-        """);
+        """;
 
     /** Restarts the retry schedule. Misses stay below tries, which records that the request may have run. */
-    static final String RETRY = Codes.expand("""
+    static final String RETRY = """
         UPDATE saga_log
            SET action_status = {step.unknown}, tries = 0, misses = -1, asks = 1, next_try_time = UTC_TIMESTAMP(3),
                updated_at = UTC_TIMESTAMP(3)
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
-        """);
+        """;
 
-    static final String SKIP = Codes.expand("""
+    static final String SKIP = """
         UPDATE saga_log
            SET action_status = ?, response = '{"skipped":true}', last_error = ?, updated_at = UTC_TIMESTAMP(3)
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
-        """);
+        """;
 
     /** The new epoch fences the previous owner. */
     static final String RESUME = """
@@ -92,24 +91,24 @@ final class SagaAdminSql {
          WHERE id = ? AND status = ?
         """;
 
-    static final String SETTLE = Codes.expand("""
+    static final String SETTLE = """
         UPDATE saga_instance
            SET status = {saga.compensated}, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, held_lock = NULL,
                ended_at = UTC_TIMESTAMP(3), moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = {saga.compensation_failed}
-        """);
+        """;
 
-    static final String RESOLVE = Codes.expand("""
+    static final String RESOLVE = """
         UPDATE compensation_dead_letter
            SET status = {letter.resolved}, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE request_id = ? AND status = {letter.open}
-        """);
+        """;
 
-    static final String RESOLVE_ALL = Codes.expand("""
+    static final String RESOLVE_ALL = """
         UPDATE compensation_dead_letter
            SET status = {letter.resolved}, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE saga_id = ? AND status = {letter.open}
-        """);
+        """;
 
     static final String PENDING_APPROVAL = """
         SELECT id, asked_by
@@ -119,10 +118,10 @@ final class SagaAdminSql {
          LIMIT 1
         """;
 
-    static final String REQUEST_APPROVAL = Codes.expand("""
+    static final String REQUEST_APPROVAL = """
         INSERT INTO saga_approval (saga_id, outcome, asked_by, reason)
         VALUES (?, {saga.compensated}, ?, ?)
-        """);
+        """;
 
     static final String APPROVE = """
         UPDATE saga_approval

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Optional;
 import tallygate.callback.saga.Reply;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaStore.DeliveryResult;
@@ -30,39 +29,23 @@ final class SagaResult {
             return new DeliveryResult.AlreadySettled();
         }
         session.update(SagaSql.WAKE, request.row());
-        SagaTransition.note(
-                session,
-                request.row(),
-                new Transition.Note(requestId, "result", request.tries(), label(result), "", request.waited()));
+        String outcome = result instanceof Reply.Done ? "done" : "failed";
+        var note = new Transition.Note(requestId, "result", request.tries(), outcome, "", request.waited());
+        SagaTransition.note(session, request.row(), note);
         return new DeliveryResult.Stored(request.kind(), request.seq(), request.tries(), request.waited());
     }
 
-    private static String label(Reply result) {
-        return result instanceof Reply.Done ? "done" : "failed";
-    }
-
     private static Optional<Found> find(JdbcSession session, String requestId) throws SQLException {
-        long row;
-        NewSaga.Kind kind;
-        try (Row rows = session.prepare(SagaSql.OF_REQUEST, requestId).rows()) {
-            if (!rows.next()) {
-                return Optional.empty();
-            }
-            row = rows.getLong("id");
-            kind = new NewSaga.Kind(rows.getString("saga_type"), rows.getInt("version"));
-        }
-        try (Row rows = session.prepare(SagaSql.REQUEST, requestId).rows()) {
-            rows.next();
-            Duration waited = Duration.ofNanos(Math.max(0, rows.getLong("waited_micros")) * 1_000);
-            return Optional.of(new Found(
-                    row,
-                    kind,
-                    rows.getInt("step_seq"),
-                    rows.getInt("tries"),
-                    rows.getInt("mark"),
-                    waited,
-                    rows.getInt("misses")));
-        }
+        return session.prepare(SagaSql.OF_REQUEST, requestId)
+                .first(saga -> session.prepare(SagaSql.REQUEST, requestId)
+                        .one(request -> new Found(
+                                saga.getLong("id"),
+                                SagaRows.kind(saga),
+                                request.getInt("step_seq"),
+                                request.getInt("tries"),
+                                request.getInt("mark"),
+                                Duration.ofNanos(Math.max(0, request.getLong("waited_micros")) * 1_000),
+                                request.getInt("misses"))));
     }
 
     private static int settle(JdbcSession session, String requestId, Found request, int sequence, Reply result)
@@ -110,8 +93,8 @@ final class SagaResult {
                 SagaSql.DELIVER,
                 status.code(),
                 response.getBytes(StandardCharsets.UTF_8),
-                TextColumns.truncate(error, TextColumns.ERROR_MAX),
-                retryDelay.toMillis() * 1000,
+                TextColumns.error(error),
+                retryDelay,
                 requestId);
     }
 }

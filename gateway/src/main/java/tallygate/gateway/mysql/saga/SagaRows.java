@@ -3,7 +3,6 @@ package tallygate.gateway.mysql.saga;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -17,9 +16,13 @@ import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.SagaStatus;
 import tallygate.gateway.saga.StepStatus;
 
-/** Rows of the saga tables as records. */
+/** Maps rows of the saga tables to records. */
 final class SagaRows {
     private SagaRows() {}
+
+    static NewSaga.Kind kind(Row row) throws SQLException {
+        return new NewSaga.Kind(row.getString("saga_type"), row.getInt("version"));
+    }
 
     /** The saga with all of its requests, seen under its lease. */
     static SagaSnapshot snapshot(JdbcSession session, long row) throws SQLException {
@@ -37,7 +40,8 @@ final class SagaRows {
                     micros(rows.getLong("age_micros")),
                     rows.getInt("crashes"),
                     rows.getInt("marks"),
-                    entries(session, id));
+                    session.prepare(SagaSql.ENTRIES, id.value())
+                            .map(entry -> entry.getString("request_id"), SagaRows::entry));
         }
     }
 
@@ -55,15 +59,6 @@ final class SagaRows {
                 0,
                 0,
                 Map.of());
-    }
-
-    private static Map<String, SagaLogEntry> entries(JdbcSession session, SagaId id) throws SQLException {
-        Map<String, SagaLogEntry> entries = new LinkedHashMap<>();
-        session.prepare(SagaSql.ENTRIES, id.value()).forEach(row -> {
-            SagaLogEntry entry = entry(row);
-            entries.put(entry.requestId(), entry);
-        });
-        return entries;
     }
 
     static SagaLogEntry entry(Row rows) throws SQLException {

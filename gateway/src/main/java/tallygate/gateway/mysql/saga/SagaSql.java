@@ -1,7 +1,5 @@
 package tallygate.gateway.mysql.saga;
 
-import tallygate.gateway.mysql.jdbc.Codes;
-
 /** Statements on the saga tables. Scans go along k_kind_due in its order; the instance's row is locked before its requests'. */
 public final class SagaSql {
     static final String FIND = """
@@ -10,27 +8,27 @@ public final class SagaSql {
          WHERE saga_id = ?
         """;
 
-    static final String CREATE = Codes.expand("""
+    static final String CREATE = """
         INSERT INTO saga_instance (saga_id, saga_type, version, task_id, biz_id, status, payload, lock_key, lease_owner,
                                    lease_epoch, attempts, next_retry_time)
         VALUES (?, ?, ?, ?, ?, {saga.created}, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)
-        """);
+        """;
 
-    static final String END_TASK = Codes.expand("""
+    static final String END_TASK = """
         UPDATE async_task
            SET status = {task.success}, lease_owner = 0, crashes = 0, last_outcome = {outcome.none}, next_retry_time = UTC_TIMESTAMP(3),
                updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = {task.processing} AND lease_epoch = ?
-        """);
+        """;
 
     /** The holder of the business id's lock, or else the oldest saga waiting for it. */
-    static final String OLDEST_OF_LOCK = Codes.expand("""
+    static final String OLDEST_OF_LOCK = """
         SELECT id, saga_id
           FROM saga_instance
          WHERE lock_key = ? AND (held_lock IS NOT NULL OR status = {saga.created}) AND id <> ?
          ORDER BY held_lock IS NULL, id
          LIMIT 1
-        """);
+        """;
 
     static final String ANY_DUE = """
         SELECT saga_type, version, status
@@ -78,18 +76,18 @@ public final class SagaSql {
         """;
 
     /** Fails with a duplicate key when another saga has the lock. */
-    static final String TAKE_LOCK = Codes.expand("""
+    static final String TAKE_LOCK = """
         UPDATE saga_instance
            SET held_lock = lock_key
          WHERE id = ? AND lease_epoch = ? AND status = {saga.created} AND held_lock IS NULL AND lock_key IS NOT NULL
-        """);
+        """;
 
-    static final String WAIT_FOR_LOCK = Codes.expand("""
+    static final String WAIT_FOR_LOCK = """
         UPDATE saga_instance
            SET next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, lease_owner = 0, crashes = 0,
                attempts = attempts - 1, moves = moves + 1
          WHERE id = ? AND lease_epoch = ? AND status = {saga.created}
-        """);
+        """;
 
     /** Updates the saga. The row count shows whether the lease is still valid. */
     static final String TRANSITION = """
@@ -102,13 +100,13 @@ public final class SagaSql {
          WHERE id = ? AND lease_epoch = ? AND status = ?
         """;
 
-    static final String WAKE_NEXT = Codes.expand("""
+    static final String WAKE_NEXT = """
         UPDATE saga_instance
            SET next_retry_time = UTC_TIMESTAMP(3)
          WHERE lock_key = ? AND status = {saga.created} AND lease_owner = 0
          ORDER BY id
          LIMIT 1
-        """);
+        """;
 
     static final String LOCK_KEY = """
         SELECT lock_key
@@ -132,14 +130,14 @@ public final class SagaSql {
          WHERE request_id = ? AND action_status = ? AND tries = ? AND misses = ? AND asks = ?
         """;
 
-    static final String DEAD_LETTER = Codes.expand("""
+    static final String DEAD_LETTER = """
         INSERT INTO compensation_dead_letter (saga_id, step_seq, step_name, request_id, tries, last_error)
         SELECT saga_id, ?, ?, ?, ?, ?
           FROM saga_instance
          WHERE id = ?
             ON DUPLICATE KEY UPDATE tries = compensation_dead_letter.tries + VALUES(tries),
                last_error = VALUES(last_error), status = {letter.open}, updated_at = UTC_TIMESTAMP(3), resolved_at = NULL
-        """);
+        """;
 
     static final String NOTE = """
         INSERT INTO saga_note (kind, number, outcome, detail, took_millis, request_id, saga_id)
@@ -161,20 +159,20 @@ public final class SagaSql {
          WHERE request_id = ?
         """;
 
-    static final String DELIVER = Codes.expand("""
+    static final String DELIVER = """
         UPDATE saga_log
            SET action_status = ?, response = ?, last_error = ?,
                next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND,
                updated_at = UTC_TIMESTAMP(3)
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.unknown})
-        """);
+        """;
 
-    static final String WAKE = Codes.expand("""
+    static final String WAKE = """
         UPDATE saga_instance
            SET next_retry_time = IF(lease_owner = 0, UTC_TIMESTAMP(3), next_retry_time),
                nudged = IF(lease_owner = 0, 0, 1)
          WHERE id = ? AND status IN ({saga.running}, {saga.compensating})
-        """);
+        """;
 
     static final String OPEN_REVIEW = "INSERT INTO saga_rollback_review (saga_row) VALUES (?)";
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.SagaLogEntry;
@@ -19,7 +20,6 @@ import tallygate.gateway.saga.TransitionResult;
  * expected state.
  */
 final class SagaTransition {
-    private static final int DUPLICATE_KEY = 1062;
     private static final Duration LOCK_PAUSE = Duration.ofSeconds(2);
 
     private final JdbcSession session;
@@ -93,7 +93,7 @@ final class SagaTransition {
             session.update(SagaSql.TAKE_LOCK, row(), transition.lease().epoch());
             return true;
         } catch (SQLException e) {
-            if (e.getErrorCode() == DUPLICATE_KEY) {
+            if (SqlErrorClassifier.isDuplicateKey(e)) {
                 return false;
             }
             throw e;
@@ -108,10 +108,7 @@ final class SagaTransition {
 
     private TransitionResult waitForLock() throws SQLException {
         int changed = session.update(
-                SagaSql.WAIT_FOR_LOCK,
-                LOCK_PAUSE.toMillis() * 1000,
-                row(),
-                transition.lease().epoch());
+                SagaSql.WAIT_FOR_LOCK, LOCK_PAUSE, row(), transition.lease().epoch());
         return changed == 1 ? TransitionResult.LOCKED : TransitionResult.LOST;
     }
 
@@ -126,7 +123,7 @@ final class SagaTransition {
         return session.update(
                 SagaSql.TRANSITION,
                 isReleased,
-                pause().toMillis() * 1000,
+                pause(),
                 transition.to().code(),
                 transition.step(),
                 mark,
@@ -136,7 +133,7 @@ final class SagaTransition {
                 transition.to().isEnded(),
                 transition.details().why().isEmpty()
                         ? null
-                        : TextColumns.truncate(transition.details().why(), TextColumns.ERROR_MAX),
+                        : TextColumns.error(transition.details().why()),
                 row(),
                 transition.lease().epoch(),
                 transition.from().code());
@@ -177,7 +174,7 @@ final class SagaTransition {
             params.addAll(write.after().requestId(), write.after().seq(), write.stepName(), row())
                     .update();
         } catch (SQLException e) {
-            if (e.getErrorCode() == DUPLICATE_KEY) {
+            if (SqlErrorClassifier.isDuplicateKey(e)) {
                 throw new NothingWritten(TransitionResult.STALE);
             }
             throw e;
@@ -192,10 +189,10 @@ final class SagaTransition {
                 entry.misses(),
                 entry.queries(),
                 entry.sequence(),
-                due.toMillis() * 1000,
+                due,
                 entry.statusUrl(),
                 entry.response().getBytes(StandardCharsets.UTF_8),
-                TextColumns.truncate(entry.error(), TextColumns.ERROR_MAX));
+                TextColumns.error(entry.error()));
     }
 
     private void writeDetails() throws SQLException {
@@ -209,7 +206,7 @@ final class SagaTransition {
                     letter.stepName(),
                     letter.requestId(),
                     letter.tries(),
-                    TextColumns.truncate(letter.error(), TextColumns.ERROR_MAX),
+                    TextColumns.error(letter.error()),
                     row());
         }
         for (Transition.Note note : transition.details().notes()) {

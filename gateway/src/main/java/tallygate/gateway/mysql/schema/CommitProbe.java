@@ -24,10 +24,8 @@ public final class CommitProbe {
     /** Uses a row of {@code duty}, or a scratch table while the schema is incomplete, and removes it again. */
     public Finding run() {
         String id = Long.toHexString(new SecureRandom().nextLong());
-        if (reader.run(
-                "commit probe",
-                Transactor.Mode.READ,
-                session -> SchemaState.read(session).pending().isEmpty())) {
+        if (reader.read(
+                "commit probe", session -> SchemaState.read(session).pending().isEmpty())) {
             return probe("duty", "probe-" + id);
         }
         String table = "tallygate_probe_" + id;
@@ -59,11 +57,7 @@ public final class CommitProbe {
 
     private boolean becomesVisible(String table, String name) {
         for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
-            boolean isVisible = reader.run("commit probe", Transactor.Mode.READ, session -> {
-                return session.prepare("SELECT 1 FROM " + table + " WHERE name = ?", name)
-                        .exists();
-            });
-            if (isVisible) {
+            if (reader.exists("commit probe", "SELECT 1 FROM " + table + " WHERE name = ?", name)) {
                 return true;
             }
             LockSupport.parkNanos(READ_INTERVAL.toNanos());
@@ -76,6 +70,6 @@ public final class CommitProbe {
     }
 
     private void execute(String sql) {
-        writer.run("commit probe", Transactor.Mode.AUTOCOMMIT, session -> session.update(sql));
+        writer.autocommit("commit probe", session -> session.update(sql));
     }
 }

@@ -1,11 +1,11 @@
 package tallygate.gateway.mysql.schema;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +30,8 @@ public final class DatabaseChecks {
     }
 
     public List<Finding> run(InstantSource clock, Language language) throws SQLException {
-        readVariables();
+        variables.putAll(session.prepare("SHOW VARIABLES")
+                .map(row -> row.getString("Variable_name"), row -> row.getString("Value")));
         List<Finding> findings = new ArrayList<>();
         findings.add(version());
         durability(findings);
@@ -52,14 +53,6 @@ public final class DatabaseChecks {
             new PlanChecks(session).run(findings);
         }
         return findings;
-    }
-
-    private void readVariables() throws SQLException {
-        try (ResultSet rows = session.prepare("SHOW VARIABLES").query()) {
-            while (rows.next()) {
-                variables.put(rows.getString(1), rows.getString(2));
-            }
-        }
     }
 
     private String value(String name) {
@@ -92,7 +85,7 @@ public final class DatabaseChecks {
                 version.contains("MariaDB") || value("version_comment").contains("MariaDB");
         int[] min = isMariaDb ? new int[] {10, 6, 0} : new int[] {8, 0, 13};
         return Finding.require(
-                compare(numbers(version), min) >= 0,
+                Arrays.compare(numbers(version), min) >= 0,
                 "version",
                 version,
                 "Use MariaDB 10.6 or later, or MySQL 8.0.13 or later: older ones lack SKIP LOCKED or column defaults.");
@@ -105,15 +98,6 @@ public final class DatabaseChecks {
             numbers[i] = parts[i].isEmpty() ? 0 : Integer.parseInt(parts[i]);
         }
         return numbers;
-    }
-
-    private static int compare(int[] found, int[] min) {
-        for (int i = 0; i < 3; i++) {
-            if (found[i] != min[i]) {
-                return Integer.compare(found[i], min[i]);
-            }
-        }
-        return 0;
     }
 
     private void durability(List<Finding> findings) {
@@ -173,11 +157,11 @@ public final class DatabaseChecks {
 
     /** Some drivers and servers cut the fraction, some round it into the next day. */
     private Finding milliseconds() throws SQLException {
-        String query = "SELECT CAST(? AS DATETIME(3)), CAST(? AS DATETIME(3)) + INTERVAL 1000 MICROSECOND";
-        try (ResultSet rows = session.prepare(query, MILLIS, MILLIS).query()) {
-            rows.next();
-            Instant back = Params.instant(rows, 1);
-            Instant later = Params.instant(rows, 2);
+        String query =
+                "SELECT CAST(? AS DATETIME(3)) AS back, CAST(? AS DATETIME(3)) + INTERVAL 1000 MICROSECOND AS later";
+        return session.prepare(query, MILLIS, MILLIS).one(row -> {
+            Instant back = row.instant("back");
+            Instant later = row.instant("later");
             boolean isExact = Params.text(back).equals(MILLIS) && later.equals(back.plusMillis(1));
             return Finding.require(
                     isExact,
@@ -185,24 +169,21 @@ public final class DatabaseChecks {
                     Params.text(back),
                     "Timestamps change on a round trip, so leases and retries would be wrong. Check any proxy between"
                             + " this gateway and the server.");
-        }
+        });
     }
 
     private Finding skew(InstantSource clock) throws SQLException {
         Instant before = clock.instant();
-        try (ResultSet rows = session.prepare(NodeSql.NOW).query()) {
-            rows.next();
-            Instant here = before.plus(Duration.between(before, clock.instant()).dividedBy(2));
-            Duration skew = Duration.between(Params.instant(rows, 1), here);
-            String value = skew.toMillis() + " ms ahead of the database";
-            String advice =
-                    "Synchronise both clocks (NTP): replay windows follow this clock, due times the database's.";
-            if (skew.abs().compareTo(SKEW_MAX) > 0) {
-                return Finding.degraded("clock", value, advice);
-            }
-            return skew.abs().compareTo(SKEW_WARNING) > 0
-                    ? Finding.warning("clock", value, advice)
-                    : Finding.ok("clock", value);
+        Instant database = NodeSql.now(session);
+        Instant here = before.plus(Duration.between(before, clock.instant()).dividedBy(2));
+        Duration skew = Duration.between(database, here);
+        String value = skew.toMillis() + " ms ahead of the database";
+        String advice = "Synchronise both clocks (NTP): replay windows follow this clock, due times the database's.";
+        if (skew.abs().compareTo(SKEW_MAX) > 0) {
+            return Finding.degraded("clock", value, advice);
         }
+        return skew.abs().compareTo(SKEW_WARNING) > 0
+                ? Finding.warning("clock", value, advice)
+                : Finding.ok("clock", value);
     }
 }

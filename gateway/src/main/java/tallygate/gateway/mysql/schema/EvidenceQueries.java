@@ -2,14 +2,12 @@ package tallygate.gateway.mysql.schema;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import tallygate.config.text.Language;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.node.NodeSql;
 
@@ -30,11 +28,11 @@ public final class EvidenceQueries {
          ORDER BY t.id
         """;
 
-    private static final String LETTERS = Codes.expand("""
+    private static final String LETTERS = """
         SELECT COUNT(*) AS total, COALESCE(TIMESTAMPDIFF(SECOND, MIN(created_at), UTC_TIMESTAMP(3)), 0) AS oldest_seconds
           FROM compensation_dead_letter
          WHERE status = {letter.open}
-        """);
+        """;
 
     private static final String GUARDS = """
         SELECT table_schema
@@ -53,11 +51,8 @@ public final class EvidenceQueries {
 
     public Evidence run(InstantSource clock) throws SQLException {
         List<Finding> findings = new DatabaseChecks(session).run(clock, Language.ENGLISH);
-        return new Evidence(now(), findings, indexes(), timeouts(), letters(), guards());
-    }
-
-    private Instant now() throws SQLException {
-        return session.prepare(NodeSql.NOW).one(row -> row.instant("now"));
+        List<String> guards = session.prepare(GUARDS).list(row -> row.getString("table_schema"));
+        return new Evidence(NodeSql.now(session), findings, indexes(), timeouts(), letters(), guards);
     }
 
     private Map<String, String> indexes() throws SQLException {
@@ -85,9 +80,5 @@ public final class EvidenceQueries {
         return session.prepare(LETTERS)
                 .one(row ->
                         new Evidence.Letters(row.getLong("total"), Duration.ofSeconds(row.getLong("oldest_seconds"))));
-    }
-
-    private List<String> guards() throws SQLException {
-        return session.prepare(GUARDS).list(row -> row.getString("table_schema"));
     }
 }

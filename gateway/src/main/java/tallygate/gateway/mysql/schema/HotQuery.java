@@ -88,15 +88,6 @@ public record HotQuery(String name, String table, String index, String sql, List
 
     /** @param text the statement, or one around it with the same parameters */
     public Params bound(JdbcSession session, String text) throws SQLException {
-        Params params = session.prepare(text);
-        for (Object value : values) {
-            switch (value) {
-                case Integer number -> params.add(number);
-                case Long number -> params.add(number);
-                case byte[] bytes -> params.add(bytes);
-                default -> params.add(value.toString());
-            }
-        }
-        return params;
+        return session.prepare(text, values.toArray());
     }
 }

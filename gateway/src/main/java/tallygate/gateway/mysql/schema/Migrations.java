@@ -1,12 +1,10 @@
 package tallygate.gateway.mysql.schema;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +33,6 @@ public final class Migrations {
     /** The table, column, index or constraint already exists, or is already dropped. */
     private static final Set<Integer> ALREADY_APPLIED = Set.of(1050, 1060, 1061, 1826, 3822, 1051, 1091, 4092);
 
-    private static final int DUPLICATE_KEY = 1062;
     private static final int LOCK_WAIT_TIMEOUT = 1205;
 
     /** Needs the PROCESS privilege. */
@@ -176,8 +173,8 @@ public final class Migrations {
 
     private void applyScript(MigrationScript script) throws SQLException {
         session.update(BEGIN, script.version());
-        for (OptionalInt next = nextStatement(script); next.isPresent(); next = nextStatement(script)) {
-            int index = next.getAsInt();
+        for (Optional<Integer> next = nextStatement(script); next.isPresent(); next = nextStatement(script)) {
+            int index = next.get();
             if (index >= script.statements().size()) {
                 recordCompletion(script, index);
             } else if (script.statements().get(index).isTransactional()) {
@@ -192,11 +189,9 @@ public final class Migrations {
     }
 
     /** Empty once any node has completed the script. */
-    private OptionalInt nextStatement(MigrationScript script) throws SQLException {
-        try (ResultSet row =
-                session.prepare(PROGRESS, script.version(), script.version()).query()) {
-            return row.next() ? OptionalInt.of(row.getInt(1)) : OptionalInt.empty();
-        }
+    private Optional<Integer> nextStatement(MigrationScript script) throws SQLException {
+        return session.prepare(PROGRESS, script.version(), script.version())
+                .first(row -> row.getInt("statements_done"));
     }
 
     private void changeData(MigrationScript script, int index) throws SQLException {
@@ -205,7 +200,7 @@ public final class Migrations {
             try {
                 session.execute(script.statements().get(index).sql());
             } catch (SQLException e) {
-                if (e.getErrorCode() != DUPLICATE_KEY || script.versionNumbers()[0] > LAST_UNTRACKED_VERSION) {
+                if (!SqlErrorClassifier.isDuplicateKey(e) || script.versionNumbers()[0] > LAST_UNTRACKED_VERSION) {
                     throw e;
                 }
             }
@@ -226,14 +221,10 @@ public final class Migrations {
                     e.addSuppressed(notReleased);
                 }
                 if (e.getErrorCode() == LOCK_WAIT_TIMEOUT) {
+                    String table =
+                            statement.alteredTable().or(statement::createdName).orElse("?");
                     throw new TableInUseException("migration %s waits for table %s, probably held by %s"
-                            .formatted(
-                                    script.fileName(),
-                                    statement
-                                            .alteredTable()
-                                            .or(statement::createdName)
-                                            .orElse("?"),
-                                    blocker()));
+                            .formatted(script.fileName(), table, blocker()));
                 }
                 throw e;
             }
@@ -245,8 +236,10 @@ public final class Migrations {
     private String blocker() {
         String unknown =
                 "a dump or another long transaction; an administrator finds it in information_schema.innodb_trx";
-        try (ResultSet row = session.prepare(OLDEST_TRANSACTION).query()) {
-            return row.next() ? row.getString("blocker") : unknown;
+        try {
+            return session.prepare(OLDEST_TRANSACTION)
+                    .first(row -> row.getString("blocker"))
+                    .orElse(unknown);
         } catch (SQLException _) {
             return unknown;
         }

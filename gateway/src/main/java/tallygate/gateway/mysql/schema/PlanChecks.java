@@ -1,9 +1,7 @@
 package tallygate.gateway.mysql.schema;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 
 /**
@@ -88,13 +87,11 @@ public final class PlanChecks {
     private Finding engines() throws SQLException {
         List<String> others = new ArrayList<>();
         Set<String> ours = MigrationScript.tableNames();
-        try (ResultSet rows = session.prepare(ENGINES).query()) {
-            while (rows.next()) {
-                if (ours.contains(rows.getString(1))) {
-                    others.add(rows.getString(1) + " " + rows.getString(2));
-                }
+        session.prepare(ENGINES).forEach(row -> {
+            if (ours.contains(row.getString("table_name"))) {
+                others.add(row.getString("table_name") + " " + row.getString("engine"));
             }
-        }
+        });
         return Finding.require(
                 others.isEmpty(),
                 "engine",
@@ -104,15 +101,13 @@ public final class PlanChecks {
 
     private void indexes(List<Finding> findings) throws SQLException {
         Map<String, String> found = new TreeMap<>();
-        try (ResultSet rows = session.prepare(INDEXES).query()) {
-            while (rows.next()) {
-                String first = rows.getInt(2) == 0 ? "unique " : "";
-                // A functional index, which a DBA may add on MySQL, has no column name.
-                String column = Objects.requireNonNullElse(rows.getString(3), "(expression)")
-                        .toLowerCase(Locale.ROOT);
-                found.merge(rows.getString(1), first + column, (before, _) -> before + "," + column);
-            }
-        }
+        session.prepare(INDEXES).forEach(row -> {
+            String first = row.getInt("non_unique") == 0 ? "unique " : "";
+            // A functional index, which a DBA may add on MySQL, has no column name.
+            String column =
+                    row.optionalString("column_name").orElse("(expression)").toLowerCase(Locale.ROOT);
+            found.merge(row.getString("index_name"), first + column, (before, _) -> before + "," + column);
+        });
         boolean isWhole = REQUIRED_INDEXES.entrySet().stream()
                 .allMatch(wanted -> wanted.getValue().equals(found.get(wanted.getKey())));
         findings.add(Finding.require(
@@ -125,13 +120,8 @@ public final class PlanChecks {
 
     private Map<String, Long> sizes() throws SQLException {
         session.update(FRESH_SIZES);
-        Map<String, Long> sizes = new HashMap<>();
-        try (ResultSet rows = session.prepare(SIZES).query()) {
-            while (rows.next()) {
-                sizes.put(rows.getString(1).toLowerCase(Locale.ROOT), rows.getLong(2));
-            }
-        }
-        return sizes;
+        return session.prepare(SIZES)
+                .map(row -> row.getString("table_name").toLowerCase(Locale.ROOT), row -> row.getLong("table_rows"));
     }
 
     /** What an EXPLAIN says, step by step. */
@@ -148,7 +138,7 @@ public final class PlanChecks {
             this.query = query;
         }
 
-        void add(ResultSet row) throws SQLException {
+        void add(Row row) throws SQLException {
             String table = String.valueOf(row.getString("table"));
             String type = String.valueOf(row.getString("type"));
             String key = String.valueOf(row.getString("key"));
@@ -172,10 +162,8 @@ public final class PlanChecks {
 
     private Finding plan(HotQuery query, long rowsInTable) throws SQLException {
         Plan plan = new Plan(query);
-        try (ResultSet rows = query.explain(session).query()) {
-            while (rows.next()) {
-                plan.add(rows);
-            }
+        try {
+            query.explain(session).forEach(plan::add);
         } catch (SQLException e) {
             if (String.valueOf(e.getSQLState()).startsWith(CONNECTION_ERROR)) {
                 throw e;

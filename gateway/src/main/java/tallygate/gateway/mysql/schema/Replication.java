@@ -1,8 +1,6 @@
 package tallygate.gateway.mysql.schema;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import tallygate.config.text.Language;
@@ -33,12 +31,8 @@ final class Replication {
 
     /** @param variables as SHOW VARIABLES lists them */
     static Replication read(JdbcSession session, Map<String, String> variables, Language language) throws SQLException {
-        Map<String, String> status = new HashMap<>();
-        try (ResultSet rows = session.prepare(STATUS).query()) {
-            while (rows.next()) {
-                status.put(rows.getString(1).toLowerCase(Locale.ROOT), rows.getString(2));
-            }
-        }
+        Map<String, String> status = session.prepare(STATUS)
+                .map(row -> row.getString("Variable_name").toLowerCase(Locale.ROOT), row -> row.getString("Value"));
         return of(variables, status, language);
     }
 
@@ -60,7 +54,7 @@ final class Replication {
         if (!isOn(variable("log_bin"))) {
             return finding(Finding.Level.OK, "no-binlog");
         }
-        return isSemiSync() ? semiSync() : asynchronous();
+        return isOn(semi("enabled")) ? semiSync() : asynchronous();
     }
 
     private Finding asynchronous() {
@@ -76,10 +70,6 @@ final class Replication {
     private Finding finding(Finding.Level level, String key, Object... arguments) {
         return Finding.lossWindow(
                 level, messages.get(key, arguments), level == Finding.Level.OK ? "" : messages.get(key + ".advice"));
-    }
-
-    private boolean isSemiSync() {
-        return isOn(semi("enabled"));
     }
 
     private Finding semiSync() {

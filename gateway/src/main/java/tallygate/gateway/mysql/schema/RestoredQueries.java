@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.node.NodeSql;
+import tallygate.gateway.task.TaskStatus;
 
 /** Gathers {@link Restored} in one session. It walks the whole unique index of the tasks. */
 public final class RestoredQueries {
@@ -27,8 +26,8 @@ public final class RestoredQueries {
 
     private static final String TASKS = "SELECT COUNT(*) FROM async_task WHERE status = ?";
 
-    private static final String SAGAS = Codes.expand(
-            "SELECT COUNT(*) FROM saga_instance WHERE status IN ({saga.created}, {saga.running}, {saga.compensating})");
+    private static final String SAGAS =
+            "SELECT COUNT(*) FROM saga_instance WHERE status IN ({saga.created}, {saga.running}, {saga.compensating})";
 
     private static final List<String> NUMBERED =
             List.of("audit_log", "discrepancy", "rejected_callback", "callback_conflict", "compensation_dead_letter");
@@ -46,17 +45,11 @@ public final class RestoredQueries {
                     table,
                     session.prepare("SELECT COALESCE(MAX(id), 0) FROM " + table).number());
         }
-        return new Restored(
-                now(),
-                ends(),
-                chain(),
-                new Restored.Unfinished(
-                        tasks(0), tasks(1), session.prepare(SAGAS).number()),
-                highest);
-    }
-
-    private Instant now() throws SQLException {
-        return session.prepare(NodeSql.NOW).one(row -> row.instant("now"));
+        long pending = session.prepare(TASKS, TaskStatus.PENDING.code()).number();
+        long leased = session.prepare(TASKS, TaskStatus.PROCESSING.code()).number();
+        var unfinished =
+                new Restored.Unfinished(pending, leased, session.prepare(SAGAS).number());
+        return new Restored(NodeSql.now(session), ends(), chain(), unfinished, highest);
     }
 
     private List<Restored.End> ends() throws SQLException {
@@ -69,14 +62,8 @@ public final class RestoredQueries {
     }
 
     private Restored.Chain chain() throws SQLException {
-        try (Row row = session.prepare(CHAIN).rows()) {
-            return row.next()
-                    ? new Restored.Chain(row.getLong("chain_seq"), Optional.of(row.instant("at")))
-                    : new Restored.Chain(0, Optional.empty());
-        }
-    }
-
-    private long tasks(int status) throws SQLException {
-        return session.prepare(TASKS, status).number();
+        return session.prepare(CHAIN)
+                .first(row -> new Restored.Chain(row.getLong("chain_seq"), Optional.of(row.instant("at"))))
+                .orElse(new Restored.Chain(0, Optional.empty()));
     }
 }

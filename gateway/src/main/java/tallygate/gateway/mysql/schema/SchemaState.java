@@ -1,8 +1,6 @@
 package tallygate.gateway.mysql.schema;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,20 +24,11 @@ record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksum
             "SELECT index_name FROM information_schema.statistics WHERE table_schema = DATABASE() AND table_name = ?";
 
     static SchemaState read(JdbcSession session) throws SQLException {
-        Map<String, String> tableTypes = new HashMap<>();
-        try (ResultSet rows = session.prepare(TABLES).query()) {
-            while (rows.next()) {
-                tableTypes.put(rows.getString(1), rows.getString(2));
-            }
-        }
-        Map<String, Integer> checksums = new HashMap<>();
-        if (tableTypes.containsKey("tallygate_schema")) {
-            try (ResultSet rows = session.prepare(HISTORY).query()) {
-                while (rows.next()) {
-                    checksums.put(rows.getString(1), rows.getInt(2));
-                }
-            }
-        }
+        Map<String, String> tableTypes =
+                session.prepare(TABLES).map(row -> row.getString("table_name"), row -> row.getString("table_type"));
+        Map<String, Integer> checksums = tableTypes.containsKey(OwnTables.HISTORY)
+                ? session.prepare(HISTORY).map(row -> row.getString("version"), row -> row.getInt("checksum"))
+                : Map.of();
         return new SchemaState(tableTypes, checksums);
     }
 
@@ -54,14 +43,8 @@ record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksum
     }
 
     static Set<String> columnsAndIndexes(JdbcSession session, String table) throws SQLException {
-        Set<String> names = new HashSet<>();
-        for (String query : List.of(COLUMNS, INDEXES)) {
-            try (ResultSet rows = session.prepare(query, table).query()) {
-                while (rows.next()) {
-                    names.add(rows.getString(1));
-                }
-            }
-        }
+        Set<String> names = new HashSet<>(session.prepare(COLUMNS, table).list(row -> row.getString("column_name")));
+        names.addAll(session.prepare(INDEXES, table).list(row -> row.getString("index_name")));
         return names;
     }
 }

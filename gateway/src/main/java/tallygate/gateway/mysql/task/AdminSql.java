@@ -1,6 +1,6 @@
 package tallygate.gateway.mysql.task;
 
-import tallygate.gateway.mysql.jdbc.Codes;
+import tallygate.gateway.mysql.encryption.PayloadRows;
 
 /** SQL for operators' task queries and changes. */
 public final class AdminSql {
@@ -24,26 +24,21 @@ public final class AdminSql {
            FOR UPDATE
         """;
 
-    public static final String CONTENT = """
-        SELECT request_method, request_scheme, request_authority, request_target, request_headers, remote_address,
-               payload, content, source, event_id, biz_id, amount_minor, currency, payload_key,
-               payment_flags, payment_facts
-          FROM async_task
-         WHERE id = ? AND payload IS NOT NULL
-        """;
+    public static final String CONTENT = "SELECT " + PayloadRows.COLUMNS
+            + ", payment_flags, payment_facts FROM async_task WHERE id = ? AND payload IS NOT NULL";
 
-    public static final String CHANGE = Codes.expand("""
+    public static final String CHANGE = """
         UPDATE async_task
            SET status = ?, retry_count = IF(? = {task.pending}, 0, retry_count), crashes = 0, wait_reason = {wait.none},
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND status = ?
-        """.formatted(WorkSql.RECHECK));
+        """.formatted(WorkSql.RECHECK);
 
-    public static final String RELEASE = Codes.expand("""
+    public static final String RELEASE = """
         UPDATE async_task
            SET wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND status = {task.pending} AND wait_reason = {wait.held}
-        """.formatted(WorkSql.RECHECK));
+        """.formatted(WorkSql.RECHECK);
 
     /** Whether the task arrived between the compromise of an endpoint's key and the end of the hold. */
     public static final String SUSPECT = """
@@ -64,13 +59,13 @@ public final class AdminSql {
     /** Only where {@link #BEYOND} has found none. */
     public static final String COUNT = "SELECT COUNT(*) FROM async_task WHERE status = ? AND lane = ?";
 
-    public static final String OLDEST_DUE = Codes.expand("""
+    public static final String OLDEST_DUE = """
         SELECT TIMESTAMPDIFF(MICROSECOND, next_retry_time, UTC_TIMESTAMP(3)) AS overdue_micros
           FROM async_task
          WHERE status = {task.pending} AND lane = ? AND next_retry_time <= UTC_TIMESTAMP(3)
          ORDER BY next_retry_time, id
          LIMIT 1
-        """);
+        """;
 
     private AdminSql() {}
 

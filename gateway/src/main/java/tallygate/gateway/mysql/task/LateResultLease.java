@@ -17,7 +17,6 @@ import tallygate.gateway.task.WorkStore.TakeOverResult;
 
 /** Leases a task in order to apply a late result. */
 public final class LateResultLease {
-    private static final int STATUS = 35;
 
     private final Transactor database;
     private final PayloadCipher cipher;
@@ -31,8 +30,7 @@ public final class LateResultLease {
     record Request(TaskId id, Set<String> routes, Optional<DeliveryRef> delivery) {}
 
     TakeOverResult acquire(Request request, long owner, Duration lease) {
-        return database.run(
-                "take over", Transactor.Mode.TRANSACTION, session -> acquire(session, request, owner, lease));
+        return database.transaction("take over", session -> acquire(session, request, owner, lease));
     }
 
     private TakeOverResult acquire(JdbcSession session, Request request, long owner, Duration lease)
@@ -41,12 +39,12 @@ public final class LateResultLease {
         LeasedTask task;
         int status;
         try (ResultSet row =
-                session.prepare(WorkSql.LOCK_UNFINISHED).add(id.value()).query()) {
+                session.prepare(WorkSql.LOCK_UNFINISHED, id.value()).query()) {
             if (!row.next()) {
                 return new TakeOverResult.Ended();
             }
             task = LeasedRows.read(row, 0, cipher).task();
-            status = row.getInt(STATUS);
+            status = row.getInt("status");
         } catch (UnreadableException e) {
             throw new StoreException(StoreException.Kind.REFUSED, "task " + id + ": " + e.getMessage());
         }
@@ -58,13 +56,13 @@ public final class LateResultLease {
                         session, id, request.delivery().get(), task.lease().epoch() - 1)) {
             return new TakeOverResult.Superseded();
         }
-        int taken = session.prepare(WorkSql.TAKE_OVER)
-                .add(owner)
-                .add(lease.toMillis() * 1000)
-                .add(id.value())
-                .add(status)
-                .add(task.lease().epoch() - 1)
-                .update();
+        int taken = session.update(
+                WorkSql.TAKE_OVER,
+                owner,
+                lease,
+                id.value(),
+                status,
+                task.lease().epoch() - 1);
         if (taken != 1) {
             throw new IllegalStateException(
                     taken + " rows were taken over for task " + id.value() + ": its state changed under the lock");
@@ -77,13 +75,7 @@ public final class LateResultLease {
         if (delivery.epoch() >= epoch) {
             return delivery.epoch() == epoch;
         }
-        return delivery.isDone() && !wasChangedByOperator(session, id);
-    }
-
-    private static boolean wasChangedByOperator(JdbcSession session, TaskId id) throws SQLException {
-        try (ResultSet rows =
-                session.prepare(WorkSql.CHANGED_BY_OPERATOR).add(id.toString()).query()) {
-            return rows.next();
-        }
+        return delivery.isDone()
+                && !session.prepare(WorkSql.CHANGED_BY_OPERATOR, id.toString()).exists();
     }
 }

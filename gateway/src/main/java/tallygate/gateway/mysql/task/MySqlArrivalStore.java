@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.task;
 
 import java.util.Optional;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.ArrivalStore;
@@ -9,13 +8,13 @@ import tallygate.gateway.task.ArrivalStore;
 /** Wakes early tasks by their business key, along k_biz. */
 public final class MySqlArrivalStore implements ArrivalStore {
     /** Assignments are made from left to right, so the status is read before anything it decides is written. */
-    private static final String ARRIVED = Codes.expand("""
+    private static final String ARRIVED = """
         UPDATE async_task
            SET signalled = IF(status = {task.processing}, 1, 0),
                next_retry_time = IF(status = {task.pending}, UTC_TIMESTAMP(3), next_retry_time),
                wait_reason = IF(status = {task.pending}, {wait.none}, wait_reason)
          WHERE biz_id = ? AND (? = '' OR route = ?) AND ((status = {task.pending} AND wait_reason = {wait.early}) OR status = {task.processing})
-        """);
+        """;
 
     private final Transactor transactor;
 

@@ -18,12 +18,15 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.node.NodeSql;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 
-/** Finds tasks along the due index without locks, then updates them by primary key under the same conditions. */
+/**
+ * Ends the backoff of a route's tasks early, on an operator's request or after an outage.
+ * Finds tasks along the due index without locks, then updates them by primary key under the same conditions.
+ */
 public final class MySqlBackoffStore implements BackoffStore {
     private static final int CHUNK = 500;
     private static final int SUMMED_MAX = 5_000;
@@ -34,11 +37,9 @@ public final class MySqlBackoffStore implements BackoffStore {
     private static final Duration OUTAGE_LENGTH = Duration.ofMinutes(1);
 
     private static final String LANE = "lane = (SELECT lane FROM lane WHERE route = ?)";
-    private static final String NOT_DUE =
-            "status = " + TaskStatus.PENDING.code() + " AND next_retry_time > UTC_TIMESTAMP(3)";
-    private static final String AFTER_FAILURE = "wait_reason = " + WaitReason.NONE.code() + " AND retry_count > 0";
-    private static final String IN_BACKOFF =
-            NOT_DUE + " AND (" + AFTER_FAILURE + " OR wait_reason = " + WaitReason.BREAKER.code() + ")";
+    private static final String NOT_DUE = "status = {task.pending} AND next_retry_time > UTC_TIMESTAMP(3)";
+    private static final String AFTER_FAILURE = "wait_reason = {wait.none} AND retry_count > 0";
+    private static final String IN_BACKOFF = NOT_DUE + " AND (" + AFTER_FAILURE + " OR wait_reason = {wait.breaker})";
     private static final String MAY_FOLLOW = AFTER_FAILURE + " AND last_error NOT LIKE 'HTTP 429%'";
 
     /** Tasks that fail again meanwhile are left alone. */
@@ -59,8 +60,8 @@ public final class MySqlBackoffStore implements BackoffStore {
     private static final String SUCCESS = """
         SELECT next_retry_time
           FROM async_task FORCE INDEX (k_due)
-         WHERE %s AND status = %d AND attempts > 0 AND next_retry_time > UTC_TIMESTAMP(3) - INTERVAL 7 DAY
-        """.formatted(LANE, TaskStatus.SUCCESS.code());
+         WHERE %s AND status = {task.success} AND attempts > 0 AND next_retry_time > UTC_TIMESTAMP(3) - INTERVAL 7 DAY
+        """.formatted(LANE);
 
     private static final String LAST_SUCCESS = SUCCESS + " ORDER BY next_retry_time DESC LIMIT 1";
     private static final String SUCCESS_BEFORE =
@@ -91,13 +92,12 @@ public final class MySqlBackoffStore implements BackoffStore {
          LIMIT ?
         """.formatted(LANE, NOT_DUE, MAY_FOLLOW);
 
-    private static final String AMOUNTS =
-            """
-            SELECT effect_key, effect_of, amount_minor, currency, wait_reason
-              FROM async_task FORCE INDEX (k_due)
-             WHERE %s AND status IN (%d, %d)
-             LIMIT %d
-            """.formatted(LANE, TaskStatus.PENDING.code(), TaskStatus.PROCESSING.code(), SUMMED_MAX);
+    private static final String AMOUNTS = """
+        SELECT effect_key, effect_of, amount_minor, currency, wait_reason
+          FROM async_task FORCE INDEX (k_due)
+         WHERE %s AND status IN ({task.pending}, {task.processing})
+         LIMIT %d
+        """.formatted(LANE, SUMMED_MAX);
 
     private record Failure(Instant at, int retries) {}
 
@@ -109,9 +109,7 @@ public final class MySqlBackoffStore implements BackoffStore {
 
     @Override
     public int retryNow(String route, Actor actor, String reason) {
-        Instant began = transactor.read(
-                "database time",
-                session -> session.prepare("SELECT UTC_TIMESTAMP(3) AS now").one(row -> row.instant("now")));
+        Instant began = transactor.read("database time", NodeSql::now);
         int total = 0;
         for (boolean hasMore = true; hasMore; ) {
             List<Long> ids =
@@ -147,7 +145,7 @@ public final class MySqlBackoffStore implements BackoffStore {
             // Isolated failures before or after an outage must not hide it.
             for (Failure sample : new LinkedHashSet<>(
                     List.of(failures.get(failures.size() / 2), failures.getLast(), failures.getFirst()))) {
-                String at = Params.text(sample.at());
+                Instant at = sample.at();
                 var period = new Outage(
                         route,
                         time(session.prepare(SUCCESS_BEFORE, route, at)).orElse(Instant.EPOCH),
@@ -183,9 +181,8 @@ public final class MySqlBackoffStore implements BackoffStore {
     }
 
     private static List<Long> followers(JdbcSession session, Outage outage, int limit) throws SQLException {
-        String after = Params.text(outage.after());
-        String until = Params.text(outage.until());
-        return session.prepare(FOLLOWERS, outage.route(), after, until, after, limit)
+
+        return session.prepare(FOLLOWERS, outage.route(), outage.after(), outage.until(), outage.after(), limit)
                 .list(row -> row.getLong("id"));
     }
 
@@ -200,13 +197,10 @@ public final class MySqlBackoffStore implements BackoffStore {
                     long minor = rows.getLong("amount_minor");
                     if (sign != 0 && minor != 0) {
                         String currency = rows.getString("currency");
-                        sums.merge(
-                                currency,
-                                new Amount(currency, sign > 0 ? minor : 0, sign < 0 ? minor : 0),
-                                (a, b) -> new Amount(
-                                        currency,
-                                        a.incomingMinor() + b.incomingMinor(),
-                                        a.outgoingMinor() + b.outgoingMinor()));
+                        Amount sum = sums.getOrDefault(currency, new Amount(currency, 0, 0));
+                        long incoming = sum.incomingMinor() + (sign > 0 ? minor : 0);
+                        long outgoing = sum.outgoingMinor() + (sign < 0 ? minor : 0);
+                        sums.put(currency, new Amount(currency, incoming, outgoing));
                     }
                 }
             }

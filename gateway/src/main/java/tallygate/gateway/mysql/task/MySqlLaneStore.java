@@ -8,6 +8,7 @@ import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.LaneStore;
@@ -27,10 +28,7 @@ public final class MySqlLaneStore implements LaneStore {
         return transactor.read("lanes", session -> {
             Map<Integer, Map<String, Pause>> versions = versions(session);
             return session.prepare(LaneSql.ALL).list(row -> {
-                Optional<Pause> pause = row.getString("paused_at") == null
-                        ? Optional.empty()
-                        : Optional.of(new Pause(
-                                row.instant("paused_at"), row.getString("paused_by"), row.getString("paused_why")));
+                Optional<Pause> pause = row.has("paused_at") ? Optional.of(pause(row)) : Optional.empty();
 
                 return new LaneRow(
                         row.getInt("lane"),
@@ -46,13 +44,12 @@ public final class MySqlLaneStore implements LaneStore {
         Map<Integer, Map<String, Pause>> all = new HashMap<>();
         session.prepare(LaneSql.VERSIONS)
                 .forEach(row -> all.computeIfAbsent(row.getInt("lane"), _ -> new HashMap<>())
-                        .put(
-                                row.getString("version"),
-                                new Pause(
-                                        row.instant("paused_at"),
-                                        row.getString("paused_by"),
-                                        row.getString("paused_why"))));
+                        .put(row.getString("version"), pause(row)));
         return all;
+    }
+
+    private static Pause pause(Row row) throws SQLException {
+        return new Pause(row.instant("paused_at"), row.getString("paused_by"), row.getString("paused_why"));
     }
 
     @Override
@@ -89,9 +86,13 @@ public final class MySqlLaneStore implements LaneStore {
 
     @Override
     public boolean order(String route, boolean isOrdered, Actor actor, String why) {
-        int flag = isOrdered ? 1 : 0;
+
         return change(
-                route, actor, "lane-order", why, (session, lane) -> session.update(LaneSql.ORDER, flag, lane, flag));
+                route,
+                actor,
+                "lane-order",
+                why,
+                (session, lane) -> session.update(LaneSql.ORDER, isOrdered, lane, isOrdered));
     }
 
     @FunctionalInterface
@@ -108,10 +109,8 @@ public final class MySqlLaneStore implements LaneStore {
                 throw new IllegalStateException(changed + " rows share lane " + lane + ", rolled back");
             }
             if (changed == 1) {
-                AuditSql.write(
-                        session,
-                        actor,
-                        new AuditSql.Entry(action, "lane", route, before, lockAndDescribe(session, lane), why));
+                String after = lockAndDescribe(session, lane);
+                AuditSql.write(session, actor, new AuditSql.Entry(action, "lane", route, before, after, why));
             }
             return changed == 1;
         });

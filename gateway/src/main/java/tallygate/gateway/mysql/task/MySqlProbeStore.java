@@ -35,7 +35,7 @@ public final class MySqlProbeStore implements ProbeStore {
                 return List.of();
             }
             Batches.updateAll(
-                    session, ProbeSql.CLAIM, taken.stream().map(Taken::task).toList(), again.toMillis() * 1000);
+                    session, ProbeSql.CLAIM, taken.stream().map(Taken::task).toList(), again);
             List<Probe> probes = new ArrayList<>();
             for (Taken probe : taken) {
                 for (TaskRow task : TaskRows.read(
@@ -62,7 +62,7 @@ public final class MySqlProbeStore implements ProbeStore {
 
     @Override
     public void postpone(TaskId task, Duration delay) {
-        transactor.update("probe later", ProbeSql.POSTPONE, delay.toMillis() * 1000, task);
+        transactor.update("probe later", ProbeSql.POSTPONE, delay, task);
     }
 
     @Override
@@ -71,12 +71,7 @@ public final class MySqlProbeStore implements ProbeStore {
             boolean isForgotten = answer == Answer.APPLIED && session.update(ProbeSql.DELETE, task) == 1;
             return isForgotten
                     ? 1
-                    : session.update(
-                            ProbeSql.SETTLE,
-                            answer.code(),
-                            TextColumns.truncate(detail, TextColumns.ERROR_MAX),
-                            isReopened,
-                            task);
+                    : session.update(ProbeSql.SETTLE, answer.code(), TextColumns.error(detail), isReopened, task);
         });
     }
 

@@ -35,27 +35,26 @@ public final class MySqlSelectionStore implements SelectionStore {
                     + " task_id";
     private static final String WRITE = "UPDATE payment_selection SET decisions = ? WHERE task_id = ?";
 
-    private static final String IGNORE =
-            """
-            UPDATE async_task
-               SET status = %d, payment_flags = payment_flags | %d, lease_owner = 0, crashes = 0, last_error = NULL,
-                   next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-             WHERE id = ? AND status = %d AND lease_epoch = ?
-            """.formatted(TaskStatus.COMPENSATED.code(), FLAGS, TaskStatus.PROCESSING.code());
+    private static final String IGNORE = """
+        UPDATE async_task
+           SET status = {task.compensated}, payment_flags = payment_flags | %d, lease_owner = 0, crashes = 0, last_error = NULL,
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND status = {task.processing} AND lease_epoch = ?
+        """.formatted(FLAGS);
 
-    private static final String IS_IGNORED = "status = %d AND payment_flags & %d = %d"
-            .formatted(TaskStatus.COMPENSATED.code(), FLAGS | Flag.VOIDED.bit(), FLAGS);
+    private static final String IS_IGNORED =
+            "status = {task.compensated} AND payment_flags & %d = %d".formatted(FLAGS | Flag.VOIDED.bit(), FLAGS);
     private static final MultiRowSql IGNORED = MultiRowSql.of(
             "SELECT id, route FROM async_task FORCE INDEX (PRIMARY) WHERE " + IS_IGNORED + " AND id IN ((…))", "?");
 
     /** A task whose payload has expired still delivers its entry. */
     private static final String REOPEN = """
         UPDATE async_task
-           SET status = %d, payment_flags = payment_flags & ~%d, retry_count = 0,
+           SET status = {task.pending}, payment_flags = payment_flags & ~%d, retry_count = 0,
                payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}'),
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND %s
-        """.formatted(TaskStatus.PENDING.code(), FLAGS, IS_IGNORED);
+        """.formatted(FLAGS, IS_IGNORED);
 
     private final Transactor database;
 
@@ -65,21 +64,19 @@ public final class MySqlSelectionStore implements SelectionStore {
 
     @Override
     public Map<String, Decision> decisions(List<TaskId> payment) {
-        return payment.isEmpty()
-                ? Map.of()
-                : database.run("read selection", Transactor.Mode.READ, session -> read(session, payment));
+        return payment.isEmpty() ? Map.of() : database.read("read selection", session -> read(session, payment));
     }
 
     @Override
     public Map<String, Decision> change(List<TaskId> payment, UnaryOperator<Map<String, Decision>> change) {
-        return database.run("select routes", Transactor.Mode.TRANSACTION, session -> {
+        return database.transaction("select routes", session -> {
             Map<String, Decision> before = lock(session, payment);
             Map<String, Decision> after = new TreeMap<>(change.apply(before));
             if (!after.equals(before)) {
-                session.prepare(WRITE)
-                        .add(after.entrySet().stream().map(Object::toString).collect(Collectors.joining(",")))
-                        .add(payment.getFirst().value())
-                        .update();
+                session.update(
+                        WRITE,
+                        after.entrySet().stream().map(Object::toString).collect(Collectors.joining(",")),
+                        payment.getFirst().value());
                 reopen(session, payment, after);
             }
             return before;
@@ -88,27 +85,23 @@ public final class MySqlSelectionStore implements SelectionStore {
 
     @Override
     public boolean ignore(Lease lease, String route, List<TaskId> payment) {
-        return database.run("ignore task", Transactor.Mode.TRANSACTION, session -> {
+        return database.transaction("ignore task", session -> {
             if (!payment.isEmpty() && isSelected(lock(session, payment), route)) {
                 return false;
             }
-            return session.prepare(IGNORE)
-                            .add(lease.id().value())
-                            .add(lease.epoch())
-                            .update()
-                    == 1;
+            return session.update(IGNORE, lease.id().value(), lease.epoch()) == 1;
         });
     }
 
     private static Map<String, Decision> lock(JdbcSession session, List<TaskId> payment) throws SQLException {
-        session.prepare(LOCK).add(payment.getFirst().value()).update();
+        session.update(LOCK, payment.getFirst().value());
         return read(session, payment);
     }
 
     /** A payment that was joined from two has two rows, and a selection in either counts. */
     private static Map<String, Decision> read(JdbcSession session, List<TaskId> payment) throws SQLException {
         Map<String, Decision> decisions = new TreeMap<>();
-        Batches.query(session, READ, payment, (to, task) -> to.add(task.value()), row -> {
+        Batches.forEach(session, READ, payment, row -> {
             for (Matcher found = DECISION.matcher(row.getString("decisions")); found.find(); ) {
                 decisions.merge(
                         found.group(1),
@@ -122,13 +115,13 @@ public final class MySqlSelectionStore implements SelectionStore {
     private static void reopen(JdbcSession session, List<TaskId> payment, Map<String, Decision> decisions)
             throws SQLException {
         List<Long> ignored = new ArrayList<>();
-        Batches.query(session, IGNORED, payment, (to, task) -> to.add(task.value()), row -> {
+        Batches.forEach(session, IGNORED, payment, row -> {
             if (isSelected(decisions, row.getString("route"))) {
                 ignored.add(row.getLong("id"));
             }
         });
         for (long id : ignored) {
-            if (session.prepare(REOPEN).add(id).update() == 1) {
+            if (session.update(REOPEN, id) == 1) {
                 AuditSql.write(
                         session,
                         GATEWAY,

@@ -8,22 +8,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.TaskHealthStore;
 import tallygate.gateway.task.TaskRow;
 
-/** Reads lane by lane along the due index, so that the cost does not grow with the table. */
+/** Finds failing routes for alerts. It reads lane by lane along the due index, so that the cost does not grow with the table. */
 public final class MySqlTaskHealthStore implements TaskHealthStore {
-    private static final String LATEST_FAILED = Codes.expand("""
+    private static final String LATEST_FAILED = """
         SELECT id FROM async_task WHERE status = {task.failed} AND lane = ? ORDER BY next_retry_time DESC, id DESC LIMIT 1
-        """);
+        """;
 
-    /** Tasks waiting for their order, their turn or an operator (wait_reason 1, 2, 3, 5) say nothing about the receiver. */
-    private static final String LATEST_RETRIED = Codes.expand("""
+    /** Tasks waiting for their order, their turn or an operator say nothing about the receiver. */
+    private static final String LATEST_RETRIED = """
         SELECT id, LEAST(updated_at, UTC_TIMESTAMP(3) - INTERVAL ? SECOND) AS failing_since
           FROM ((SELECT id, last_outcome, wait_reason, created_at, updated_at
                    FROM async_task WHERE status = {task.pending} AND lane = ? ORDER BY next_retry_time LIMIT 200)
@@ -33,23 +31,23 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
          WHERE last_outcome <> {outcome.none} AND wait_reason IN ({wait.none}, {wait.breaker}) AND created_at < UTC_TIMESTAMP(3) - INTERVAL ? SECOND
          ORDER BY updated_at DESC
          LIMIT 1
-        """);
+        """;
 
     /** For a finished task next_retry_time is when it finished. One without attempts never reached the receiver. */
-    private static final String SUCCESS_SINCE = Codes.expand("""
+    private static final String SUCCESS_SINCE = """
         SELECT 1
           FROM async_task
          WHERE status = {task.success} AND lane = (SELECT lane FROM lane WHERE route = ?) AND next_retry_time > ? AND attempts > 0
          ORDER BY next_retry_time DESC
          LIMIT 1
-        """);
+        """;
 
     private static final String OPEN_CONFLICTS =
             "SELECT endpoint, task_id FROM callback_conflict WHERE resolved_at IS NULL ORDER BY id DESC LIMIT 1000";
 
     private static final String RESOLVED_DISCREPANCY =
-            Codes.expand("SELECT 1 FROM discrepancy WHERE source = ? AND reference = ? AND kind = ? AND status ="
-                    + " {discrepancy.resolved}");
+            "SELECT 1 FROM discrepancy WHERE source = ? AND reference = ? AND kind = ? AND status ="
+                    + " {discrepancy.resolved}";
 
     private final Transactor transactor;
 
@@ -62,11 +60,8 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
         return transactor.read("latest failed tasks", session -> {
             List<TaskRow> tasks = new ArrayList<>();
             for (LaneIds.Lane lane : LaneIds.all(session)) {
-                try (Row row = session.prepare(LATEST_FAILED, lane.number()).rows()) {
-                    if (row.next()) {
-                        find(session, row.getLong("id")).ifPresent(tasks::add);
-                    }
-                }
+                session.prepare(LATEST_FAILED, lane.number())
+                        .forEach(row -> find(session, row.getLong("id")).ifPresent(tasks::add));
             }
             return tasks;
         });
@@ -77,13 +72,13 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
         return transactor.read("failing routes", session -> {
             List<TaskRow> tasks = new ArrayList<>();
             for (LaneIds.Lane lane : LaneIds.all(session)) {
-                try (Row row = session.prepare(
-                                LATEST_RETRIED, period.toSeconds(), lane.number(), lane.number(), period.toSeconds())
-                        .rows()) {
-                    if (row.next() && !succeededSince(session, lane.route(), row.instant("failing_since"))) {
-                        find(session, row.getLong("id")).ifPresent(tasks::add);
-                    }
-                }
+                long seconds = period.toSeconds();
+                session.prepare(LATEST_RETRIED, seconds, lane.number(), lane.number(), seconds)
+                        .forEach(row -> {
+                            if (!succeededSince(session, lane.route(), row.instant("failing_since"))) {
+                                find(session, row.getLong("id")).ifPresent(tasks::add);
+                            }
+                        });
             }
             return tasks;
         });
@@ -110,14 +105,12 @@ public final class MySqlTaskHealthStore implements TaskHealthStore {
 
     @Override
     public boolean hasResolvedDiscrepancy(TaskRow task, String kind) {
-        return transactor.read(
+        return transactor.exists(
                 "resolved discrepancy",
-                session -> session.prepare(
-                                RESOLVED_DISCREPANCY,
-                                IdColumns.text(task.source()),
-                                task.id().toString(),
-                                kind)
-                        .exists());
+                RESOLVED_DISCREPANCY,
+                IdColumns.text(task.source()),
+                task.id().toString(),
+                kind);
     }
 
     private static boolean succeededSince(JdbcSession session, String route, Instant since) throws SQLException {

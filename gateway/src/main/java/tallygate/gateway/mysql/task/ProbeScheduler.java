@@ -1,17 +1,17 @@
 package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.ProbeStore.Cause;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskTransition;
 
 /** Schedules an outcome probe in the transaction that completes the task. */
 public final class ProbeScheduler {
-    private static final int DONE = 0;
-    private static final int FAILED = 1;
 
     private ProbeScheduler() {}
 
@@ -27,15 +27,13 @@ public final class ProbeScheduler {
     static void schedule(JdbcSession session, List<TaskTransition> probed, Set<Lease> lost) throws SQLException {
         for (TaskTransition transition : probed) {
             if (!lost.contains(transition.lease())) {
-                boolean isDone = transition instanceof TaskTransition.Done;
-                long delay = transition instanceof TaskTransition.Done done
-                        ? done.probeAfter().toMillis() * 1000
-                        : 0;
+                Cause cause = transition instanceof TaskTransition.Done ? Cause.DONE : Cause.FAILED;
+                Duration delay = transition instanceof TaskTransition.Done done ? done.probeAfter() : Duration.ZERO;
                 session.update(
                         ProbeSql.SCHEDULE,
-                        isDone ? DONE : FAILED,
+                        cause.code(),
                         delay,
-                        transition.lease().id().value(),
+                        transition.lease().id(),
                         transition.target().code());
             }
         }

@@ -1,50 +1,49 @@
 package tallygate.gateway.mysql.task;
 
-import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
 /** Statements on {@code task_probe}. */
 public final class ProbeSql {
-    static final String SCHEDULE = Codes.expand("""
+    static final String SCHEDULE = """
         INSERT INTO task_probe (task_id, route, cause, due_at)
         SELECT id, route, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
           FROM async_task
          WHERE id = ? AND status = ?
             ON DUPLICATE KEY UPDATE cause = VALUES(cause), due_at = VALUES(due_at), asked = 0, answer = {answer.open}, detail = '',
                answered_at = NULL
-        """);
+        """;
 
-    public static final String DUE = Codes.expand("""
+    public static final String DUE = """
         SELECT task_id, cause, asked, reopened
           FROM task_probe
          WHERE route = ? AND answer = {answer.open} AND due_at <= UTC_TIMESTAMP(3)
          ORDER BY due_at
          LIMIT ?
            FOR UPDATE SKIP LOCKED
-        """);
+        """;
 
-    static final MultiRowSql CLAIM = MultiRowSql.of(Codes.expand("""
+    static final MultiRowSql CLAIM = MultiRowSql.of("""
         UPDATE task_probe
            SET due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, asked = asked + 1
          WHERE answer = {answer.open} AND task_id IN ((…))
-        """), "?");
+        """, "?");
 
-    static final String POSTPONE = Codes.expand("""
+    static final String POSTPONE = """
         UPDATE task_probe
            SET due_at = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
          WHERE task_id = ? AND answer = {answer.open}
-        """);
+        """;
 
-    static final String DELETE = Codes.expand("""
+    static final String DELETE = """
         DELETE FROM task_probe
          WHERE task_id = ? AND answer = {answer.open} AND cause = {cause.done}
-        """);
+        """;
 
-    static final String SETTLE = Codes.expand("""
+    static final String SETTLE = """
         UPDATE task_probe
            SET answer = ?, detail = ?, reopened = reopened + ?, answered_at = UTC_TIMESTAMP(3)
          WHERE task_id = ? AND answer = {answer.open}
-        """);
+        """;
 
     static final String FIND = """
         SELECT cause, answer, asked, detail
@@ -53,11 +52,11 @@ public final class ProbeSql {
         """;
 
     /** A probe overdue by an hour has no route running it, so it no longer blocks operators. */
-    static final String IS_OPEN = Codes.expand("""
+    static final String IS_OPEN = """
         SELECT 1
           FROM task_probe
          WHERE task_id = ? AND cause = {cause.failed} AND answer = {answer.open} AND due_at > UTC_TIMESTAMP(3) - INTERVAL 1 HOUR
-        """);
+        """;
 
     private ProbeSql() {}
 }

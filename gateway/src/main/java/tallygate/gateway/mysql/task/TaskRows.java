@@ -56,7 +56,7 @@ public final class TaskRows {
         String effectKey = effectOf == 0
                 ? LongIds.text(row, "effect_key")
                 : LongIds.text("effect_key", row.text("carrier_key"), row.getBytes("carrier_overlong"));
-        PaymentInfo payment = PaymentColumns.read(row.results(), row.position("payment_flags"));
+        PaymentInfo payment = PaymentColumns.read(row);
         boolean suppressed = row.has("carrier_status")
                 && row.getInt("status") == TaskStatus.SUCCESS.code()
                 && row.getInt("lease_epoch") == 0;
