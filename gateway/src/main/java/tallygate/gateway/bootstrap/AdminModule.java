@@ -83,7 +83,6 @@ import tallygate.gateway.admin.web.AdminRouter;
 import tallygate.gateway.admin.web.PendingForms;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
-import tallygate.gateway.bootstrap.factory.LocalStatementService;
 import tallygate.gateway.bootstrap.factory.OidcFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
@@ -101,6 +100,7 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.ReplayPlanner;
 import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.reconcile.PeriodReports;
+import tallygate.gateway.reconcile.StatementService;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaStarter;
@@ -115,7 +115,6 @@ public final class AdminModule {
     private final Management management;
     private final Supplier<Loading.Loaded> configuration;
     private final Supplier<EndpointBindings> bindings;
-    private final ReconciliationFactory reconciliation;
     private final Supplier<TaskId> ids;
     private final ToldResults results;
     private final EndpointService endpoints;
@@ -133,7 +132,6 @@ public final class AdminModule {
             Management management,
             Supplier<Loading.Loaded> configuration,
             Supplier<EndpointBindings> bindings,
-            ReconciliationFactory reconciliation,
             Supplier<TaskId> ids,
             ToldResults results,
             EndpointService endpoints,
@@ -144,7 +142,6 @@ public final class AdminModule {
         this.management = management;
         this.configuration = configuration;
         this.bindings = bindings;
-        this.reconciliation = reconciliation;
         this.ids = ids;
         this.results = results;
         this.endpoints = endpoints;
@@ -158,7 +155,15 @@ public final class AdminModule {
     }
 
     private Mentions mentions() {
-        return new Mentions(stores.statements(), stores.discrepancies(), stores.rejected(), () -> facts().accounts());
+        return new Mentions(
+                stores.statements(),
+                stores.discrepancies(),
+                stores.rejected(),
+                () -> configSummary().accounts());
+    }
+
+    private GatewayConfig config() {
+        return configuration.get().config();
     }
 
     private ApprovalStore approvals() {
@@ -170,7 +175,7 @@ public final class AdminModule {
     }
 
     private boolean requiresApproval() {
-        return configuration.get().config().server().management().requiresApproval();
+        return config().server().management().requiresApproval();
     }
 
     public AccountService accounts() {
@@ -227,7 +232,12 @@ public final class AdminModule {
         OperationsStore operations = stores.operations();
         TasksApi tasks = new TasksApi(stores.admin(), approvals(), operations);
         var routeStatus = new RouteStatusReader(
-                stores.admin(), stores.lanes(), stores.nodes(), stores.taskHealth(), stores.backoff(), this::facts);
+                stores.admin(),
+                stores.lanes(),
+                stores.nodes(),
+                stores.taskHealth(),
+                stores.backoff(),
+                this::configSummary);
         var alerts = new AlertsApi(stores::openAlerts, runtime.clock());
         var replays = new ReplayApi(new ReplayPlanner(operations, stores.bulk()), jobs());
         List<AdminRoute> routes = new ArrayList<>();
@@ -239,8 +249,9 @@ public final class AdminModule {
         routes.addAll(new AccountsApi(accounts()).routes());
         routes.addAll(new ReleasesApi(stores.admin(), approvals()).routes());
         routes.addAll(new ApprovalsApi(approvals()).routes());
-        routes.addAll(new SearchApi(operations, stores.admin(), () -> facts().accounts(), runtime.clock(), mentions())
-                .routes());
+        routes.addAll(
+                new SearchApi(operations, stores.admin(), () -> configSummary().accounts(), runtime.clock(), mentions())
+                        .routes());
         routes.addAll(jobs().routes());
         routes.addAll(new PrivacyApi(approvals(), stores.revocations(), stores.vault()).routes());
         routes.addAll(new ConflictsApi(stores.operations()).routes());
@@ -248,8 +259,7 @@ public final class AdminModule {
 
         // Console
         routes.addAll(new Assets().routes());
-        Optional<OidcSettings> oidc =
-                OidcFactory.settings(configuration.get().config().server().management());
+        Optional<OidcSettings> oidc = OidcFactory.settings(config().server().management());
         routes.addAll(new LoginPages(views, signIn(), stores.identity(), pendingForms, oidc.isPresent()).routes());
         oidc.ifPresent(settings -> routes.addAll(new OidcPages(oidcLogin(settings)).routes()));
         routes.addAll(new OverviewPage(
@@ -273,7 +283,7 @@ public final class AdminModule {
                         tasks,
                         stores.probes(),
                         orderLedger(),
-                        this::facts,
+                        this::configSummary,
                         routeStatus,
                         mentions())
                 .routes());
@@ -283,45 +293,45 @@ public final class AdminModule {
                         operations,
                         DeliveryFactory::of,
                         SelectionFactory.payments(stores),
-                        () -> configuration.get().config(),
-                        this::facts)
+                        this::config,
+                        this::configSummary)
                 .routes());
         routes.addAll(new ReleasePages(new ReleasesApi(stores.admin(), approvals())).routes());
         routes.addAll(new FailedPages(views, plans(), jobs(), stores.bulk()).routes());
         routes.addAll(replays.routes());
-        routes.addAll(new ReplayPages(views, replays, this::facts).routes());
-        routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin(), this::facts).routes());
+        routes.addAll(new ReplayPages(views, replays, this::configSummary).routes());
+        routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin(), this::configSummary).routes());
         routes.addAll(new ConflictPages(views, operations).routes());
         routes.addAll(new ReconciliationPage(
                         views,
                         stores.discrepancies(),
                         stores.statements(),
-                        () -> configuration.get().config().statements().keySet())
+                        () -> config().statements().keySet())
                 .routes());
         routes.addAll(new DiscrepancyPages(views, stores.discrepancies()).routes());
-        routes.addAll(new StatementPages(views, stores.statements(), () -> facts().accounts()).routes());
+        routes.addAll(new StatementPages(
+                        views, stores.statements(), () -> configSummary().accounts())
+                .routes());
         routes.addAll(new SagaPages(views, sagaAdmin()).routes());
         routes.addAll(new LanePages(views, stores.lanes(), stores.backoff(), routeStatus).routes());
-        routes.addAll(new SystemPages(views, operations, stores.auditChain(), this::facts).routes());
+        routes.addAll(new SystemPages(views, operations, stores.auditChain(), this::configSummary).routes());
         routes.addAll(new UserPages(views, accounts()).routes());
         routes.addAll(new ApprovalPages(views, approvals()).routes());
         routes.addAll(new PrivacyPages(views, operations, approvals(), stores.revocations(), stores.vault()).routes());
 
         // Merchant API and reconciliation
         var submissions = new TaskSubmissionService(
-                stores.shopIntake(ids),
-                ids,
-                () -> configuration.get().config().routes().keySet());
+                stores.shopIntake(ids), ids, () -> config().routes().keySet());
         routes.addAll(new ShopApi(submissions, results, stores.arrivals()).routes());
         routes.addAll(new LanesApi(stores.lanes(), stores.nodes(), stores.probes(), stores.backoff()).routes());
-        LocalStatementService statements = new LocalStatementService(reconciliation, stores, ids, runtime);
-        routes.addAll(
-                new PaymentsApi(orderLedger(), PaymentModule.backfill(reconciliation, stores, ids, runtime)).routes());
+        var reconciliation = new ReconciliationFactory(this::config, bindings, stores, ids, runtime);
+        StatementService statements = reconciliation.statementService();
+        routes.addAll(new PaymentsApi(orderLedger(), reconciliation.backfill()).routes());
         var ledger = new LedgerApi(
                 stores.ledger(),
                 approvals(),
                 stores.admin(),
-                () -> PaymentModule.accountNames(configuration.get().config()),
+                () -> PaymentModule.accountNames(config()),
                 runtime.clock());
         routes.addAll(ledger.routes());
         routes.addAll(new PaymentPages(views, ledger).routes());
@@ -348,15 +358,15 @@ public final class AdminModule {
         return routes;
     }
 
-    private ConfigSummary facts() {
-        GatewayConfig config = configuration.get().config();
+    private ConfigSummary configSummary() {
+        GatewayConfig config = config();
         EndpointBindings current = bindings.get();
         return new ConfigSummary(
                 config.endpoints().stream()
-                        .map(endpoint -> fact(
+                        .map(endpoint -> summarize(
                                 endpoint, Optional.ofNullable(current.bound().get(endpoint.name()))))
                         .toList(),
-                config.routes().values().stream().map(AdminModule::fact).toList(),
+                config.routes().values().stream().map(AdminModule::summarize).toList(),
                 configuration.get().effective().settings().stream()
                         .map(setting -> new ConfigSummary.Setting(
                                 setting.path(),
@@ -365,7 +375,7 @@ public final class AdminModule {
                         .toList());
     }
 
-    private static ConfigSummary.EndpointFact fact(EndpointConfig endpoint, Optional<BoundProvider> bound) {
+    private static ConfigSummary.EndpointFact summarize(EndpointConfig endpoint, Optional<BoundProvider> bound) {
         List<ConfigSummary.KeyFact> keys = bound.map(provider -> provider.keys().stream()
                         .map(key -> new ConfigSummary.KeyFact(key.id(), key.slot(), key.notAfter()))
                         .toList())
@@ -380,13 +390,13 @@ public final class AdminModule {
                 bound.map(BoundProvider::secretHeaders).orElse(Set.of()));
     }
 
-    private static ConfigSummary.RouteFact fact(RouteConfig route) {
+    private static ConfigSummary.RouteFact summarize(RouteConfig route) {
         String handler = route.handler().getClass().getSimpleName().replace("HandlerConfig", "");
         return new ConfigSummary.RouteFact(route.name(), handler, route.concurrency());
     }
 
     private OrderLedger orderLedger() {
-        return PaymentModule.orders(
-                ConfiguredBookingContext.of(() -> configuration.get().config(), bindings), stores, ids);
+        return new OrderLedger(
+                stores.ledger(), stores.payments(ConfiguredBookingContext.of(this::config, bindings), ids));
     }
 }

@@ -29,6 +29,7 @@ import tallygate.gateway.admin.Health;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.admin.Management.Reload;
 import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
+import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
@@ -79,7 +80,6 @@ public final class Gateway {
     private final HandlerTools tools;
     private final SagaModule sagas;
 
-    private final ReconciliationFactory reconciliation = new ReconciliationFactory(this::currentConfig, this::bindings);
     private final ConfiguredBookingContext bookingContext =
             ConfiguredBookingContext.of(this::currentConfig, this::bindings);
     private volatile Loading.Loaded loaded;
@@ -190,7 +190,12 @@ public final class Gateway {
         booking.start();
         handOver.open(booking);
 
-        var jobs = new MaintenanceJobs(stores, this::currentConfig, reconciliation, node::newId, runtime);
+        var jobs = new MaintenanceJobs(
+                stores,
+                this::currentConfig,
+                new ReconciliationFactory(this::currentConfig, this::bindings, stores, node::newId, runtime),
+                new ConfiguredAccounts(this::currentConfig, this::bindings),
+                runtime);
         maintenance = jobs;
         alerts.open(stores, lease.incarnation());
         jobs.start(lease.incarnation());
@@ -346,7 +351,6 @@ public final class Gateway {
                 management,
                 this::configuration,
                 this::bindings,
-                reconciliation,
                 node::newId,
                 new ToldResults(this::applyLateResult, tools.tokens()),
                 intake.endpointService(stores.admin()),

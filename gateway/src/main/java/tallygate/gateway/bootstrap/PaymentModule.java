@@ -10,14 +10,10 @@ import tallygate.callback.handler.Handler;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.DeliveryPreparer;
-import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.payment.ProviderAmounts;
-import tallygate.gateway.reconcile.Backfill;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.PaymentSelection;
 import tallygate.gateway.task.TaskId;
@@ -26,7 +22,7 @@ import tallygate.gateway.worker.SelectingHandler;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Builds the parts of the payment model from the configuration. */
-public final class PaymentModule {
+final class PaymentModule {
     private PaymentModule() {}
 
     /** The same routes, with each task completed from its payment before the handler gets it. */
@@ -74,14 +70,5 @@ public final class PaymentModule {
                                 endpoint.account(), account -> new ArrayList<>(List.of(account)))
                         .addAll(endpoint.formerly()));
         return names;
-    }
-
-    static OrderLedger orders(BookingContext context, MySqlStores stores, Supplier<TaskId> newIds) {
-        return new OrderLedger(stores.ledger(), stores.payments(context, newIds));
-    }
-
-    public static Backfill backfill(
-            ReconciliationFactory factory, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        return new Backfill(factory.gapCheck(stores, newIds, runtime), factory::lists, stores.admin(), runtime.clock());
     }
 }

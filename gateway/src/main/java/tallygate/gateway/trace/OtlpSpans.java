@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import tallygate.callback.TraceContext;
 
 /** Exports spans through the OpenTelemetry SDK, in background batches with a bounded queue. */
-public final class OtlpSpans implements Spans, AutoCloseable {
+public final class OtlpSpans implements Spans {
     private static final Pattern PARENT = Pattern.compile("[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})");
     private static final Duration SEND_MAX = Duration.ofSeconds(5);
     private static final Duration LAST_SEND_MAX = Duration.ofSeconds(2);

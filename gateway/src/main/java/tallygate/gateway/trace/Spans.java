@@ -3,7 +3,7 @@ package tallygate.gateway.trace;
 import tallygate.callback.TraceContext;
 
 /** Records spans. Never blocks or throws; overflow is counted and dropped. */
-public interface Spans {
+public interface Spans extends AutoCloseable {
     /** Tracing is off. Callers check {@link #isOn} before building spans. */
     Spans NONE = new Spans() {
         @Override
@@ -31,4 +31,8 @@ public interface Spans {
 
     /** Call only for sampled traces. */
     void record(Span span);
+
+    /** Flushes pending spans. */
+    @Override
+    default void close() {}
 }

@@ -25,7 +25,6 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.AdminModule;
 import tallygate.gateway.bootstrap.RefusingEndpoint;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.RigEndpoints;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Permission;
@@ -104,7 +103,6 @@ public final class AdminRig implements AutoCloseable {
                 management(),
                 endpoints::configuration,
                 endpoints::bindings,
-                new ReconciliationFactory(() -> endpoints.configuration().config(), endpoints::bindings),
                 ids::next,
                 new ToldResults(worker.results(), new ResultTokens(stores::resultKey)),
                 refusing.endpoints(),

@@ -72,8 +72,9 @@ class InquiryProcessorTest {
         assertThat(bindings.allProblems()).isEmpty();
         RuntimeContext runtime = new RuntimeContext(
                 Clock.systemUTC(), System::nanoTime, new SplittableRandom(1), new SimpleMeterRegistry());
-        return new ReconciliationFactory(loaded.config(), bindings)
-                .inquiryProcessor(stores, new TaskIds(13, 0, Clock.systemUTC())::next, runtime)
+        return new ReconciliationFactory(
+                        loaded::config, () -> bindings, stores, new TaskIds(13, 0, Clock.systemUTC())::next, runtime)
+                .inquiryProcessor()
                 .round();
     }
 

@@ -26,9 +26,9 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
-import tallygate.gateway.bootstrap.factory.StatementFeedFactory;
 import tallygate.gateway.bootstrap.jobs.StatementFolderJob;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
@@ -121,17 +121,21 @@ class StatementFetcherTest {
         return loaded.config();
     }
 
-    private ReconciliationFactory accounts() {
-        return new ReconciliationFactory(config(), EndpointBindings.of(config().endpoints(), Providers.builtIn()));
+    private EndpointBindings bindings() {
+        return EndpointBindings.of(config().endpoints(), Providers.builtIn());
+    }
+
+    private ConfiguredAccounts accounts() {
+        return new ConfiguredAccounts(this::config, this::bindings);
+    }
+
+    private ReconciliationFactory factory() {
+        return new ReconciliationFactory(
+                this::config, this::bindings, stores, new TaskIds(14, 0, Clock.systemUTC())::next, related());
     }
 
     private boolean round() throws Exception {
-        ReconciliationFactory accounts = accounts();
-        StatementFeedFactory feeds = accounts.feeds();
-        TaskIds ids = new TaskIds(14, 0, Clock.systemUTC());
-        StatementFetcher fetcher =
-                feeds.fetcher(stores, accounts.reconciliation(stores, ids::next, related()), related());
-        return fetcher.round(feeds.feeds());
+        return factory().fetcher("reconcile").round(accounts().feeds());
     }
 
     private void due() {
@@ -204,7 +208,13 @@ class StatementFetcherTest {
         assertThat(seen().attempts()).isEqualTo(1);
         now = Instant.parse("2026-05-03T14:01:00Z");
         alerts.clear();
-        new StatementFolderJob(this::config, accounts(), stores, new TaskIds(14, 0, Clock.systemUTC())::next, related())
+        new StatementFolderJob(
+                        this::config,
+                        accounts()::account,
+                        factory().importer(),
+                        factory().reconciliation("reconcile"),
+                        stores,
+                        related())
                 .round();
         assertThat(alerts)
                 .singleElement()

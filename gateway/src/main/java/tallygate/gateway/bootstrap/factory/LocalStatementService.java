@@ -13,9 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FetchStore;
 import tallygate.gateway.reconcile.Reconciliation;
@@ -25,45 +23,49 @@ import tallygate.gateway.reconcile.StatementJobs;
 import tallygate.gateway.reconcile.StatementService;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.TaskId;
 
 /** Runs statement operations on this node. Uploads are saved to disk because an import reads them twice. */
-public final class LocalStatementService implements StatementService {
+final class LocalStatementService implements StatementService {
     private static final Duration UPLOAD_LIFETIME = Duration.ofDays(1);
 
-    private final ReconciliationFactory factory;
-    private final MySqlStores stores;
+    private final ConfiguredAccounts accounts;
+    private final FetchStore fetches;
+    private final Path uploadFolder;
     private final StatementImport importer;
     private final Reconciliation reconciliation;
     private final InstantSource clock;
     private final StatementJobs jobs;
     private final Map<String, StatementImport.Request> previews = new ConcurrentHashMap<>();
 
-    public LocalStatementService(
-            ReconciliationFactory factory, MySqlStores stores, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        this.factory = factory;
-        this.stores = stores;
+    LocalStatementService(
+            ConfiguredAccounts accounts,
+            StatementImport importer,
+            Reconciliation reconciliation,
+            FetchStore fetches,
+            Path uploadFolder,
+            RuntimeContext runtime) {
+        this.accounts = accounts;
+        this.importer = importer;
+        this.reconciliation = reconciliation;
+        this.fetches = fetches;
+        this.uploadFolder = uploadFolder;
         this.jobs = new StatementJobs(runtime.random());
         this.clock = runtime.clock();
-        this.importer = factory.importer(stores, runtime.clock());
-        this.reconciliation = factory.reconciliation("reconcile-api", stores, newIds, runtime);
     }
 
     @Override
     public Set<String> accounts() {
-        Set<String> names = new TreeSet<>();
-        factory.accountNames().stream().forEach(names::add);
-        return names;
+        return new TreeSet<>(accounts.accountNames());
     }
 
     @Override
     public Optional<StatementJob> upload(String name, Upload upload, Step step, InputStream content)
             throws IOException {
-        Optional<Account> account = factory.account(name);
+        Optional<Account> account = accounts.account(name);
         if (account.isEmpty()) {
             return Optional.empty();
         }
-        Path folder = Files.createDirectories(factory.uploadFolder());
+        Path folder = Files.createDirectories(uploadFolder);
         deleteAbandonedUploads(folder);
         Path file = Files.createTempFile(folder, "upload", ".part");
         try {
@@ -115,7 +117,7 @@ public final class LocalStatementService implements StatementService {
     @Override
     public Optional<StatementJob> confirm(String previewId, Optional<Period> period, String importedBy) {
         return job(previewId)
-                .flatMap(preview -> factory.account(preview.account()))
+                .flatMap(preview -> accounts.account(preview.account()))
                 .flatMap(account -> Optional.ofNullable(previews.remove(previewId))
                         .map(file -> start(
                                 account,
@@ -131,7 +133,7 @@ public final class LocalStatementService implements StatementService {
 
     @Override
     public Optional<Account> account(String name) {
-        return factory.account(name);
+        return accounts.account(name);
     }
 
     @Override
@@ -140,22 +142,20 @@ public final class LocalStatementService implements StatementService {
     }
 
     @Override
-    public Optional<StatementJob> run(String name, Period period, boolean isDry) {
-        return factory.account(name)
+    public Optional<StatementJob> run(String name, Period period, boolean dryRun) {
+        return accounts.account(name)
                 .map(account -> jobs.start(
                         name,
                         Optional.of(period),
-                        job -> job.setReports(reconciliation.run(account, period, isDry, job))));
+                        job -> job.setReports(reconciliation.run(account, period, dryRun, job))));
     }
 
     @Override
     public boolean fetch(String name, LocalDate day) {
-        boolean isFetchable = factory.feeds()
-                .feed(name)
-                .filter(feed -> feed.source().isByDay())
-                .isPresent();
+        boolean isFetchable =
+                accounts.feed(name).filter(feed -> feed.source().isByDay()).isPresent();
         if (isFetchable) {
-            stores.fetches().enqueueNow(new FetchStore.Item(name, day, ""));
+            fetches.enqueueNow(new FetchStore.Item(name, day, ""));
         }
         return isFetchable;
     }

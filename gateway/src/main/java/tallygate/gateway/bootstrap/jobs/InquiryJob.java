@@ -1,17 +1,13 @@
 package tallygate.gateway.bootstrap.jobs;
 
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
-import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.payment.CompanionEventCheck;
 import tallygate.gateway.reconcile.InquiryProcessor;
 import tallygate.gateway.reconcile.InquiryStore;
 import tallygate.gateway.runtime.NextRun;
-import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.TaskId;
 
 /** Queries providers for the status of payments whose outcome is unknown. */
 final class InquiryJob {
@@ -22,13 +18,14 @@ final class InquiryJob {
     private final InquiryStore inquiries;
     private final AtomicLong open = new AtomicLong();
 
-    InquiryJob(MySqlStores stores, ReconciliationFactory factory, Supplier<TaskId> newIds, RuntimeContext runtime) {
-        this.processor = factory.inquiryProcessor(stores, newIds, runtime);
-        this.companions = factory.companionCheck(stores);
-        this.inquiries = stores.inquiries();
+    InquiryJob(
+            InquiryProcessor processor, CompanionEventCheck companions, InquiryStore inquiries, MeterRegistry meters) {
+        this.processor = processor;
+        this.companions = companions;
+        this.inquiries = inquiries;
         Gauge.builder("tallygate.questions.open", open, AtomicLong::get)
                 .description("Payments with an open status inquiry.")
-                .register(runtime.meters());
+                .register(meters);
     }
 
     NextRun run() throws InterruptedException {

@@ -9,6 +9,7 @@ import tallygate.config.HttpHandlerConfig;
 import tallygate.config.RouteConfig;
 import tallygate.gateway.audit.AuditAnchorWriter;
 import tallygate.gateway.audit.AuditChainStore;
+import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
@@ -21,7 +22,6 @@ import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.UnselectedPaymentsJob;
-import tallygate.gateway.task.TaskId;
 import tallygate.gateway.worker.OutageFollowUp;
 
 /** The schedule of the housekeeping that every node runs. Nodes share the work through row locks and leases. */
@@ -39,7 +39,7 @@ public final class MaintenanceJobs implements AutoCloseable {
     private final MySqlStores stores;
     private final Supplier<GatewayConfig> config;
     private final ReconciliationFactory factory;
-    private final Supplier<TaskId> newIds;
+    private final ConfiguredAccounts accounts;
     private final RuntimeContext runtime;
     private final JobScheduler jobs;
     private final GapCheckJob gapCheck;
@@ -50,21 +50,16 @@ public final class MaintenanceJobs implements AutoCloseable {
             MySqlStores stores,
             Supplier<GatewayConfig> config,
             ReconciliationFactory factory,
-            Supplier<TaskId> newIds,
+            ConfiguredAccounts accounts,
             RuntimeContext runtime) {
         this.stores = stores;
         this.config = config;
         this.factory = factory;
-        this.newIds = newIds;
+        this.accounts = accounts;
         this.runtime = runtime;
         this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
         this.gapCheck = new GapCheckJob(
-                factory.gapCheck(stores, newIds, runtime),
-                stores.gaps(),
-                config,
-                factory::lists,
-                runtime.alerts(),
-                runtime.meters());
+                factory.gapCheck(), stores.gaps(), config, accounts::eventLists, runtime.alerts(), runtime.meters());
         this.scheduledGapCheck = jobs.definePaced("gap-check", POLL_INTERVAL, LONG_RUN, gapCheck::run);
     }
 
@@ -128,7 +123,8 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     private void startReconciliationJobs() {
         scheduledGapCheck.start();
-        var folders = new StatementFolderJob(config, factory, stores, newIds, runtime);
+        var folders = new StatementFolderJob(
+                config, accounts::account, factory.importer(), factory.reconciliation("reconcile"), stores, runtime);
         jobs.definePaced("statement-folders", POLL_INTERVAL, LONG_RUN, () -> {
                     folders.round();
                     return NextRun.after(POLL_INTERVAL);
@@ -138,18 +134,20 @@ public final class MaintenanceJobs implements AutoCloseable {
                         "statement-download",
                         StatementDownloadJob.INTERVAL,
                         LONG_RUN,
-                        new StatementDownloadJob(stores, factory, newIds, runtime)::run)
+                        new StatementDownloadJob(accounts, factory.fetcher("fetch"), runtime.alerts())::run)
                 .start();
         jobs.definePaced(
                         "payment-inquiry",
                         InquiryJob.INTERVAL,
                         LONG_RUN,
-                        new InquiryJob(stores, factory, newIds, runtime)::run)
+                        new InquiryJob(
+                                factory.inquiryProcessor(),
+                                factory.companionCheck(),
+                                stores.inquiries(),
+                                runtime.meters())::run)
                 .start();
         var deliveries = new ApprovedDeliveriesJob(
-                stores.reconciliation().reports(),
-                factory::account,
-                factory.reconciliation("approved-deliveries", stores, newIds, runtime));
+                stores.reconciliation().reports(), accounts::account, factory.reconciliation("approved-deliveries"));
         jobs.definePaced("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, LONG_RUN, deliveries::run)
                 .start();
         var discrepancies = new OpenDiscrepanciesJob(stores.discrepancies(), runtime.alerts(), runtime.meters());

@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
 import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.alert.Alert;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.reconcile.Account;
@@ -37,16 +36,15 @@ import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
-import tallygate.gateway.task.TaskId;
 
 /** Imports and reconciles the files in watched folders, and alerts when a statement is late. */
 public final class StatementFolderJob {
     private static final Logger log = LoggerFactory.getLogger(StatementFolderJob.class);
     private static final Pattern DAY = Pattern.compile("(?<!\\d)(20\\d\\d)-?(\\d\\d)-?(\\d\\d)(?!\\d)");
-    private static final Duration SETTLED = Duration.ofSeconds(10);
-    private static final Duration LATE = Duration.ofHours(14);
-    private static final String REFUSED = "statement-refused";
-    private static final String MISSED = "statement-late";
+    private static final Duration MIN_FILE_AGE = Duration.ofSeconds(10);
+    private static final Duration DUE_AFTER = Duration.ofHours(14);
+    private static final String REFUSED_ALERT = "statement-refused";
+    private static final String LATE_ALERT = "statement-late";
 
     private final Supplier<GatewayConfig> config;
     private final Function<String, Optional<Account>> accounts;
@@ -57,16 +55,17 @@ public final class StatementFolderJob {
 
     public StatementFolderJob(
             Supplier<GatewayConfig> config,
-            ReconciliationFactory factory,
+            Function<String, Optional<Account>> accounts,
+            StatementImport importer,
+            Reconciliation reconciliation,
             MySqlStores stores,
-            Supplier<TaskId> newIds,
             RuntimeContext runtime) {
         this.config = config;
-        this.accounts = factory::account;
+        this.accounts = accounts;
         this.stores = stores;
         this.runtime = runtime;
-        this.importer = factory.importer(stores, runtime.clock());
-        this.reconciliation = factory.reconciliation(stores, newIds, runtime);
+        this.importer = importer;
+        this.reconciliation = reconciliation;
     }
 
     public void round() throws InterruptedException {
@@ -98,7 +97,7 @@ public final class StatementFolderJob {
                             e.toString());
                     runtime.alerts()
                             .raise(new Alert(
-                                    REFUSED,
+                                    REFUSED_ALERT,
                                     account.source(),
                                     Alert.Severity.WARNING,
                                     "A statement file could not be processed and will be retried.",
@@ -116,7 +115,7 @@ public final class StatementFolderJob {
 
     /** Includes files left in working/ by an interrupted import. */
     private List<Path> files(Path folder) throws IOException {
-        Instant settled = runtime.clock().instant().minus(SETTLED);
+        Instant settled = runtime.clock().instant().minus(MIN_FILE_AGE);
         try (Stream<Path> fresh = Files.list(folder);
                 Stream<Path> left = Files.list(folder.resolve("working"))) {
             List<Path> found = Stream.concat(fresh, left)
@@ -150,7 +149,7 @@ public final class StatementFolderJob {
             Files.move(
                     working, folder.resolve("taken").resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             if (!hasRefusedDay(folder, account)) {
-                runtime.alerts().resolve(REFUSED, account.source());
+                runtime.alerts().resolve(REFUSED_ALERT, account.source());
             }
             log.info(
                     "account={} day={} file={} rows={} complete={} recovered={} discrepancies={} statement imported",
@@ -194,7 +193,7 @@ public final class StatementFolderJob {
         log.error("account={} file={} refused and moved to refused/: {}", account.source(), working.getFileName(), why);
         runtime.alerts()
                 .raise(new Alert(
-                        REFUSED,
+                        REFUSED_ALERT,
                         account.source(),
                         Alert.Severity.WARNING,
                         "A statement file was refused; nothing was imported.",
@@ -226,11 +225,12 @@ public final class StatementFolderJob {
             return;
         }
         Instant now = runtime.clock().instant();
-        LocalDate due = LocalDate.ofInstant(now.minus(LATE), account.zone()).minusDays(1);
+        LocalDate due =
+                LocalDate.ofInstant(now.minus(DUE_AFTER), account.zone()).minusDays(1);
         boolean isThere =
                 stores.statements().files(account.source(), due).stream().anyMatch(StoredFile::isStatementOfDay);
         if (isThere) {
-            runtime.alerts().resolve(MISSED, account.source());
+            runtime.alerts().resolve(LATE_ALERT, account.source());
         } else {
             String last = stores.fetches()
                     .find(new FetchStore.Item(account.source(), due, ""))
@@ -238,7 +238,7 @@ public final class StatementFolderJob {
                     .orElse("");
             runtime.alerts()
                     .raise(new Alert(
-                            MISSED,
+                            LATE_ALERT,
                             account.source(),
                             Alert.Severity.WARNING,
                             "the statement of " + due + " has not arrived",

@@ -45,12 +45,13 @@ public final class AuditCommand {
     @Command(mixinStandardHelpOptions = true)
     int verify(@Mixin AdminApiMixin gateway, @Option(names = "--heads", paramLabel = "FILE") Optional<Path> heads) {
         return gateway.run(
-                api -> asked(api, heads),
+                api -> compareAndVerify(api, heads),
                 AuditCommand::verdict,
                 body -> body.path("isIntact").asBoolean());
     }
 
-    private static ApiAccess.Response asked(ApiAccess api, Optional<Path> heads) throws ApiAccess.Unreachable {
+    private static ApiAccess.Response compareAndVerify(ApiAccess api, Optional<Path> heads)
+            throws ApiAccess.Unreachable {
         if (heads.isPresent()) {
             ApiAccess.Response compared = api.post("/api/v1/audit/compare", Map.of("heads", read(heads.get())));
             if (!compared.isSuccess() || !compared.body().path("isIntact").asBoolean()) {

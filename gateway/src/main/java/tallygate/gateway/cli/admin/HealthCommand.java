@@ -12,17 +12,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tallygate.gateway.cli.support.ApiAccess;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 
 /** A liveness probe for containers that have no other HTTP client. */
 @Command(name = "health", mixinStandardHelpOptions = true)
-public final class HealthCommand implements Callable<Integer> {
+public final class HealthCommand extends BaseCommand implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     @Option(names = "--url", paramLabel = "URL")
@@ -30,10 +28,6 @@ public final class HealthCommand implements Callable<Integer> {
 
     @Option(names = "--config", paramLabel = "FILE")
     private Optional<Path> config = Optional.empty();
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -43,14 +37,13 @@ public final class HealthCommand implements Callable<Integer> {
         try {
             return probe(ConfigFiles.locate(config.get()).management());
         } catch (ApiAccess.Unreachable e) {
-            spec.commandLine().getErr().println("tallygate: " + e.getMessage());
-            return Exit.CONFIG;
+            return fail(Exit.CONFIG, e.getMessage());
         }
     }
 
     private int probe(URI url) throws InterruptedException {
         if (!ApiAccess.isHttp(url)) {
-            throw new ParameterException(spec.commandLine(), message("option.not-http", "--url"));
+            throw usageError(message("option.not-http", "--url"));
         }
         try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             HttpResponse<String> response = client.send(
@@ -58,11 +51,10 @@ public final class HealthCommand implements Callable<Integer> {
                             .timeout(TIMEOUT)
                             .build(),
                     HttpResponse.BodyHandlers.ofString());
-            spec.commandLine().getOut().println(response.body().strip());
+            out().println(response.body().strip());
             return response.statusCode() == 200 ? Exit.OK : Exit.UNAVAILABLE;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("tallygate: " + ApiAccess.noResponse(url, e));
-            return Exit.UNAVAILABLE;
+            return fail(Exit.UNAVAILABLE, ApiAccess.noResponse(url, e));
         }
     }
 }

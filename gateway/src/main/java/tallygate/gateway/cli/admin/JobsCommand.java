@@ -9,21 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Table;
 
 /** Plans and controls bulk retries. */
 @Command(name = "jobs", mixinStandardHelpOptions = true)
-public final class JobsCommand {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
+public final class JobsCommand extends BaseCommand {
     private static Table table() {
         return new Table().fields("id", "state", "total", "toGo", "sent", "done", "failed", "skipped", "cause");
     }
@@ -68,7 +62,7 @@ public final class JobsCommand {
         from.ifPresent(at -> selection.put("from", at));
         to.ifPresent(at -> selection.put("to", at));
         if (selection.isEmpty() && !isAll) {
-            throw new ParameterException(spec.commandLine(), message("jobs.no-selection"));
+            throw usageError(message("jobs.no-selection"));
         }
         selection.put("all", isAll);
         return gateway.run(

@@ -10,6 +10,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 
@@ -21,16 +22,16 @@ public final class KeysCommand {
     int list(
             @Mixin AdminApiMixin gateway,
             @Option(names = "--endpoint", required = true, paramLabel = "ENDPOINT") String endpoint) {
-        return gateway.run(call -> call.get(path(endpoint)), KeysCommand::keys, _ -> true);
+        return gateway.run(api -> api.get(path(endpoint)), KeysCommand::keys);
     }
 
     @Command(name = "try", mixinStandardHelpOptions = true)
-    int tried(
+    int tryKeys(
             @Mixin AdminApiMixin gateway,
             @Option(names = "--endpoint", required = true, paramLabel = "ENDPOINT") String endpoint,
             @Option(names = "--limit", defaultValue = "200", paramLabel = "N") int limit) {
         return gateway.run(
-                call -> call.post(path(endpoint) + "/try?limit=" + limit, Map.of()),
+                api -> api.post(path(endpoint) + "/try?limit=" + limit, Map.of()),
                 KeysCommand::trial,
                 response -> response.path("isSafe").asBoolean());
     }
@@ -41,9 +42,7 @@ public final class KeysCommand {
             @Option(names = "--endpoint", required = true, paramLabel = "ENDPOINT") String endpoint,
             @Option(names = "--key", required = true, paramLabel = "KEY") String key) {
         return gateway.run(
-                call -> call.get(path(endpoint) + "/" + AdminApiMixin.encoded(key) + "/signed"),
-                KeysCommand::callbacks,
-                _ -> true);
+                api -> api.get(path(endpoint) + "/" + LocalUrls.encode(key) + "/signed"), KeysCommand::callbacks);
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -54,11 +53,10 @@ public final class KeysCommand {
             @Option(names = "--from", required = true, paramLabel = "TIME") Instant from,
             @Option(names = "--reason", required = true, paramLabel = "TEXT") String reason) {
         return gateway.run(
-                call -> call.post(
-                        path(endpoint) + "/" + AdminApiMixin.encoded(key) + "/revoke",
+                api -> api.post(
+                        path(endpoint) + "/" + LocalUrls.encode(key) + "/revoke",
                         Map.of("from", from.toString(), "reason", reason)),
-                AdminApiMixin::approvalOrAccepted,
-                _ -> true);
+                AdminApiMixin::approvalOrAccepted);
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -67,14 +65,13 @@ public final class KeysCommand {
             @Mixin TasksCommand.ReasonOption why,
             @Option(names = "--tasks") boolean withTasks) {
         return gateway.run(
-                call -> call.post(
+                api -> api.post(
                         "/api/v1/privacy/" + (withTasks ? "reencrypt" : "rewrap"), Map.of("reason", why.reason)),
-                AdminApiMixin::approvalOrAccepted,
-                _ -> true);
+                AdminApiMixin::approvalOrAccepted);
     }
 
     private static String path(String endpoint) {
-        return "/api/v1/endpoints/" + AdminApiMixin.encoded(endpoint) + "/keys";
+        return "/api/v1/endpoints/" + LocalUrls.encode(endpoint) + "/keys";
     }
 
     private static String keys(JsonNode response) {

@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 
@@ -124,6 +125,6 @@ public final class LanesCommand {
     }
 
     private static String path(String route) {
-        return "/api/v1/lanes/" + AdminApiMixin.encoded(route);
+        return "/api/v1/lanes/" + LocalUrls.encode(route);
     }
 }

@@ -3,42 +3,35 @@ package tallygate.gateway.cli.admin;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.verify.VerdictText;
 
 /** Lists, explains and re-verifies rejected webhooks. */
 @Command(name = "rejected", mixinStandardHelpOptions = true)
-public final class RejectedCommand {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
+public final class RejectedCommand extends BaseCommand {
     @Command(mixinStandardHelpOptions = true)
     int list(
             @Mixin AdminApiMixin gateway,
             @Option(names = "--endpoint", paramLabel = "ENDPOINT") Optional<String> endpoint,
             @Option(names = "--limit", defaultValue = "50", paramLabel = "N") int limit) {
         String query = "?limit=" + limit
-                + endpoint.map(name -> "&endpoint=" + encoded(name)).orElse("");
-        return gateway.run(call -> call.get("/api/v1/rejected" + query), RejectedCommand::lines, _ -> true);
+                + endpoint.map(name -> "&endpoint=" + LocalUrls.encode(name)).orElse("");
+        return gateway.run(call -> call.get("/api/v1/rejected" + query), RejectedCommand::lines);
     }
 
     @Command(mixinStandardHelpOptions = true)
     int show(@Mixin AdminApiMixin gateway, @Parameters(paramLabel = "ID", descriptionKey = "ID") long id) {
-        return gateway.run(call -> call.get("/api/v1/rejected/" + id), RejectedCommand::explained, _ -> true);
+        return gateway.run(call -> call.get("/api/v1/rejected/" + id), RejectedCommand::explained);
     }
 
     /** Omits the original explanation if the current keys give the same one. */
@@ -62,7 +55,7 @@ public final class RejectedCommand {
                     Optional<String> reason,
             @Option(names = "--limit", defaultValue = "1000", paramLabel = "N") int limit) {
         if (id.isPresent() == endpoint.isPresent()) {
-            throw new ParameterException(spec.commandLine(), message("rejected.no-selection"));
+            throw usageError(message("rejected.no-selection"));
         }
         if (id.isPresent()) {
             return gateway.run(
@@ -70,10 +63,10 @@ public final class RejectedCommand {
                     RejectedCommand::outcome,
                     RejectedCommand::isAccepted);
         }
-        Map<String, Object> which = new HashMap<>(Map.of("endpoint", endpoint.orElseThrow(), "limit", limit));
-        reason.ifPresent(code -> which.put("reason", code));
+        Map<String, Object> selection = new HashMap<>(Map.of("endpoint", endpoint.orElseThrow(), "limit", limit));
+        reason.ifPresent(code -> selection.put("reason", code));
         return gateway.run(
-                call -> call.post("/api/v1/rejected/verify", which),
+                call -> call.post("/api/v1/rejected/verify", selection),
                 RejectedCommand::outcomes,
                 response -> response.path("results").valueStream().allMatch(RejectedCommand::isAccepted));
     }
@@ -116,9 +109,5 @@ public final class RejectedCommand {
         return detail.isEmpty()
                 ? out.toString()
                 : out.append("  ").append(detail).toString();
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

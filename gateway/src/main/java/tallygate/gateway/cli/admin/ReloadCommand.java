@@ -10,7 +10,6 @@ import tallygate.gateway.cli.support.AdminApiMixin;
 @Command(name = "reload", mixinStandardHelpOptions = true)
 public final class ReloadCommand implements Callable<Integer> {
     @Mixin
-    @SuppressWarnings("NullAway.Init")
     private AdminApiMixin gateway;
 
     @Override

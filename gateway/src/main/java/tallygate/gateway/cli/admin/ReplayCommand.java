@@ -19,7 +19,6 @@ import tallygate.gateway.operations.LocalizedText;
 
 /** Previews a replay and, once the count is confirmed, starts it. */
 @Command(name = "replay", mixinStandardHelpOptions = true)
-@SuppressWarnings("NullAway.Init")
 public final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private AdminApiMixin gateway;

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 
@@ -140,7 +141,6 @@ public final class TasksCommand {
     /** The audit note that every manual change requires. */
     static final class ReasonOption {
         @Option(names = "--reason", required = true, paramLabel = "TEXT")
-        @SuppressWarnings("NullAway.Init")
         String reason;
     }
 
@@ -151,7 +151,7 @@ public final class TasksCommand {
             @Option(names = "--curl") boolean asCurl,
             @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
         return gateway.run(
-                api -> api.get("/api/v1/tasks/" + task + "/request?body=" + AdminApiMixin.encoded(expression)),
+                api -> api.get("/api/v1/tasks/" + task + "/request?body=" + LocalUrls.encode(expression)),
                 request -> request.path(asCurl ? "curl" : "body").asText());
     }
 
@@ -161,7 +161,7 @@ public final class TasksCommand {
             @Option(names = "--select", paramLabel = "EXPRESSION", defaultValue = "") String expression,
             @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
         return gateway.run(
-                api -> api.get("/api/v1/tasks/" + task + "/selection?select=" + AdminApiMixin.encoded(expression)),
+                api -> api.get("/api/v1/tasks/" + task + "/selection?select=" + LocalUrls.encode(expression)),
                 TasksCommand::selectionText,
                 preview -> !preview.path("result").asText().equals("failed"));
     }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
 
@@ -16,10 +17,10 @@ import tallygate.gateway.cli.support.Table;
 public final class UserCommand {
 
     private static String path(String name) {
-        return "/api/v1/users/" + AdminApiMixin.encoded(name);
+        return "/api/v1/users/" + LocalUrls.encode(name);
     }
 
-    private static String once(JsonNode body) {
+    private static String oneTimePassword(JsonNode body) {
         return message(
                 "user.password", body.path("name").asText(), body.path("secret").asText());
     }
@@ -43,12 +44,13 @@ public final class UserCommand {
             @Mixin AdminApiMixin gateway,
             @Parameters(paramLabel = "NAME", descriptionKey = "NAME") String name,
             @Option(names = "--role", defaultValue = "viewer", paramLabel = "ROLE") String role) {
-        return gateway.run(api -> api.post("/api/v1/users", Map.of("name", name, "role", role)), UserCommand::once);
+        return gateway.run(
+                api -> api.post("/api/v1/users", Map.of("name", name, "role", role)), UserCommand::oneTimePassword);
     }
 
     @Command(mixinStandardHelpOptions = true)
     int reset(@Mixin AdminApiMixin gateway, @Parameters(paramLabel = "NAME", descriptionKey = "NAME") String name) {
-        return gateway.run(api -> api.post(path(name) + "/reset", Map.of()), UserCommand::once);
+        return gateway.run(api -> api.post(path(name) + "/reset", Map.of()), UserCommand::oneTimePassword);
     }
 
     @Command(mixinStandardHelpOptions = true)
@@ -84,7 +86,7 @@ public final class UserCommand {
             @Parameters(paramLabel = "NAME", descriptionKey = "NAME") String name,
             @Parameters(paramLabel = "SESSION", descriptionKey = "SESSION") String key) {
         return gateway.run(
-                api -> api.post(path(name) + "/sessions/" + AdminApiMixin.encoded(key) + "/end", Map.of()),
+                api -> api.post(path(name) + "/sessions/" + LocalUrls.encode(key) + "/end", Map.of()),
                 _ -> message("user.signed-out"));
     }
 }

@@ -9,12 +9,12 @@ import java.util.List;
 final class BenchAdvice {
     private static final double WRITER_RATIO_MIN = 0.7;
     private static final double COST_MICROS_MAX = 130;
-    private static final double LONE_RATIO_MAX = 1.5;
+    private static final double SINGLE_CALLBACK_RATIO_MAX = 1.5;
     private static final long SLOW_COMMIT_MICROS = 5_000;
     private static final long FAST_COMMIT_MICROS = 150;
     private static final long PICKUP_MICROS_MAX = 10_000;
     private static final long PICKUP_LOADED_MICROS_MAX = 50_000;
-    private static final long SECONDS_A_DAY = 86_400;
+    private static final long SECONDS_PER_DAY = 86_400;
 
     private BenchAdvice() {}
 
@@ -23,9 +23,9 @@ final class BenchAdvice {
             BenchResult.Intake intake,
             BenchResult.Raw single,
             BenchResult.Lone lone,
-            List<BenchPickup.Result> pickup,
-            BenchSettings settings,
-            boolean databaseIsHere) {}
+            List<PickupBenchmark.Result> pickup,
+            ServerSettings settings,
+            boolean isDatabaseLocal) {}
 
     static List<String> of(Measurements measured) {
         var advice = new ArrayList<String>();
@@ -48,7 +48,7 @@ final class BenchAdvice {
 
     /** Durability first: a server that does not sync is fast and loses acknowledged payments. */
     private static void server(Measurements measured, List<String> advice) {
-        BenchSettings settings = measured.settings();
+        ServerSettings settings = measured.settings();
         if (!settings.syncsEachCommit()) {
             advice.add(message("bench.advice.flush"));
         }
@@ -56,7 +56,7 @@ final class BenchAdvice {
             advice.add(message("bench.advice.binlog"));
         }
         long tasks = settings.tasksInPool();
-        long daily = measured.intake().perSecond() / 2 * SECONDS_A_DAY;
+        long daily = measured.intake().perSecond() / 2 * SECONDS_PER_DAY;
         if (tasks > 0 && daily > 0 && tasks / daily < 1) {
             advice.add(message(
                     "bench.advice.buffer-pool",
@@ -66,8 +66,8 @@ final class BenchAdvice {
         }
     }
 
-    private static void work(List<BenchPickup.Result> pickup, List<String> advice) {
-        for (BenchPickup.Result result : pickup) {
+    private static void work(List<PickupBenchmark.Result> pickup, List<String> advice) {
+        for (PickupBenchmark.Result result : pickup) {
             long limit = result.perSecond() <= 300 ? PICKUP_MICROS_MAX : PICKUP_LOADED_MICROS_MAX;
             if (result.p95Micros() > limit) {
                 advice.add(message("bench.advice.pickup", result.p95Micros() / 1_000, result.perSecond()));
@@ -81,10 +81,10 @@ final class BenchAdvice {
         if (intake.writerRatio() < WRITER_RATIO_MIN) {
             advice.add(message("bench.advice.writer", intake.writerRatio()));
         }
-        if (measured.databaseIsHere() && intake.gatewayMicros() + intake.databaseMicros() > COST_MICROS_MAX) {
+        if (measured.isDatabaseLocal() && intake.gatewayMicros() + intake.databaseMicros() > COST_MICROS_MAX) {
             advice.add(message("bench.advice.cost", Math.round(intake.gatewayMicros() + intake.databaseMicros())));
         }
-        if (lone.ratio() > LONE_RATIO_MAX) {
+        if (lone.ratio() > SINGLE_CALLBACK_RATIO_MAX) {
             advice.add(message("bench.advice.network", lone.ratio()));
         }
         if (intake.batchRows() < 4 && intake.perSecond() > 1_000) {

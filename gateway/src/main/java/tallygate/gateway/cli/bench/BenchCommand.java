@@ -1,9 +1,7 @@
 package tallygate.gateway.cli.bench;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,20 +13,21 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tallygate.config.DatabaseConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.gateway.cli.support.BaseCommand;
+import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.embedded.EmbeddedException;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.task.StoreException;
 
 /** Benchmarks the gateway against the raw capacity of its disk, database and CPUs. */
 @Command(name = "bench", mixinStandardHelpOptions = true)
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--json")
     private boolean asJson;
 
@@ -44,43 +43,36 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(names = "--dir", paramLabel = "DIR")
     private Optional<Path> dir = Optional.empty();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws InterruptedException {
-        PrintWriter err = spec.commandLine().getErr();
         Path directory = directory();
-        // A bench that is stopped takes its gateways, tools and server with it.
-        Thread ending = Thread.ofPlatform().name("end-children").unstarted(() -> {
+        // Stops the child processes if the benchmark is interrupted.
+        Thread cleanUp = Thread.ofPlatform().name("end-children").unstarted(() -> {
             ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
             delete(directory);
         });
-        Runtime.getRuntime().addShutdownHook(ending);
+        Runtime.getRuntime().addShutdownHook(cleanUp);
         try {
             BenchResult result = measure(directory);
             print(result);
             html.ifPresent(file -> BenchPage.write(result, Instant.now(), file));
             return result.valid() ? Exit.OK : Exit.REFUSED;
         } catch (BenchException | EmbeddedException | StoreException e) {
-            err.println("tallygate: bench: " + e.getMessage());
-            err.flush();
-            return Exit.UNAVAILABLE;
+            return fail(Exit.UNAVAILABLE, "bench: " + e.getMessage());
         } finally {
             delete(directory);
         }
     }
 
     private BenchResult measure(Path directory) throws InterruptedException {
-        Path home = Path.of(Optional.ofNullable(System.getProperty("tallygate.home"))
-                .orElseThrow(() -> new BenchException("run bench by the distribution's bin/tallygate")));
-        BenchTools tools = BenchTools.in(home);
+        Path home = Distribution.home()
+                .orElseThrow(() -> new BenchException("run bench by the distribution's bin/tallygate"));
+        LoadTools tools = LoadTools.in(home);
         BenchPlan plan = plan();
-        try (BenchSource source = source(home, directory, tools)) {
+        try (TemporaryDatabase source = source(home, directory, tools)) {
             int seed = new SecureRandom().nextInt(1, 1_000_000_000);
-            var load = new BenchLoad(tools, plan, source.database(), this::tell, seed);
-            return new BenchRun(new BenchRun.Place(home, directory, source.database()), plan, tools, load).run();
+            var load = new LoadGenerator(tools, plan, source.database(), this::printProgress, seed);
+            return new BenchRun(home, directory, source.database(), plan, tools, load).run();
         }
     }
 
@@ -92,15 +84,16 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private BenchSource source(Path home, Path directory, BenchTools tools) throws InterruptedException {
+    private TemporaryDatabase source(Path home, Path directory, LoadTools tools) throws InterruptedException {
         if (config.isEmpty()) {
-            return BenchSource.embedded(home, directory, this::tell);
+            return TemporaryDatabase.embedded(home, directory, this::printProgress);
         }
         return switch (GatewayConfig.load(config.get(), System.getenv())) {
             case Loading.Loaded loaded ->
                 switch (loaded.config().database().location()) {
-                    case DatabaseConfig.Location.Embedded _ -> BenchSource.embedded(home, directory, this::tell);
-                    case DatabaseConfig.Location.External external -> BenchSource.external(external, tools);
+                    case DatabaseConfig.Location.Embedded _ ->
+                        TemporaryDatabase.embedded(home, directory, this::printProgress);
+                    case DatabaseConfig.Location.External external -> TemporaryDatabase.external(external, tools);
                 };
             case Loading.Broken broken ->
                 throw new BenchException(
@@ -109,24 +102,18 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private void print(BenchResult result) {
-        PrintWriter out = spec.commandLine().getOut();
-        if (!asJson) {
-            BenchText.print(result, out);
-            return;
+        if (asJson) {
+            out().println(PlainJson.MAPPER.<JsonNode>valueToTree(result));
+        } else {
+            BenchText.print(result, out());
         }
-        try {
-            out.println(new ObjectMapper().writeValueAsString(result));
-            out.flush();
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the result cannot be written as JSON", e);
-        }
+        out().flush();
     }
 
-    /** For whoever waits: on the error stream, so that the result stands alone on the other. */
-    private void tell(String what) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("measuring " + what);
-        err.flush();
+    /** Progress goes to standard error, so that standard output holds only the result. */
+    private void printProgress(String step) {
+        err().println("measuring " + step);
+        err().flush();
     }
 
     private Path directory() {
@@ -139,11 +126,12 @@ public final class BenchCommand implements Callable<Integer> {
         }
     }
 
+    /** Best effort: the shutdown hook calls this while the child processes may still be writing. */
     private static void delete(Path directory) {
         try (Stream<Path> all = Files.walk(directory)) {
             all.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
         } catch (NoSuchFileException e) {
-            // Removed before: a run that ended by itself has nothing left for the hook.
+            // Already deleted at the normal end of the run.
         } catch (IOException e) {
             throw new UncheckedIOException("the folder of the run could not be removed: " + directory, e);
         }

@@ -8,20 +8,20 @@ import java.util.OptionalLong;
 /**
  * The database that is measured.
  *
- * @param pid the server's process, empty when it runs elsewhere: its processor time is then unknown
+ * @param pid the server's process, empty when it runs elsewhere: its CPU time is then unknown
  */
 record BenchDatabase(String url, String user, String password, OptionalLong pid) {
-    /** The rows of a statement. */
-    JsonNode query(BenchTools tools, String sql) throws InterruptedException {
+    /** Runs a statement through the load tools and returns its rows. */
+    JsonNode query(LoadTools tools, String sql) throws InterruptedException {
         return tools.run(secrets(), List.of("query", "--url", url, "--user", user, "--sql", sql));
     }
 
-    /** Drops the run's tasks. The raw loop begins with an empty table, so what is compared with it does, too. */
-    void empty(BenchTools tools) throws InterruptedException {
+    /** Deletes all tasks. The raw insert baseline starts with an empty table, so the runs compared with it must too. */
+    void empty(LoadTools tools) throws InterruptedException {
         query(tools, "TRUNCATE TABLE async_task");
     }
 
-    /** What the load tools get by their environment. */
+    /** The values passed to the load tools in their environment. */
     Map<String, String> secrets() {
         return Map.of("PASSWORD", password);
     }

@@ -8,27 +8,26 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
+import java.util.Map;
+import tallygate.gateway.cli.support.ChildProcess;
 import tallygate.gateway.embedded.FreePorts;
 
-/** A gateway of this distribution as a child process: one Stripe endpoint, one HTTP route, a database that is given. */
+/** The gateway under test, run as a child process with one Stripe endpoint and one HTTP route. */
 final class BenchGateway implements AutoCloseable {
     static final String SECRET = "whsec_bench0123456789abcdef";
     static final String ENDPOINT = "bench";
 
     private static final String PASSWORD_VARIABLE = "TALLYGATE_BENCH_DB_PASSWORD";
-    private static final Duration READY_MAX = Duration.ofMinutes(3);
 
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
-    private final Process process;
-    private final Path log;
+    private final ChildProcess process;
     private final int callbacks;
     private final int management;
 
-    private BenchGateway(Process process, Path log, int callbacks, int management) {
+    private BenchGateway(ChildProcess process, int callbacks, int management) {
         this.process = process;
-        this.log = log;
         this.callbacks = callbacks;
         this.management = management;
     }
@@ -37,13 +36,12 @@ final class BenchGateway implements AutoCloseable {
      * Returns when the gateway is ready.
      *
      * @param home the distribution's folder
-     * @param directory where its configuration, log and data go; made when it is not there
+     * @param directory where its configuration, log and data go; created if missing
      */
     static BenchGateway start(Path home, Path directory, BenchDatabase database, int downstreamPort)
             throws InterruptedException {
         int callbacks = FreePorts.next();
         int management = FreePorts.next();
-        Path log = directory.resolve("gateway.log");
         try {
             Files.createDirectories(directory);
             Path configuration = directory.resolve("bench.yaml");
@@ -73,14 +71,19 @@ final class BenchGateway implements AutoCloseable {
                             ENDPOINT,
                             SECRET,
                             downstreamPort));
-            var builder = new ProcessBuilder(
-                            home.resolve("bin/tallygate").toString(), "serve", "--config", configuration.toString())
-                    .redirectErrorStream(true)
-                    .redirectOutput(log.toFile());
-            builder.environment().put(PASSWORD_VARIABLE, database.password());
-            var gateway = new BenchGateway(builder.start(), log, callbacks, management);
-            gateway.awaitReady();
-            return gateway;
+            var process = new ChildProcess(
+                    List.of(home.resolve("bin/tallygate").toString(), "serve", "--config", configuration.toString()),
+                    Map.of(PASSWORD_VARIABLE, database.password()),
+                    directory.resolve("gateway.log"),
+                    URI.create("http://127.0.0.1:" + management + "/readyz"),
+                    Duration.ofMinutes(3));
+            try {
+                process.awaitReady();
+            } catch (IOException e) {
+                process.close();
+                throw e;
+            }
+            return new BenchGateway(process, callbacks, management);
         } catch (IOException e) {
             throw new BenchException("a gateway could not be started in " + directory + ": " + e, e);
         }
@@ -96,8 +99,11 @@ final class BenchGateway implements AutoCloseable {
 
     /** The sum over all series of a metric whose labels contain the text; 0 when there is none. */
     double metric(String name, String label) throws InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + management + "/metrics"))
+                .timeout(Duration.ofSeconds(5))
+                .build();
         try {
-            return client.send(get("/metrics"), HttpResponse.BodyHandlers.ofString())
+            return client.send(request, HttpResponse.BodyHandlers.ofString())
                     .body()
                     .lines()
                     .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
@@ -109,43 +115,15 @@ final class BenchGateway implements AutoCloseable {
         }
     }
 
-    /** Killed: nothing of it is kept, and a drain would wait for deliveries that are never answered. */
+    /** Kills the process. A drain would wait for deliveries that the receiver never answers. */
     @Override
     public void close() {
         try {
-            process.destroyForcibly().waitFor();
+            process.kill();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        process.close();
         client.close();
-    }
-
-    private void awaitReady() throws InterruptedException, IOException {
-        long until = System.nanoTime() + READY_MAX.toNanos();
-        while (!isReady()) {
-            if (!process.isAlive() || System.nanoTime() > until) {
-                String said = Files.readString(log);
-                close();
-                throw new BenchException("the gateway did not get ready; its log ends with: "
-                        + said.substring(Math.max(0, said.length() - 2_000)));
-            }
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
-    }
-
-    private boolean isReady() throws InterruptedException {
-        try {
-            return client.send(get("/readyz"), HttpResponse.BodyHandlers.discarding())
-                            .statusCode()
-                    == 200;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    private HttpRequest get(String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + management + path))
-                .timeout(Duration.ofSeconds(5))
-                .build();
     }
 }

@@ -9,14 +9,15 @@ import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.node.NodeLease;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.worker.policy.WorkRoute;
 
 /** An in-process node with a leased node number, for benchmarking single components. */
 final class BenchNode implements AutoCloseable {
     /** Longer than any run, so that no heartbeat is needed. */
-    private static final Duration TERM = Duration.ofMinutes(30);
+    private static final Duration LEASE_DURATION = Duration.ofMinutes(30);
 
-    private static final Duration ANSWER = Duration.ofSeconds(3);
-    private static final int POOL = 16;
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
+    private static final int POOL_SIZE = 16;
 
     private final MySqlStores stores;
     private final NodeLease lease;
@@ -28,48 +29,54 @@ final class BenchNode implements AutoCloseable {
         this.ids = new TaskIds(lease.node(), lease.idFloorMillis(), Clock.systemUTC());
     }
 
-    /** @param database has the schema of this version already */
+    /** @param database must already be migrated */
     static BenchNode join(BenchDatabase database) {
         var settings = new DatabaseSettings(
-                database.url(), database.user(), database.password(), DatabaseSettings.Timeouts.within(ANSWER), POOL);
+                database.url(),
+                database.user(),
+                database.password(),
+                DatabaseSettings.Timeouts.within(RESPONSE_TIMEOUT),
+                POOL_SIZE);
         MySqlStores stores = MySqlStores.open(settings, System::nanoTime);
-        NodeLease lease = stores.nodes().join(new NodeStore.Registration("bench", "bench", "bench"), TERM);
+        NodeLease lease = stores.nodes().join(new NodeStore.Registration("bench", "bench", "bench"), LEASE_DURATION);
         return new BenchNode(stores, lease);
     }
 
-    BenchWriter writer(BenchCpu cpu) {
-        return writer(cpu, BenchWriter.After.unbooked());
-    }
-
-    BenchWriter backlogWriter(BenchCpu cpu) {
-        return writer(cpu, BenchWriter.After.backlog());
-    }
-
-    private BenchWriter writer(BenchCpu cpu, BenchWriter.After after) {
-        return new BenchWriter(
+    WriterBenchmark writer(CpuMeter cpu, WriterBenchmark.Pipeline pipeline) {
+        return new WriterBenchmark(
                 () -> stores.webhookIntake("bench", ids::next),
                 stores.rejected(),
                 new NodeIdentity(ids, lease.incarnation()),
                 cpu,
-                after);
+                pipeline);
     }
 
-    BenchLife life(BenchCpu cpu) {
-        return new BenchLife(stores, ids::next, lease.incarnation(), after -> writer(cpu, after));
+    LifecycleBenchmark lifecycle(CpuMeter cpu) {
+        return new LifecycleBenchmark(stores, ids::next, lease.incarnation(), pipeline -> writer(cpu, pipeline));
     }
 
-    BenchWork work(BenchCpu cpu) {
-        return new BenchWork(stores.work(), lease.incarnation(), cpu);
+    /** Measures claiming and completing the stored backlog with a no-op handler. */
+    Throughput measureWork(CpuMeter cpu, Duration warmup, Duration window) throws InterruptedException {
+        var worker = new BenchWorker(
+                stores.work(), lease.incarnation(), "bench", BenchWorker.NO_OP, WorkRoute.Limits.DEFAULT);
+        try {
+            Thread.sleep(warmup);
+            long before = worker.completed();
+            CpuMeter.Reading start = cpu.read();
+            Thread.sleep(window);
+            CpuMeter.Use use = start.until(cpu.read());
+            return Throughput.of(worker.completed() - before, use);
+        } finally {
+            worker.drain();
+        }
     }
 
-    BenchPickup pickup(Instant now) {
-        return new BenchPickup(
-                new BenchPickup.Node(stores.intake("bench-pickup", ids::next), stores.work(), ids, lease.incarnation()),
-                now);
+    PickupBenchmark pickup(Instant now) {
+        return new PickupBenchmark(stores, ids, lease.incarnation(), now);
     }
 
-    BenchSaga sagas() {
-        return new BenchSaga(stores, lease.incarnation());
+    SagaBenchmark sagas() {
+        return new SagaBenchmark(stores, lease.incarnation());
     }
 
     @Override

@@ -26,14 +26,14 @@ final class BenchPage {
         @media(prefers-color-scheme:dark){body{color:#dfe5ee;background:#14181f}text{fill:#dfe5ee}}
         """;
 
-    /** A line of a plot: the parts stand one after the other. */
+    /** A stacked bar of a chart. */
     private record Bar(String name, List<Part> parts, String value) {
         double sum() {
             return parts.stream().mapToDouble(Part::size).sum();
         }
     }
 
-    /** @param kind the class of its colour */
+    /** @param kind the CSS class of its colour */
     private record Part(String kind, double size) {}
 
     private BenchPage() {}
@@ -81,12 +81,8 @@ final class BenchPage {
                 rate(
                         message("bench.writer-without-http"),
                         result.writer().rate().perSecond()),
-                rate(
-                        message("bench.gateway") + ", " + result.intake().connections(),
-                        result.intake().perSecond()),
-                rate(
-                        message("bench.gateway") + ", " + result.intakeWide().connections(),
-                        result.intakeWide().perSecond()),
+                rate(label(result.intake()), result.intake().perSecond()),
+                rate(label(result.intakeWide()), result.intakeWide().perSecond()),
                 rate(
                         message("bench.received-and-delivered"),
                         Math.round(result.through().donePerSecond())),
@@ -97,6 +93,10 @@ final class BenchPage {
         return new Bar(name, List.of(new Part("g", (double) perSecond)), Long.toString(perSecond));
     }
 
+    private static String label(BenchResult.Intake intake) {
+        return message("bench.gateway") + ", " + intake.connections();
+    }
+
     private static List<Bar> costs(BenchResult result) {
         return List.of(
                 cost(
@@ -104,11 +104,11 @@ final class BenchPage {
                         result.raw().clientMicros(),
                         result.raw().databaseMicros()),
                 cost(
-                        message("bench.gateway") + ", " + result.intake().connections(),
+                        label(result.intake()),
                         result.intake().gatewayMicros(),
                         result.intake().databaseMicros()),
                 cost(
-                        message("bench.gateway") + ", " + result.intakeWide().connections(),
+                        label(result.intakeWide()),
                         result.intakeWide().gatewayMicros(),
                         result.intakeWide().databaseMicros()),
                 cost(
@@ -130,15 +130,10 @@ final class BenchPage {
 
     private static List<Bar> latencies(BenchResult result) {
         var bars = new ArrayList<Bar>();
-        bars.add(latency(
-                message("bench.gateway") + ", " + result.intake().connections(),
-                result.intake().p50Micros(),
-                result.intake().p99Micros()));
-        bars.add(latency(
-                message("bench.gateway") + ", " + result.intakeWide().connections(),
-                result.intakeWide().p50Micros(),
-                result.intakeWide().p99Micros()));
-        for (BenchPickup.Result pickup : result.pickup()) {
+        for (BenchResult.Intake intake : List.of(result.intake(), result.intakeWide())) {
+            bars.add(latency(label(intake), intake.p50Micros(), intake.p99Micros()));
+        }
+        for (PickupBenchmark.Result pickup : result.pickup()) {
             bars.add(latency(
                     message("bench.due-to-handler") + ", " + pickup.perSecond() + "/s",
                     pickup.p50Micros(),
@@ -147,15 +142,15 @@ final class BenchPage {
         return bars;
     }
 
-    private static Bar latency(String name, long half, long most) {
+    private static Bar latency(String name, long p50, long p99) {
         return new Bar(
                 name,
-                List.of(new Part("g", (double) half), new Part("o", (double) Math.max(0, most - half))),
-                half + " / " + most);
+                List.of(new Part("g", (double) p50), new Part("o", (double) Math.max(0, p99 - p50))),
+                p50 + " / " + p99);
     }
 
     private static void plot(StringBuilder page, String title, List<Bar> bars) {
-        double most = Math.max(1, bars.stream().mapToDouble(Bar::sum).max().orElse(1));
+        double longest = Math.max(1, bars.stream().mapToDouble(Bar::sum).max().orElse(1));
         page.append("<h2>").append(escaped(title)).append("</h2>");
         page.append("<svg role=\"img\" viewBox=\"0 0 %d %d\"><title>%s</title>"
                 .formatted(WIDTH, ROW * bars.size(), escaped(title)));
@@ -165,7 +160,7 @@ final class BenchPage {
             page.append("<text x=\"0\" y=\"%d\">%s</text>".formatted(top + 18, escaped(bar.name())));
             double x = LABEL;
             for (Part part : bar.parts()) {
-                double width = part.size() / most * (WIDTH - LABEL - VALUE);
+                double width = part.size() / longest * (WIDTH - LABEL - VALUE);
                 page.append(String.format(
                         Locale.ROOT,
                         "<rect class=\"%s\" x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"18\"/>",

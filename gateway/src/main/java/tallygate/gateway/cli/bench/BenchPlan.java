@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * How long each part is measured, and over how many connections.
  *
- * @param connections of the figures that are compared
- * @param wide of the figures under more load
+ * @param connections for the main measurements
+ * @param wide the number of connections for the high-concurrency measurements
  */
 record BenchPlan(Duration warmup, Duration window, int connections, int wide) {
     private static final int WARMUP_SECONDS = 4;
@@ -17,7 +17,7 @@ record BenchPlan(Duration warmup, Duration window, int connections, int wide) {
         }
     }
 
-    /** How long a part is under load. */
+    /** Warm-up plus measurement. */
     Duration whole() {
         return warmup.plus(window);
     }

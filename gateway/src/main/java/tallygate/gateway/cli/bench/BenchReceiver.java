@@ -1,12 +1,12 @@
 package tallygate.gateway.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import tallygate.gateway.json.PlainJson;
 
 /** Controls the simulated receiver and reads what it has booked. */
 final class BenchReceiver implements AutoCloseable {
@@ -35,9 +35,8 @@ final class BenchReceiver implements AutoCloseable {
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
         try {
-            return new ObjectMapper()
-                    .readTree(client.send(request, HttpResponse.BodyHandlers.ofString())
-                            .body());
+            return PlainJson.MAPPER.readTree(
+                    client.send(request, HttpResponse.BodyHandlers.ofString()).body());
         } catch (IOException e) {
             throw new BenchException("the receiver did not respond to " + target + ": " + e, e);
         }

@@ -3,10 +3,11 @@ package tallygate.gateway.cli.bench;
 import java.util.List;
 
 /**
- * All figures of one run, in the form of the command's JSON. Micros are microseconds of processor time for each acknowledged
- * callback, row or task, unless a name says otherwise.
+ * The results of a run. Component names are the fields of the command's JSON, so they cannot change. Fields ending in {@code Micros} are
+ * CPU time per callback, row or task, except for percentiles and commit times, which are latencies.
  *
- * @param valid false when something makes the figures doubtful; the reasons say what
+ * @param valid false if the figures are unreliable; {@code reasons} says why
+ * @param work claiming and completing a backlog
  */
 record BenchResult(
         boolean valid,
@@ -14,18 +15,18 @@ record BenchResult(
         Box box,
         Floor floor,
         Raw raw,
-        BenchWriter.Result writer,
-        BenchVerify.Result verify,
+        WriterBenchmark.Result writer,
+        VerificationBenchmark.Result verify,
         Intake intake,
         Intake intakeWide,
         Through through,
-        BenchRate work,
-        BenchLife.Result life,
-        List<BenchPickup.Result> pickup,
-        BenchSaga.Result saga,
+        Throughput work,
+        LifecycleBenchmark.Result life,
+        List<PickupBenchmark.Result> pickup,
+        SagaBenchmark.Result saga,
         Lone lone,
         Duplicates duplicates,
-        BenchSettings settings,
+        ServerSettings settings,
         List<String> advice) {
     BenchResult {
         pickup = List.copyOf(pickup);
@@ -33,13 +34,13 @@ record BenchResult(
         advice = List.copyOf(advice);
     }
 
-    /** Where it was measured. */
+    /** The machine. */
     record Box(int cores, String java, String database, String disk) {}
 
-    /** A server that reads each request and answers 200. */
-    record Floor(BenchDrive narrow, BenchDrive wide) {}
+    /** The HTTP baseline, a server that only responds 200, at normal and high concurrency. */
+    record Floor(LoadResult narrow, LoadResult wide) {}
 
-    /** The raw loop of durable multi-row inserts. */
+    /** The insert baseline: a plain loop of durable multi-row inserts. */
     record Raw(
             int connections,
             int batch,
@@ -50,12 +51,12 @@ record BenchResult(
             double othersCores) {}
 
     /**
-     * The whole gateway under signed callbacks, with its work standing still.
+     * Receiving and acknowledging signed callbacks while nothing is delivered.
      *
-     * @param writerRatio rate of the writer fed from memory ÷ rate of the raw loop, same rows, connections and batch
-     * @param costRatio (bare answer + verification + raw insert) ÷ (gateway + database)
-     * @param floorRatio rate ÷ rate of the bare HTTP floor at the same connections
-     * @param batchRows rows of a commit, on average
+     * @param writerRatio throughput of the writer without HTTP ÷ the insert baseline
+     * @param costRatio CPU time of (HTTP baseline + verification + insert baseline) ÷ (gateway + database)
+     * @param floorRatio throughput ÷ the HTTP baseline at the same concurrency
+     * @param batchRows the average number of rows per commit
      */
     record Intake(
             long perSecond,
@@ -72,7 +73,7 @@ record BenchResult(
             double othersCores) {}
 
     /**
-     * Callbacks in, deliveries out, at the same time; costs are for each acknowledged callback and hold both.
+     * Receiving and delivering at the same time. CPU times are per acknowledged callback and cover both.
      *
      * @param donePerSecond events that were booked and, unless another event carries their effect, delivered and marked done
      * @param sentMinor the net amount acknowledged since the start
@@ -89,18 +90,18 @@ record BenchResult(
             long receivedMinor) {}
 
     /**
-     * One callback at a time against one plain durable insert at a time; medians, in microseconds of time.
+     * The median latency of one callback at a time, compared with one durable insert at a time.
      *
      * @param ratio acknowledgement ÷ insert
      */
     record Lone(long acknowledgedMicros, long insertMicros, double ratio) {}
 
     /**
-     * Two nodes, three in ten callbacks repeated.
+     * Deduplication across two nodes, with 30 % duplicates.
      *
-     * @param reportedNew events that the nodes say they stored for the first time
-     * @param rows rows that the table has more than before
-     * @param exact both are equal, and equal to the different events that were sent
+     * @param reportedNew events that the nodes' metrics count as new
+     * @param rows rows added to the task table
+     * @param exact both equal the number of distinct events sent
      */
     record Duplicates(long perSecond, long reportedNew, long rows, long sentEvents, boolean exact) {}
 }

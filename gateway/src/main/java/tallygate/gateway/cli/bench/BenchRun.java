@@ -1,5 +1,8 @@
 package tallygate.gateway.cli.bench;
 
+import static tallygate.gateway.cli.bench.Throughput.ratio;
+import static tallygate.gateway.cli.bench.Throughput.round1;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +18,6 @@ import tallygate.callback.participant.sample.SampleDatabase;
 
 /** Runs the benchmarks sequentially on one database, so that they do not compete for the machine. */
 final class BenchRun {
-    /** Where things are. */
-    record Place(Path home, Path directory, BenchDatabase database) {}
 
     private static final int DUPLICATES_SENT = 40_000;
     private static final int WARMUP_ROUNDS = 3;
@@ -26,50 +27,56 @@ final class BenchRun {
     private static final int GUARD_ROUNDS = 1_000;
     private static final int[] PICKUP_PER_SECOND = {300, 3_000};
 
-    private final Place place;
+    private final Path home;
+    private final Path directory;
+    private final BenchDatabase database;
     private final BenchPlan plan;
-    private final BenchTools tools;
-    private final BenchLoad load;
+    private final LoadTools tools;
+    private final LoadGenerator load;
     private final List<String> reasons = new ArrayList<>();
 
-    BenchRun(Place place, BenchPlan plan, BenchTools tools, BenchLoad load) {
-        this.place = place;
+    BenchRun(Path home, Path directory, BenchDatabase database, BenchPlan plan, LoadTools tools, LoadGenerator load) {
+        this.home = home;
+        this.directory = directory;
+        this.database = database;
         this.plan = plan;
         this.tools = tools;
         this.load = load;
     }
 
-    /** What is measured with gateways running. */
-    private record Served(
+    /** The results that need running gateways. */
+    private record GatewayResults(
             BenchResult.Through through,
-            BenchDrive narrow,
-            double narrowBatch,
-            BenchDrive wide,
-            double wideBatch,
-            BenchDrive lone,
+            IntakeRun narrow,
+            IntakeRun wide,
+            LoadResult lone,
             BenchResult.Duplicates duplicates) {}
+
+    /** @param batchRows the average number of rows per commit */
+    private record IntakeRun(LoadResult drive, double batchRows) {}
 
     BenchResult run() throws InterruptedException {
         var floor = new BenchResult.Floor(load.floor(plan.connections()), load.floor(plan.wide()));
         validate("bare HTTP", floor.narrow());
         validate("bare HTTP", floor.wide());
-        Served served = served();
+        GatewayResults gateways = measureGateways();
         BenchResult.Raw single = load.raw(1, 1);
-        try (var node = BenchNode.join(place.database())) {
-            var cpu = new BenchCpu(place.database().pid());
-            BenchVerify.Result verify = new BenchVerify().measure(Instant.now(), plan.whole());
-            place.database().empty(tools);
-            BenchWriter.Result writer = node.writer(cpu).measure(plan.warmup(), plan.window());
+        try (var node = BenchNode.join(database)) {
+            var cpu = new CpuMeter(database.pid());
+            VerificationBenchmark.Result verify = new VerificationBenchmark().measure(Instant.now(), plan.whole());
+            database.empty(tools);
+            WriterBenchmark.Result writer =
+                    node.writer(cpu, WriterBenchmark.Pipeline.unbooked()).measure(plan.warmup(), plan.window());
             BenchResult.Raw raw = load.raw(writer.connections(), BATCH);
-            place.database().empty(tools);
-            node.backlogWriter(cpu).measure(plan.warmup(), plan.window());
-            BenchRate work = node.work(cpu).measure(plan.warmup(), plan.window());
-            BenchLife.Result life = node.life(cpu).measure(plan.warmup(), plan.window());
-            var pickup = new ArrayList<BenchPickup.Result>();
+            database.empty(tools);
+            node.writer(cpu, WriterBenchmark.Pipeline.backlog()).measure(plan.warmup(), plan.window());
+            Throughput work = node.measureWork(cpu, plan.warmup(), plan.window());
+            LifecycleBenchmark.Result life = node.lifecycle(cpu).measure(plan.warmup(), plan.window());
+            var pickup = new ArrayList<PickupBenchmark.Result>();
             for (int perSecond : PICKUP_PER_SECOND) {
                 pickup.add(node.pickup(Instant.now()).measure(perSecond, plan.window()));
             }
-            BenchSaga.Result sagas = sagas(node);
+            SagaBenchmark.Result sagas = sagas(node);
             validate("raw inserts", raw.othersCores(), "");
             validate(
                     "writer",
@@ -77,97 +84,101 @@ final class BenchRun {
                     writer.busy() == 0 ? "" : writer.busy() + " events were shed");
             validate("work", work.othersCores(), work.count() == 0 ? "nothing was completed" : "");
             validate("store to done", life.handedOver().othersCores(), "");
-            return result(floor, served, single, new Parts(verify, writer, raw, work, life, pickup, sagas));
+            return result(
+                    floor, gateways, single, new ComponentResults(verify, writer, raw, work, life, pickup, sagas));
         }
     }
 
-    private record Parts(
-            BenchVerify.Result verify,
-            BenchWriter.Result writer,
+    private record ComponentResults(
+            VerificationBenchmark.Result verify,
+            WriterBenchmark.Result writer,
             BenchResult.Raw raw,
-            BenchRate work,
-            BenchLife.Result life,
-            List<BenchPickup.Result> pickup,
-            BenchSaga.Result sagas) {}
+            Throughput work,
+            LifecycleBenchmark.Result life,
+            List<PickupBenchmark.Result> pickup,
+            SagaBenchmark.Result sagas) {}
 
-    private BenchSaga.Result sagas(BenchNode node) throws InterruptedException {
+    private SagaBenchmark.Result sagas(BenchNode node) throws InterruptedException {
         double plain = load.rawSagas(CONCURRENT_SAGAS);
         double sagas = node.sagas().measure(CONCURRENT_SAGAS, plan.warmup(), plan.window());
-        BenchDatabase at = place.database();
-        String bare = at.url().replaceFirst("\\?.*$", "");
-        int cut = bare.lastIndexOf('/') + 1;
-        var schema = new SampleDatabase(bare.substring(0, cut), at.user(), at.password(), bare.substring(cut));
+        String url = database.url().replaceFirst("\\?.*$", "");
+        int schemaStart = url.lastIndexOf('/') + 1;
+        var schema = new SampleDatabase(
+                url.substring(0, schemaStart), database.user(), database.password(), url.substring(schemaStart));
         double guard;
         try {
             guard = new GuardCost(schema, System::nanoTime).micros("b" + System.nanoTime(), GUARD_ROUNDS);
         } catch (IOException e) {
             throw new BenchException("the guard could not be measured: " + e, e);
         }
-        return new BenchSaga.Result(
-                Math.round(sagas), Math.round(plain), ratio(sagas, plain), tenth(guard), CONCURRENT_SAGAS);
+        return new SagaBenchmark.Result(
+                Math.round(sagas), Math.round(plain), ratio(sagas, plain), round1(guard), CONCURRENT_SAGAS);
     }
 
-    private BenchResult result(BenchResult.Floor floor, Served served, BenchResult.Raw single, Parts parts)
+    private BenchResult result(
+            BenchResult.Floor floor, GatewayResults gateways, BenchResult.Raw single, ComponentResults components)
             throws InterruptedException {
-        BenchResult.Intake narrow = intake(served.narrow(), served.narrowBatch(), floor.narrow(), parts);
-        BenchResult.Intake wide = intake(served.wide(), served.wideBatch(), floor.wide(), parts);
+        BenchResult.Intake narrow = intake(gateways.narrow(), floor.narrow(), components);
+        BenchResult.Intake wide = intake(gateways.wide(), floor.wide(), components);
         var lone = new BenchResult.Lone(
-                served.lone().p50Micros(),
+                gateways.lone().p50Micros(),
                 single.commitMicros(),
-                ratio((double) served.lone().p50Micros(), (double) single.commitMicros()));
-        boolean databaseIsHere = place.database().pid().isPresent();
-        if (!databaseIsHere) {
+                ratio((double) gateways.lone().p50Micros(), (double) single.commitMicros()));
+        boolean isDatabaseLocal = database.pid().isPresent();
+        if (!isDatabaseLocal) {
             reasons.add("the database server runs elsewhere: its processor time is unknown and counted as 0");
         }
-        BenchSettings settings = BenchSettings.read(place.database(), tools);
+        ServerSettings settings = ServerSettings.read(database, tools);
         return new BenchResult(
                 reasons.isEmpty(),
                 reasons,
                 box(),
                 floor,
-                parts.raw(),
-                parts.writer(),
-                parts.verify(),
+                components.raw(),
+                components.writer(),
+                components.verify(),
                 narrow,
                 wide,
-                served.through(),
-                parts.work(),
-                parts.life(),
-                parts.pickup(),
-                parts.sagas(),
+                gateways.through(),
+                components.work(),
+                components.life(),
+                components.pickup(),
+                components.sagas(),
                 lone,
-                served.duplicates(),
+                gateways.duplicates(),
                 settings,
                 BenchAdvice.of(new BenchAdvice.Measurements(
-                        Math.round(served.through().donePerSecond()),
+                        Math.round(gateways.through().donePerSecond()),
                         narrow,
                         single,
                         lone,
-                        parts.pickup(),
+                        components.pickup(),
                         settings,
-                        databaseIsHere)));
+                        isDatabaseLocal)));
     }
 
-    private static BenchResult.Intake intake(BenchDrive drive, double batch, BenchDrive floor, Parts parts) {
-        BenchResult.Raw raw = parts.raw();
-        double least = floor.micros() + parts.verify().micros() + raw.clientMicros() + raw.databaseMicros();
+    private static BenchResult.Intake intake(IntakeRun run, LoadResult floor, ComponentResults components) {
+        LoadResult drive = run.drive();
+        BenchResult.Raw raw = components.raw();
+        double minimumMicros =
+                floor.micros() + components.verify().micros() + raw.clientMicros() + raw.databaseMicros();
         return new BenchResult.Intake(
                 drive.perSecond(),
                 drive.micros(),
                 drive.databaseMicros(),
-                ratio((double) parts.writer().rate().perSecond(), (double) raw.perSecond()),
-                ratio(least, drive.micros() + drive.databaseMicros()),
+                ratio((double) components.writer().rate().perSecond(), (double) raw.perSecond()),
+                ratio(minimumMicros, drive.micros() + drive.databaseMicros()),
                 drive.connections(),
                 ratio((double) drive.perSecond(), (double) floor.perSecond()),
-                batch,
+                run.batchRows(),
                 drive.generatorMicros(),
                 drive.p50Micros(),
                 drive.p99Micros(),
                 drive.othersCores());
     }
 
-    private Served served() throws InterruptedException {
-        try (BenchTools.Server downstream = tools.server(List.of("downstream", "--answer", "ok"));
+    private GatewayResults measureGateways() throws InterruptedException {
+        try (LoadTools.Server downstream = tools.server(List.of("downstream", "--answer", "ok"));
                 var receiver = new BenchReceiver(downstream.port());
                 BenchGateway first = start("node1", downstream)) {
             SequencedMap<String, Long> watched = new LinkedHashMap<>();
@@ -178,40 +189,43 @@ final class BenchRun {
             for (int round = 0; round < WARMUP_ROUNDS; round++) {
                 load.gateway(first, plan.connections(), watched);
             }
-            BenchResult.Through through = through(first, receiver, watched);
+            BenchResult.Through through = measureWholeJob(first, receiver, watched);
             // From here on the receiver hangs, so that only intake is measured. One more round warms that path up.
             receiver.hang();
             load.gateway(first, plan.connections(), watched);
-            place.database().empty(tools);
-            double commits = commits(first);
-            double rows = rows(first);
-            BenchDrive narrow = load.gateway(first, plan.connections(), watched);
-            double narrowBatch = (rows(first) - rows) / Math.max(1, commits(first) - commits);
-            place.database().empty(tools);
-            commits = commits(first);
-            rows = rows(first);
-            BenchDrive wide = load.gateway(first, plan.wide(), watched);
-            double wideBatch = (rows(first) - rows) / Math.max(1, commits(first) - commits);
-            BenchDrive lone = load.gateway(first, 1, watched);
-            validate("intake", narrow);
-            validate("intake", wide);
+            IntakeRun narrow = measureIntake(first, plan.connections(), watched);
+            IntakeRun wide = measureIntake(first, plan.wide(), watched);
+            LoadResult lone = load.gateway(first, 1, watched);
+
             validate("single webhook", lone);
             BenchResult.Duplicates duplicates = duplicates(first, downstream);
-            return new Served(through, narrow, tenth(narrowBatch), wide, tenth(wideBatch), lone, duplicates);
+            return new GatewayResults(through, narrow, wide, lone, duplicates);
         }
     }
 
-    private BenchResult.Through through(
+    private IntakeRun measureIntake(BenchGateway gateway, int connections, SequencedMap<String, Long> watched)
+            throws InterruptedException {
+        database.empty(tools);
+        double commitsBefore = gateway.metric("tallygate_commit_batch_rows_count", "");
+        double rowsBefore = gateway.metric("tallygate_commit_batch_rows_sum", "");
+        LoadResult drive = load.gateway(gateway, connections, watched);
+        double rows = gateway.metric("tallygate_commit_batch_rows_sum", "") - rowsBefore;
+        double commits = gateway.metric("tallygate_commit_batch_rows_count", "") - commitsBefore;
+        validate("intake", drive);
+        return new IntakeRun(drive, round1(rows / Math.max(1, commits)));
+    }
+
+    private BenchResult.Through measureWholeJob(
             BenchGateway gateway, BenchReceiver receiver, SequencedMap<String, Long> watched)
             throws InterruptedException {
         awaitDelivered(gateway, receiver);
         double storedBefore = stored(gateway);
-        BenchDrive drive = load.gateway(gateway, plan.connections(), watched);
+        LoadResult drive = load.gateway(gateway, plan.connections(), watched);
         Duration elapsed = plan.whole().plus(awaitDelivered(gateway, receiver));
         validate("whole job", drive);
         return new BenchResult.Through(
                 drive.perSecond(),
-                tenth((stored(gateway) - storedBefore) * 1000 / elapsed.toMillis()),
+                round1((stored(gateway) - storedBefore) * 1000 / elapsed.toMillis()),
                 drive.micros(),
                 drive.databaseMicros(),
                 drive.connections(),
@@ -241,13 +255,13 @@ final class BenchRun {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
-    private BenchResult.Duplicates duplicates(BenchGateway first, BenchTools.Server downstream)
+    private BenchResult.Duplicates duplicates(BenchGateway first, LoadTools.Server downstream)
             throws InterruptedException {
         try (BenchGateway second = start("node2", downstream)) {
             long rowsBefore = tableRows();
             double newBefore = stored(first) + stored(second);
-            BenchLoad.Repeated repeated = load.duplicates(
-                    List.of(first, second), DUPLICATES_SENT, place.directory().resolve("accepted"));
+            LoadGenerator.Repeated repeated =
+                    load.duplicates(List.of(first, second), DUPLICATES_SENT, directory.resolve("accepted"));
             long reported = Math.round(stored(first) + stored(second) - newBefore);
             long rows = tableRows() - rowsBefore;
             boolean exact = reported == rows && rows == repeated.events();
@@ -257,13 +271,12 @@ final class BenchRun {
         }
     }
 
-    private BenchGateway start(String name, BenchTools.Server downstream) throws InterruptedException {
-        return BenchGateway.start(place.home(), place.directory().resolve(name), place.database(), downstream.port());
+    private BenchGateway start(String name, LoadTools.Server downstream) throws InterruptedException {
+        return BenchGateway.start(home, directory.resolve(name), database, downstream.port());
     }
 
     private long tableRows() throws InterruptedException {
-        return place.database()
-                .query(tools, "SELECT COUNT(*) AS n FROM async_task")
+        return database.query(tools, "SELECT COUNT(*) AS n FROM async_task")
                 .path(0)
                 .path("n")
                 .asLong();
@@ -271,19 +284,19 @@ final class BenchRun {
 
     private BenchResult.Box box() throws InterruptedException {
         JsonNode version =
-                place.database().query(tools, "SELECT VERSION() AS v").path(0).path("v");
+                database.query(tools, "SELECT VERSION() AS v").path(0).path("v");
         try {
             return new BenchResult.Box(
                     Runtime.getRuntime().availableProcessors(),
                     Runtime.version().toString(),
                     version.asText(),
-                    Files.getFileStore(place.directory()).type());
+                    Files.getFileStore(directory).type());
         } catch (IOException e) {
-            throw new BenchException("the disk of " + place.directory() + " is unknown: " + e, e);
+            throw new BenchException("the disk of " + directory + " is unknown: " + e, e);
         }
     }
 
-    private void validate(String what, BenchDrive drive) {
+    private void validate(String what, LoadResult drive) {
         validate(what + " at " + drive.connections() + " connections", drive.othersCores(), drive.problem());
     }
 
@@ -291,7 +304,7 @@ final class BenchRun {
         if (!problem.isEmpty()) {
             reasons.add(what + ": " + problem);
         }
-        if (othersCores > BenchCpu.OTHERS_CORES_MAX) {
+        if (othersCores > CpuMeter.OTHERS_CORES_MAX) {
             reasons.add(what + ": other processes used " + othersCores + " cores");
         }
     }
@@ -302,21 +315,5 @@ final class BenchRun {
 
     private static double done(BenchGateway gateway) throws InterruptedException {
         return gateway.metric("tallygate_work_total", "outcome=\"done\"");
-    }
-
-    private static double commits(BenchGateway gateway) throws InterruptedException {
-        return gateway.metric("tallygate_commit_batch_rows_count", "");
-    }
-
-    private static double rows(BenchGateway gateway) throws InterruptedException {
-        return gateway.metric("tallygate_commit_batch_rows_sum", "");
-    }
-
-    private static double ratio(double part, double whole) {
-        return whole == 0 ? 0 : Math.round(100 * part / whole) / 100.0;
-    }
-
-    private static double tenth(double value) {
-        return Math.round(value * 10) / 10.0;
     }
 }

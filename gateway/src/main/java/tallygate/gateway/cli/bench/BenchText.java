@@ -69,7 +69,7 @@ final class BenchText {
                     ack.p50Micros(),
                     ack.p99Micros()));
         }
-        for (BenchDrive http : List.of(result.floor().narrow(), result.floor().wide())) {
+        for (LoadResult http : List.of(result.floor().narrow(), result.floor().wide())) {
             rows.add(row(
                     message("bench.bare-http", http.connections()),
                     http.perSecond(),
@@ -91,7 +91,7 @@ final class BenchText {
         rows.add(rate(message("bench.claim-and-complete"), result.work()));
         rows.add(rate(message("bench.handed-over"), result.life().handedOver()));
         rows.add(rate(message("bench.claimed"), result.life().claimed()));
-        for (BenchPickup.Result pickup : result.pickup()) {
+        for (PickupBenchmark.Result pickup : result.pickup()) {
             rows.add(row(
                     message("bench.due-to-handler"),
                     pickup.perSecond(),
@@ -104,7 +104,7 @@ final class BenchText {
         return rows;
     }
 
-    private static List<String> rate(String name, BenchRate rate) {
+    private static List<String> rate(String name, Throughput rate) {
         return row(name, rate.perSecond(), rate.gatewayMicros(), rate.databaseMicros(), "", "");
     }
 

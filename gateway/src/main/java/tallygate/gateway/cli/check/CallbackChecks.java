@@ -87,13 +87,13 @@ final class CallbackChecks {
     }
 
     private Checkpoint drilled(Optional<LastDrill> drill) {
-        boolean isHeld = drill.filter(LastDrill::isWhole)
+        boolean hasPassed = drill.filter(LastDrill::hasPassedInFull)
                 .filter(last -> last.at().plus(DRILL_AGE_MAX).isAfter(evidence.now()))
                 .isPresent();
         return Checkpoint.evaluated(
                 "drill-dated",
                 BilingualText.of("checklist.drill.title"),
-                isHeld,
+                hasPassed,
                 drill.map(last -> BilingualText.of(
                                 "checklist.drill.evidence", last.at(), last.rounds(), last.exercises(), last.broken()))
                         .orElse(BilingualText.of("checklist.drill.missing", config.dataDir())),
@@ -126,34 +126,34 @@ final class CallbackChecks {
         String key = "consumer-commits-first";
         BilingualText point = BilingualText.of("checklist.consumers.title");
         List<String> seen = new ArrayList<>();
-        List<String> blind = new ArrayList<>();
+        List<String> doneAtPublish = new ArrayList<>();
         config.routes()
                 .forEach((name, route) -> doneWhen(route.handler()).ifPresent(done -> {
                     seen.add(name + " done-when=" + done.event().name().toLowerCase(Locale.ROOT));
                     if (done.event() != DoneWhenConfig.Event.RESULT) {
-                        blind.add(name);
+                        doneAtPublish.add(name);
                     }
                 }));
         if (seen.isEmpty()) {
             return Checkpoint.notApplicable(key, point, BilingualText.of("checklist.consumers.not-applicable"));
         }
-        BilingualText stated = Attestation.words(attested, key);
+        BilingualText attestation = Attestation.words(attested, key);
         return Checkpoint.evaluated(
                 key,
                 point,
-                blind.isEmpty() || attested.containsKey(key),
-                BilingualText.of("checklist.consumers.evidence", String.join("; ", seen), stated),
-                BilingualText.of("checklist.consumers.remedy", blind, key));
+                doneAtPublish.isEmpty() || attested.containsKey(key),
+                BilingualText.of("checklist.consumers.evidence", String.join("; ", seen), attestation),
+                BilingualText.of("checklist.consumers.remedy", doneAtPublish, key));
     }
 
     /** A RabbitMQ delay queue for rejected messages. */
-    private record Delayed(String name, Duration ttl, boolean isDeclared) {}
+    private record DelayQueue(String name, Duration ttl, boolean isDeclared) {}
 
-    private List<Delayed> delayed() {
-        List<Delayed> queues = new ArrayList<>();
+    private List<DelayQueue> delayQueues() {
+        List<DelayQueue> queues = new ArrayList<>();
         config.routes().forEach((name, route) -> {
             if (route.handler() instanceof AmqpHandlerConfig amqp) {
-                queues.add(new Delayed(name, amqp.retryDelay(), amqp.isDeclared()));
+                queues.add(new DelayQueue(name, amqp.retryDelay(), amqp.isDeclared()));
             }
         });
         config.sagas()
@@ -161,7 +161,7 @@ final class CallbackChecks {
                 .forEach((name, participant) -> participant
                         .queue()
                         .ifPresent(queue -> queues.add(
-                                new Delayed("participant " + name, queue.retryDelay(), queue.isDeclared()))));
+                                new DelayQueue("participant " + name, queue.retryDelay(), queue.isDeclared()))));
         return queues;
     }
 
@@ -169,13 +169,13 @@ final class CallbackChecks {
         String key = "broker-bounds";
         BilingualText point = BilingualText.of("checklist.broker.title");
         List<String> seen = new ArrayList<>();
-        List<String> foreign = new ArrayList<>();
+        List<String> undeclared = new ArrayList<>();
         List<String> tooLong = new ArrayList<>();
-        for (Delayed queue : delayed()) {
+        for (DelayQueue queue : delayQueues()) {
             seen.add(queue.name() + " heartbeat=" + AmqpConfig.HEARTBEAT_SECONDS + "s retry TTL="
                     + queue.ttl().toSeconds() + "s declared=" + (queue.isDeclared() ? "gateway" : "nobody"));
             if (!queue.isDeclared()) {
-                foreign.add(queue.name());
+                undeclared.add(queue.name());
             }
             if (queue.ttl().compareTo(TTL_MAX) > 0) {
                 tooLong.add(queue.name());
@@ -184,12 +184,12 @@ final class CallbackChecks {
         if (seen.isEmpty()) {
             return Checkpoint.notApplicable(key, point, BilingualText.of("checklist.broker.not-applicable"));
         }
-        BilingualText stated = Attestation.words(attested, key);
+        BilingualText attestation = Attestation.words(attested, key);
         return Checkpoint.evaluated(
                 key,
                 point,
-                tooLong.isEmpty() && (foreign.isEmpty() || attested.containsKey(key)),
-                BilingualText.of("checklist.broker.evidence", String.join("; ", seen), stated),
-                BilingualText.of("checklist.broker.remedy", foreign, key));
+                tooLong.isEmpty() && (undeclared.isEmpty() || attested.containsKey(key)),
+                BilingualText.of("checklist.broker.evidence", String.join("; ", seen), attestation),
+                BilingualText.of("checklist.broker.remedy", undeclared, key));
     }
 }

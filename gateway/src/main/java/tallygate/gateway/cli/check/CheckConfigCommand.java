@@ -10,11 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.config.source.Problem;
@@ -25,6 +22,7 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.mysql.MySqlStores;
@@ -34,7 +32,7 @@ import tallygate.gateway.task.StoreException;
 
 /** Reports all problems in a configuration without starting anything. */
 @Command(name = "check-config", mixinStandardHelpOptions = true)
-public final class CheckConfigCommand implements Callable<Integer> {
+public final class CheckConfigCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--connect")
     private boolean connects;
 
@@ -44,19 +42,15 @@ public final class CheckConfigCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE")
     private Optional<Path> configFile = Optional.empty();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         if (argument.isPresent()
                 ? spec.commandLine().getParseResult().hasMatchedOption("--config")
                 : configFile.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), message("check-config.one-file"));
+            throw usageError(message("check-config.one-file"));
         }
         Path file = argument.or(() -> configFile).orElseThrow();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         List<Problem> problems = new ArrayList<>();
         List<Problem> warnings = new ArrayList<>();
         ProviderLoader own = ProviderLoader.beside(file);

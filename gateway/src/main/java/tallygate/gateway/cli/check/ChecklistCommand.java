@@ -11,14 +11,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tallygate.config.text.Language;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.json.PlainJson;
@@ -26,12 +24,11 @@ import tallygate.gateway.mysql.schema.Evidence;
 
 /** Runs the go-live checks against the configuration and the database. */
 @Command(name = "checklist", mixinStandardHelpOptions = true)
-public final class ChecklistCommand implements Callable<Integer> {
+public final class ChecklistCommand extends BaseCommand implements Callable<Integer> {
     private static final int UNEXPLAINED_MAX = 10;
 
     @Mixin
-    @SuppressWarnings("NullAway.Init")
-    private ReconcileMixin running;
+    private ReconcileMixin common;
 
     @Mixin
     private LanguageOption languageOption = new LanguageOption();
@@ -39,29 +36,23 @@ public final class ChecklistCommand implements Callable<Integer> {
     @Option(names = "--attest", paramLabel = "POINT=TEXT")
     private Map<String, String> attested = new HashMap<>();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws InterruptedException {
         attested.forEach((key, text) -> {
             if (!Attestation.POINTS.contains(key) || text.isBlank()) {
-                throw new ParameterException(
-                        spec.commandLine(),
-                        "--attest " + key + "=" + text + ": only "
-                                + Attestation.POINTS.stream().sorted().toList()
-                                + " can be attested, with a text that says who checked it and how");
+                throw usageError("--attest " + key + "=" + text + ": only "
+                        + Attestation.POINTS.stream().sorted().toList()
+                        + " can be attested, with a text that says who checked it and how");
             }
         });
-        return running.run(database -> {
+        return common.run(database -> {
             List<Checkpoint> points = evaluate(database);
-            if (running.asJson()) {
-                running.out().println(json(points));
+            if (common.asJson()) {
+                common.out().println(json(points));
             } else {
                 print(points, languageOption.resolve(database.config()));
             }
-            return points.stream().noneMatch(Checkpoint::isOpen) ? Exit.OK : Exit.REFUSED;
+            return points.stream().noneMatch(Checkpoint::hasFailed) ? Exit.OK : Exit.REFUSED;
         });
     }
 
@@ -84,28 +75,28 @@ public final class ChecklistCommand implements Callable<Integer> {
                 notApplicable.add(point.key());
                 continue;
             }
-            running.out()
+            common.out()
                     .println("[" + point.verdict().words().in(language) + "] " + point.key() + ": "
                             + point.point().in(language));
-            running.out().println("    " + point.evidence().in(language));
-            if (point.isOpen()) {
-                running.out().println("    → " + point.remedy().in(language));
+            common.out().println("    " + point.evidence().in(language));
+            if (point.hasFailed()) {
+                common.out().println("    → " + point.remedy().in(language));
             }
         }
         if (!notApplicable.isEmpty()) {
-            running.out()
+            common.out()
                     .println("[" + Checkpoint.Verdict.NOT_APPLICABLE.words().in(language) + "] "
                             + String.join(", ", notApplicable));
         }
-        long open = points.stream().filter(Checkpoint::isOpen).count();
+        long open = points.stream().filter(Checkpoint::hasFailed).count();
         var end = Checkpoint.BilingualText.of(
                 open == 0 ? "checklist.passed" : "checklist.failed", open, points.size() - notApplicable.size());
-        running.out().println(end.in(language));
+        common.out().println(end.in(language));
     }
 
     private static ObjectNode json(List<Checkpoint> points) {
         ObjectNode all = PlainJson.MAPPER.createObjectNode();
-        all.put("held", points.stream().noneMatch(Checkpoint::isOpen));
+        all.put("held", points.stream().noneMatch(Checkpoint::hasFailed));
         ArrayNode list = all.putArray("points");
         for (Checkpoint point : points) {
             ObjectNode one = list.addObject()

@@ -30,7 +30,7 @@ record Checkpoint(String key, BilingualText point, Verdict verdict, BilingualTex
     record BilingualText(String english, String chinese) {
         static final BilingualText NONE = new BilingualText("", "");
 
-        /** A message in both languages, because the JSON output carries both. Arguments may be {@code Words} themselves. */
+        /** A message in both languages, because the JSON output carries both. Arguments may be {@code BilingualText} themselves. */
         static BilingualText of(String key, Object... arguments) {
             return new BilingualText(
                     render(Language.ENGLISH, key, arguments), render(Language.CHINESE, key, arguments));
@@ -60,8 +60,8 @@ record Checkpoint(String key, BilingualText point, Verdict verdict, BilingualTex
     }
 
     static Checkpoint evaluated(
-            String key, BilingualText point, boolean isHeld, BilingualText evidence, BilingualText remedy) {
-        return isHeld
+            String key, BilingualText point, boolean hasPassed, BilingualText evidence, BilingualText remedy) {
+        return hasPassed
                 ? new Checkpoint(key, point, Verdict.HELD, evidence, BilingualText.NONE)
                 : new Checkpoint(key, point, Verdict.NOT_HELD, evidence, remedy);
     }
@@ -70,7 +70,7 @@ record Checkpoint(String key, BilingualText point, Verdict verdict, BilingualTex
         return new Checkpoint(key, point, Verdict.NOT_APPLICABLE, why, BilingualText.NONE);
     }
 
-    boolean isOpen() {
+    boolean hasFailed() {
         return verdict == Verdict.NOT_HELD;
     }
 }

@@ -13,7 +13,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.json.PlainJson;
@@ -23,8 +22,7 @@ import tallygate.gateway.mysql.schema.Restored;
 @Command(name = "restore-check", mixinStandardHelpOptions = true)
 public final class RestoreCheckCommand implements Callable<Integer> {
     @Mixin
-    @SuppressWarnings("NullAway.Init")
-    private ReconcileMixin running;
+    private ReconcileMixin common;
 
     @Mixin
     private LanguageOption languageOption = new LanguageOption();
@@ -34,17 +32,14 @@ public final class RestoreCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return running.run(database -> {
+        return common.run(database -> {
             Restored restored = database.stores().restored();
-            List<RestoreGap> gaps = RestoreGap.of(
-                    database.config(),
-                    new ReconciliationFactory(database.config(), database.bindings())::listedFor,
-                    restored);
+            List<RestoreGap> gaps = RestoreGap.of(database.config(), database.accounts()::eventRetention, restored);
             long missing = auditHead.isPresent()
                     ? Math.max(0, auditHead.get() - restored.chain().seq())
                     : 0;
-            if (running.asJson()) {
-                running.out().println(json(restored, gaps, missing));
+            if (common.asJson()) {
+                common.out().println(json(restored, gaps, missing));
             } else {
                 print(restored, gaps, missing, languageOption.resolve(database.config()));
             }
@@ -54,7 +49,7 @@ public final class RestoreCheckCommand implements Callable<Integer> {
 
     private void print(Restored restored, List<RestoreGap> gaps, long missing, Language language) {
         Messages messages = Messages.of("cli", language);
-        PrintWriter out = running.out();
+        PrintWriter out = common.out();
         out.println(messages.get("restore.newest", text(restored.newest()), restored.now()));
         for (RestoreGap gap : gaps) {
             out.println(messages.get(

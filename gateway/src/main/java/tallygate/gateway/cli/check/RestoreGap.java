@@ -49,33 +49,42 @@ record RestoreGap(
         return method == RecoveryMethod.EVENT_LIST && since.isPresent();
     }
 
-    /** @param listedFor how long an account's provider keeps its list of events */
+    /** @param eventRetention how long an account's provider keeps its list of events */
     static List<RestoreGap> of(
-            GatewayConfig config, Function<String, Optional<Duration>> listedFor, Restored restored) {
-        Map<String, Optional<Restored.End>> ends = new TreeMap<>();
-        config.endpoints().forEach(endpoint -> ends.put(endpoint.account(), Optional.empty()));
+            GatewayConfig config, Function<String, Optional<Duration>> eventRetention, Restored restored) {
+        Map<String, Optional<Restored.End>> lastEvents = new TreeMap<>();
+        config.endpoints().forEach(endpoint -> lastEvents.put(endpoint.account(), Optional.empty()));
         // The tasks of additional routes come back with their account's events.
         restored.ends().stream()
-                .filter(end -> ends.containsKey(end.source()) || !ends.containsKey(EffectKeys.account(end.source())))
-                .forEach(end -> ends.put(end.source(), Optional.of(end)));
+                .filter(last -> lastEvents.containsKey(last.source())
+                        || !lastEvents.containsKey(EffectKeys.account(last.source())))
+                .forEach(last -> lastEvents.put(last.source(), Optional.of(last)));
         List<RestoreGap> gaps = new ArrayList<>();
-        ends.forEach((account, end) -> {
+        lastEvents.forEach((account, last) -> {
             boolean isKnown =
                     config.endpoints().stream().map(EndpointConfig::account).anyMatch(account::equals);
-            Optional<Instant> since = end.map(Restored.End::storedAt);
+            Optional<Instant> since = last.map(Restored.End::storedAt);
             RecoveryMethod method = isKnown
-                    ? method(listedFor.apply(account), config.statements().containsKey(account), since, restored.now())
+                    ? method(
+                            eventRetention.apply(account),
+                            config.statements().containsKey(account),
+                            since,
+                            restored.now())
                     : RecoveryMethod.OWN_TASKS;
             gaps.add(new RestoreGap(
-                    account, end.map(Restored.End::eventId).orElse(""), since, method, remedy(method, account, since)));
+                    account,
+                    last.map(Restored.End::eventId).orElse(""),
+                    since,
+                    method,
+                    remedy(method, account, since)));
         });
         return gaps;
     }
 
     private static RecoveryMethod method(
-            Optional<Duration> listedFor, boolean hasStatements, Optional<Instant> since, Instant now) {
-        if (listedFor.isPresent()) {
-            boolean reaches = since.isEmpty() || since.get().isAfter(now.minus(listedFor.get()));
+            Optional<Duration> eventRetention, boolean hasStatements, Optional<Instant> since, Instant now) {
+        if (eventRetention.isPresent()) {
+            boolean reaches = since.isEmpty() || since.get().isAfter(now.minus(eventRetention.get()));
             return reaches ? RecoveryMethod.EVENT_LIST : RecoveryMethod.EVENT_LIST_TOO_SHORT;
         }
         return hasStatements ? RecoveryMethod.STATEMENT : RecoveryMethod.BY_HAND;

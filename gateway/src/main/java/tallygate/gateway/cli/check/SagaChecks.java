@@ -42,14 +42,14 @@ final class SagaChecks {
                 point("saga-intermediate", BilingualText.of("checklist.isolation.title"), this::intermediate));
     }
 
-    private record Observation(boolean isHeld, BilingualText evidence, BilingualText todo) {}
+    private record Observation(boolean hasPassed, BilingualText evidence, BilingualText remedy) {}
 
     private Checkpoint point(String key, BilingualText point, Supplier<Observation> observation) {
         if (config.sagas().definitions().isEmpty()) {
             return Checkpoint.notApplicable(key, point, BilingualText.of("checklist.sagas.not-applicable"));
         }
         Observation seen = observation.get();
-        return Checkpoint.evaluated(key, point, seen.isHeld(), seen.evidence(), seen.todo());
+        return Checkpoint.evaluated(key, point, seen.hasPassed(), seen.evidence(), seen.remedy());
     }
 
     private Stream<SagaConfig> sagas() {
@@ -60,21 +60,22 @@ final class SagaChecks {
         List<String> pairs = new ArrayList<>();
         List<String> shared = new ArrayList<>();
         sagas().forEach(saga -> {
-            Set<String> taken = new HashSet<>();
-            saga.steps().forEach(step -> taken.add(operation(step, step.ways().action())));
+            Set<String> operations = new HashSet<>();
+            saga.steps()
+                    .forEach(step -> operations.add(operation(step, step.ways().action())));
             for (SagaStepConfig step : saga.steps()) {
-                Optional<String> back = step.ways().compensation();
+                Optional<String> compensation = step.ways().compensation();
                 String name = saga.name() + "/" + step.name();
-                pairs.add(name + " " + step.ways().action() + " ← " + back.orElse("–"));
-                if (back.isPresent() && !taken.add(operation(step, back.get()))) {
+                pairs.add(name + " " + step.ways().action() + " ← " + compensation.orElse("–"));
+                if (compensation.isPresent() && !operations.add(operation(step, compensation.get()))) {
                     shared.add(name);
                 }
             }
         });
-        boolean isHeld = shared.isEmpty();
+        boolean hasPassed = shared.isEmpty();
         return new Observation(
-                isHeld,
-                BilingualText.same(String.join("; ", isHeld ? pairs : shared)),
+                hasPassed,
+                BilingualText.same(String.join("; ", hasPassed ? pairs : shared)),
                 BilingualText.of("checklist.compensation.remedy"));
     }
 
@@ -88,12 +89,12 @@ final class SagaChecks {
                 "saga_instance.uk_saga", "unique saga_id",
                 "saga_log.PRIMARY", "unique request_id",
                 "compensation_dead_letter.uk_request", "unique request_id");
-        boolean isOurs = wanted.equals(found(wanted.keySet()));
+        boolean hasUniqueIndexes = wanted.equals(found(wanted.keySet()));
         int participants = config.sagas().participants().size();
         List<String> guards = evidence.guards();
-        boolean isTheirs = guards.size() >= participants || attested.containsKey("saga-idempotent");
+        boolean areParticipantsGuarded = guards.size() >= participants || attested.containsKey("saga-idempotent");
         return new Observation(
-                isOurs && isTheirs,
+                hasUniqueIndexes && areParticipantsGuarded,
                 BilingualText.of(
                         "checklist.idempotency.evidence",
                         found(wanted.keySet()),
@@ -114,11 +115,11 @@ final class SagaChecks {
                 List.of("engine", "innodb_flush_log_at_trx_commit", "sync_binlog", "innodb_doublewrite", "read_only");
         List<String> seen =
                 wanted.stream().map(what -> what + "=" + evidence.value(what)).toList();
-        boolean isHeld = wanted.stream().allMatch(evidence::isOk)
+        boolean hasPassed = wanted.stream().allMatch(evidence::isOk)
                 && evidence.indexes().containsKey("saga_instance.PRIMARY")
                 && evidence.indexes().containsKey("saga_log.PRIMARY");
         return new Observation(
-                isHeld,
+                hasPassed,
                 BilingualText.same("saga_instance, saga_log: " + String.join("; ", seen)),
                 BilingualText.of("checklist.persistence.remedy"));
     }
@@ -168,12 +169,12 @@ final class SagaChecks {
     private Observation deadLetter() {
         List<String> channels = OutputChannels.receiving(config.alerts(), Severity.WARNING);
         Evidence.Letters letters = evidence.letters();
-        boolean isHeld = !channels.isEmpty()
+        boolean hasPassed = !channels.isEmpty()
                 && config.sagas().patrolAt().size() >= 2
                 && letters.oldest().compareTo(LETTER_AGE_MAX) <= 0;
         String hours = letters.oldest().toHours() + " h";
         return new Observation(
-                isHeld,
+                hasPassed,
                 BilingualText.of(
                         "checklist.dead-letters.evidence",
                         channels,

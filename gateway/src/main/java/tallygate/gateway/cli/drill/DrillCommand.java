@@ -15,23 +15,24 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
+import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.embedded.Trees;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.task.StoreException;
 
 /** Runs the fault drill on private processes and a private database. */
 @Command(name = "drill", mixinStandardHelpOptions = true)
-public final class DrillCommand implements Callable<Integer> {
+public final class DrillCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--rounds", defaultValue = "3", paramLabel = "N")
     private int rounds;
 
@@ -53,18 +54,14 @@ public final class DrillCommand implements Callable<Integer> {
             description = "Run the services without their guard, to show that the drill detects violations.")
     private boolean isUnguarded;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws InterruptedException {
         // Stops the child processes if the drill is interrupted.
-        Thread ending = Thread.ofPlatform()
+        Thread stopChildren = Thread.ofPlatform()
                 .name("end-children")
                 .unstarted(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly));
-        Runtime.getRuntime().addShutdownHook(ending);
-        PrintWriter out = spec.commandLine().getOut();
+        Runtime.getRuntime().addShutdownHook(stopChildren);
+        PrintWriter out = out();
         try {
             Optional<Path> dataDir = dataDir();
             DrillReport report = drill(out);
@@ -83,10 +80,9 @@ public final class DrillCommand implements Callable<Integer> {
             }
             return report.results().hasPassed() ? Exit.OK : Exit.REFUSED;
         } catch (IOException | EmbeddedException | StoreException e) {
-            spec.commandLine().getErr().println("tallygate: the drill could not be run: " + e.getMessage());
-            return Exit.UNAVAILABLE;
+            return fail(Exit.UNAVAILABLE, "the drill could not be run: " + e.getMessage());
         } finally {
-            Runtime.getRuntime().removeShutdownHook(ending);
+            Runtime.getRuntime().removeShutdownHook(stopChildren);
         }
     }
 
@@ -102,51 +98,47 @@ public final class DrillCommand implements Callable<Integer> {
     }
 
     private DrillReport drill(PrintWriter out) throws IOException, InterruptedException {
-        Instant began = Clock.systemUTC().instant();
-        long chosen = seed.orElseGet(() -> new SecureRandom().nextLong(1, 1_000_000_000));
+        Instant startedAt = Clock.systemUTC().instant();
+        long runSeed = seed.orElseGet(() -> new SecureRandom().nextLong(1, 1_000_000_000));
         Path folder = Files.createTempDirectory("tallygate-drill");
         String yaml = "data-dir: \"" + folder.resolve("data") + "\"\nmode: development\n";
         if (!(GatewayConfig.parse(yaml, folder, Map.of()) instanceof Loading.Loaded loaded)) {
             throw new IOException("the drill's own configuration is not valid");
         }
-        boolean isHeld = true;
+        boolean hasPassed = true;
         try (DataDirLock lock = DataDirLock.take(loaded.config().dataDir());
-                DatabaseSource database = DatabaseSource.of(loaded.config(), lock, home(), (_, _) -> {});
+                DatabaseSource database = DatabaseSource.of(loaded.config(), lock, Distribution.home(), (_, _) -> {});
                 MySqlStores stores = MySqlStores.open(database.settings(), System::nanoTime);
                 DrillRig rig = new DrillRig(folder, database, !isUnguarded)) {
             String server = stores.check(Clock.systemUTC()).stream()
                     .filter(finding -> finding.what().equals("version"))
                     .findFirst()
-                    .map(finding -> finding.value())
+                    .map(Finding::value)
                     .orElse("embedded MariaDB");
-            DrillResults results = new DrillResults(verdict -> line(out, verdict));
-            rounds(rig, stores, results, chosen);
-            isHeld = results.hasPassed();
+            DrillResults results = new DrillResults(verdict -> printProgress(out, verdict));
+            runRounds(rig, stores, results, runSeed);
+            hasPassed = results.hasPassed();
             return new DrillReport(
-                    began,
+                    startedAt,
                     Clock.systemUTC().instant(),
                     rounds,
                     only,
-                    chosen,
+                    runSeed,
                     server,
                     results,
-                    isHeld ? Optional.empty() : Optional.of(folder));
+                    hasPassed ? Optional.empty() : Optional.of(folder));
         } finally {
             // Keep the logs if an exercise failed.
-            for (Path gone : isHeld ? List.of(folder) : List.of(folder.resolve("data"), folder.resolve("gateway"))) {
-                Trees.delete(gone);
+            for (Path path : hasPassed ? List.of(folder) : List.of(folder.resolve("data"), folder.resolve("gateway"))) {
+                Trees.delete(path);
             }
         }
     }
 
-    private static Optional<Path> home() {
-        return Optional.ofNullable(System.getProperty("tallygate.home")).map(Path::of);
-    }
-
-    private void rounds(DrillRig rig, MySqlStores stores, DrillResults results, long chosen)
+    private void runRounds(DrillRig rig, MySqlStores stores, DrillResults results, long runSeed)
             throws InterruptedException {
-        RandomGenerator random = new SplittableRandom(chosen);
-        String run = "d" + chosen;
+        RandomGenerator random = new SplittableRandom(runSeed);
+        String run = "d" + runSeed;
         var sagas = new DrillSagas(rig, stores, results, random, run);
         var tasks = new DrillTasks(rig, stores, results, Clock.systemUTC(), run);
         DrillExercise.Restorable environment = () -> {
@@ -174,7 +166,7 @@ public final class DrillCommand implements Callable<Integer> {
         return order;
     }
 
-    private void line(PrintWriter out, DrillResults.Verdict verdict) {
+    private void printProgress(PrintWriter out, DrillResults.Verdict verdict) {
         if (!isJson) {
             out.println(DrillReport.line(verdict));
             out.flush();

@@ -20,10 +20,10 @@ final class DrillReceiver implements AutoCloseable {
     private static final long SLOW_SECONDS = 2;
 
     enum Behavior {
-        PROMPT,
+        NORMAL,
         SLOW,
         /** Accepts the call and never responds, so callers time out. */
-        STILL
+        HANG
     }
 
     private final int port;
@@ -31,7 +31,7 @@ final class DrillReceiver implements AutoCloseable {
     /** Calls by idempotency key; a key in it is an effect that was applied. */
     private final Map<String, Integer> calls = new ConcurrentHashMap<>();
 
-    private volatile Behavior behavior = Behavior.PROMPT;
+    private volatile Behavior behavior = Behavior.NORMAL;
     private @Nullable HttpServer server;
 
     DrillReceiver(int port) {
@@ -67,7 +67,7 @@ final class DrillReceiver implements AutoCloseable {
             exchange.getRequestBody().readAllBytes();
             String key = String.valueOf(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
             Behavior now = behavior;
-            if (now == Behavior.STILL) {
+            if (now == Behavior.HANG) {
                 TimeUnit.SECONDS.sleep(HANG_SECONDS);
                 return;
             }

@@ -2,7 +2,7 @@ package tallygate.gateway.cli.drill;
 
 import static tallygate.gateway.cli.support.Terminal.message;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,19 +33,19 @@ record DrillReport(
         String database,
         DrillResults results,
         Optional<Path> logs) {
-    private Map<String, String> head() {
-        Map<String, String> head = new LinkedHashMap<>();
-        head.put("began", began.toString());
-        head.put("ended", ended.toString());
-        head.put("tallygate", ProcessInfo.version());
-        head.put("database", database);
-        head.put("java", System.getProperty("java.runtime.version"));
-        head.put("system", System.getProperty("os.name") + " " + System.getProperty("os.version"));
-        head.put("scope", only.isEmpty() ? "whole" : "a part, --only " + String.join(",", only));
-        head.put("rounds", Integer.toString(rounds));
-        head.put("seed", Long.toString(seed));
-        logs.ifPresent(folder -> head.put("logs", folder.toString()));
-        return head;
+    private Map<String, String> header() {
+        Map<String, String> header = new LinkedHashMap<>();
+        header.put("began", began.toString());
+        header.put("ended", ended.toString());
+        header.put("tallygate", ProcessInfo.version());
+        header.put("database", database);
+        header.put("java", System.getProperty("java.runtime.version"));
+        header.put("system", System.getProperty("os.name") + " " + System.getProperty("os.version"));
+        header.put("scope", only.isEmpty() ? "whole" : "a part, --only " + String.join(",", only));
+        header.put("rounds", Integer.toString(rounds));
+        header.put("seed", Long.toString(seed));
+        logs.ifPresent(folder -> header.put("logs", folder.toString()));
+        return header;
     }
 
     private DrillResults.Tally tally(DrillResults.Invariant invariant) {
@@ -55,7 +55,7 @@ record DrillReport(
     void text(PrintWriter out) {
         out.println();
         out.println(message("drill.title"));
-        head().forEach((name, value) -> out.printf("  %-10s %s%n", name, value));
+        header().forEach((name, value) -> out.printf("  %-10s %s%n", name, value));
         List<DrillResults.Verdict> faults = results.faults();
         long failed = faults.stream()
                 .filter(verdict -> verdict.outcome() == DrillResults.Outcome.FAILED)
@@ -98,17 +98,17 @@ record DrillReport(
     }
 
     private static Map<String, Object> json(DrillResults.Verdict verdict) {
-        Map<String, Object> one = new LinkedHashMap<>();
-        one.put("round", verdict.round());
-        one.put("exercise", verdict.exercise());
-        one.put("outcome", verdict.outcome().name().toLowerCase(Locale.ROOT));
-        one.put("detail", verdict.detail());
-        one.put("millis", verdict.millis());
-        return one;
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("round", verdict.round());
+        json.put("exercise", verdict.exercise());
+        json.put("outcome", verdict.outcome().name().toLowerCase(Locale.ROOT));
+        json.put("detail", verdict.detail());
+        json.put("millis", verdict.millis());
+        return json;
     }
 
     void json(PrintWriter out) {
-        Map<String, Object> all = new LinkedHashMap<>(head());
+        Map<String, Object> all = new LinkedHashMap<>(header());
         all.put("rounds", rounds);
         all.put("seed", seed);
         all.put("held", results.hasPassed());
@@ -123,11 +123,7 @@ record DrillReport(
         }
         all.put("invariants", invariants);
         all.put("exercises", results.verdicts().stream().map(DrillReport::json).toList());
-        try {
-            out.println(PlainJson.MAPPER.writeValueAsString(all));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the verdict cannot be written as JSON", e);
-        }
+        out.println(PlainJson.MAPPER.<JsonNode>valueToTree(all));
         out.flush();
     }
 }

@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import tallygate.callback.participant.sample.Mode;
 import tallygate.callback.participant.sample.SampleDatabase;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
+import tallygate.gateway.cli.support.ChildProcess;
+import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.embedded.FreePorts;
 
 /** The system under test: a gateway, four participant processes, a receiver and their database. */
@@ -27,20 +29,18 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
 
     private final Path folder;
     private final DatabaseSource database;
-    private final Map<String, DrillProcess> services = new LinkedHashMap<>();
+    private final Map<String, ChildProcess> services = new LinkedHashMap<>();
     private final Map<String, Integer> ports = new LinkedHashMap<>();
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
     private final DrillReceiver receiver = new DrillReceiver(FreePorts.next());
     private final int callbacks = FreePorts.next();
-    private final DrillProcess gateway;
+    private final ChildProcess gateway;
 
     /** @param isGuarded false only to show that violations are detected */
     DrillRig(Path folder, DatabaseSource database, boolean isGuarded) throws IOException, InterruptedException {
         this.folder = folder;
         this.database = database;
-        var secret = Map.of(
-                DrillServiceCommand.PASSWORD_VARIABLE, database.settings().password());
         for (String step : STEPS) {
             int port = FreePorts.next();
             ports.put(step, port);
@@ -55,25 +55,35 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
             if (!isGuarded) {
                 arguments.add("--without-guard");
             }
-            URI sign = URI.create("http://127.0.0.1:" + port + "/books");
-            services.put(
-                    step,
-                    new DrillProcess(folder.resolve(step + ".log"), sign, secret, arguments.toArray(String[]::new)));
+            services.put(step, launch(step, "http://127.0.0.1:" + port + "/books", arguments));
         }
         int management = FreePorts.next();
         Path file = Files.writeString(folder.resolve("drill.yaml"), yaml(management));
-        this.gateway = new DrillProcess(
-                folder.resolve("gateway.log"),
-                URI.create("http://127.0.0.1:" + management + "/readyz"),
-                secret,
-                "serve",
-                "--config",
-                file.toString());
+        this.gateway = launch(
+                "gateway", "http://127.0.0.1:" + management + "/readyz", List.of("serve", "--config", file.toString()));
         receiver.start();
-        for (DrillProcess service : services.values()) {
+        for (ChildProcess service : services.values()) {
             service.awaitReady();
         }
         gateway.awaitReady();
+    }
+
+    /** Runs a command of this program in a small JVM. */
+    private ChildProcess launch(String name, String readinessUrl, List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                ProcessHandle.current().info().command().orElse("java"),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path")));
+        Distribution.home().ifPresent(home -> command.add("-Dtallygate.home=" + home));
+        command.add("tallygate.gateway.cli.Main");
+        command.addAll(arguments);
+        var environment = Map.of(
+                DrillServiceCommand.PASSWORD_VARIABLE, database.settings().password());
+        return new ChildProcess(
+                command, environment, folder.resolve(name + ".log"), URI.create(readinessUrl), Duration.ofSeconds(90));
     }
 
     private String yaml(int management) {
@@ -92,7 +102,7 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
               drill:
                 handler: { kind: http, url: "http://127.0.0.1:%d/effects", timeout: 3s }
                 retry: { schedule: [300ms, 600ms, 1s], jitter: 0%% }
-                # the articles' drill wants tries to be used up, and a breaker saves them
+                # the exercises must exhaust their retries, which an open breaker would prevent
                 breaker: { calls: 0 }
             sagas:
               participants:
@@ -133,12 +143,12 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
         return receiver;
     }
 
-    DrillProcess gateway() {
+    ChildProcess gateway() {
         return gateway;
     }
 
-    DrillProcess service(String step) {
-        DrillProcess service = services.get(step);
+    ChildProcess service(String step) {
+        ChildProcess service = services.get(step);
         if (service == null) {
             throw new IllegalArgumentException("the drill has no service " + step);
         }
@@ -164,13 +174,13 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
     }
 
     void setBehavior(String step, Mode forward, Mode compensation) throws IOException, InterruptedException {
-        ask(step, "/switch?forward=" + forward + "&compensation=" + compensation);
+        post(step, "/switch?forward=" + forward + "&compensation=" + compensation);
     }
 
     /** Retries for a while until the service responds 200, because it may just have been killed. */
-    private String ask(String step, String path) throws IOException, InterruptedException {
+    private String post(String step, String path) throws IOException, InterruptedException {
         long until = System.nanoTime() + RESPONSE_TIMEOUT.toNanos();
-        String seen;
+        String lastError;
         IOException cause;
         do {
             try {
@@ -180,17 +190,17 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
                 if (response.statusCode() == 200) {
                     return response.body();
                 }
-                seen = "status " + response.statusCode();
-                cause = new IOException(seen);
+                lastError = "status " + response.statusCode();
+                cause = new IOException(lastError);
             } catch (IOException e) {
-                seen = e.getClass().getSimpleName() + " " + e.getMessage();
+                lastError = e.getClass().getSimpleName() + " " + e.getMessage();
                 cause = e;
             }
             TimeUnit.MILLISECONDS.sleep(100);
         } while (System.nanoTime() - until < 0);
         throw new IOException(
                 "service " + step + " did not respond to " + path + " within " + RESPONSE_TIMEOUT.toSeconds()
-                        + " s, last: " + seen,
+                        + " s, last: " + lastError,
                 cause);
     }
 
@@ -198,9 +208,9 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
     @Override
     public void restore() throws IOException, InterruptedException {
         receiver.stop();
-        receiver.setBehavior(DrillReceiver.Behavior.PROMPT);
+        receiver.setBehavior(DrillReceiver.Behavior.NORMAL);
         receiver.start();
-        for (DrillProcess service : services.values()) {
+        for (ChildProcess service : services.values()) {
             service.restore();
         }
         gateway.restore();
@@ -213,7 +223,7 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
     Map<String, Long> ledgers() throws IOException, InterruptedException {
         Map<String, Long> ledgers = new LinkedHashMap<>();
         for (String step : STEPS) {
-            String output = ask(step, "/books");
+            String output = post(step, "/books");
             for (String pair : output.replaceAll("[{}\" ]", "").split(",", 10)) {
                 ledgers.put(
                         pair.substring(0, pair.indexOf(':')), Long.parseLong(pair.substring(pair.indexOf(':') + 1)));
@@ -227,7 +237,7 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
      *
      * @return the response status; 0 if there was none
      */
-    int callback(StripeEvent event) throws InterruptedException {
+    int sendCallback(StripeEvent event) throws InterruptedException {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + callbacks + "/callbacks/drill"))
                 .header("Content-Type", "application/json")
                 .header("Stripe-Signature", event.signature())
@@ -246,7 +256,7 @@ final class DrillRig implements AutoCloseable, DrillExercise.Restorable {
     @Override
     public void close() {
         gateway.close();
-        services.values().forEach(DrillProcess::close);
+        services.values().forEach(ChildProcess::close);
         receiver.close();
         client.close();
     }

@@ -49,7 +49,7 @@ final class DrillSagas implements DrillExercise.Restorable {
     private final Set<SagaId> uncounted = new LinkedHashSet<>();
 
     private long completed;
-    private int byHand;
+    private int manualRetries;
 
     /** @param run makes business ids unique to this run */
     DrillSagas(DrillRig rig, MySqlStores stores, DrillResults results, RandomGenerator random, String run) {
@@ -61,7 +61,7 @@ final class DrillSagas implements DrillExercise.Restorable {
         this.starter = new SagaStarter(stores.sagas(), stores.definitions());
     }
 
-    /** What is done while the exercise's sagas run. */
+    /** A fault, injected either before an exercise starts its sagas or while they run. */
     @FunctionalInterface
     private interface Fault {
         void inject() throws IOException, InterruptedException;
@@ -73,8 +73,8 @@ final class DrillSagas implements DrillExercise.Restorable {
         List<DrillExercise> all = new ArrayList<>();
         add(all, "nothing fails", FORWARD, NOTHING, NOTHING, SagaStatus.COMPLETED);
         for (String step : STEPS) {
-            forward(all, step);
-            backward(all, step);
+            addActionExercises(all, step);
+            addCompensationExercises(all, step);
         }
         String forwardStep = STEPS.get(random.nextInt(STEPS.size()));
         String backwardStep = STEPS.get(random.nextInt(STEPS.size() - 1));
@@ -97,7 +97,7 @@ final class DrillSagas implements DrillExercise.Restorable {
         return all;
     }
 
-    private void forward(List<DrillExercise> all, String step) {
+    private void addActionExercises(List<DrillExercise> all, String step) {
         add(all, step + " refuses", FORWARD, mode(step, Mode.REFUSE), NOTHING, SagaStatus.COMPENSATED);
         add(all, step + " stands still", FORWARD, mode(step, Mode.HANG), NOTHING, SagaStatus.COMPENSATED);
         add(all, step + " loses its answers", FORWARD, mode(step, Mode.LOSE), NOTHING, SagaStatus.COMPLETED);
@@ -108,38 +108,45 @@ final class DrillSagas implements DrillExercise.Restorable {
     }
 
     /** Payment is undone in the saga in which it comes first. */
-    private void backward(List<DrillExercise> all, String step) {
+    private void addCompensationExercises(List<DrillExercise> all, String step) {
         boolean isLast = step.equals(STEPS.getLast());
         String saga = isLast ? REVERSED : FORWARD;
-        String refuses = isLast ? STEPS.getFirst() : STEPS.getLast();
-        back(
+        String refusingStep = isLast ? STEPS.getFirst() : STEPS.getLast();
+        addCompensation(
                 all,
                 step + " cannot be undone until a person has it tried again",
                 saga,
                 step,
-                refuses,
+                refusingStep,
                 Mode.FAIL,
                 NOTHING);
-        back(all, step + " stands still while it is undone", saga, step, refuses, Mode.HANG, NOTHING);
-        back(all, step + " loses the answers to its compensation", saga, step, refuses, Mode.LOSE, NOTHING);
-        back(all, step + " runs each compensation twice", saga, step, refuses, Mode.TWICE, NOTHING);
-        back(
+        addCompensation(all, step + " stands still while it is undone", saga, step, refusingStep, Mode.HANG, NOTHING);
+        addCompensation(
+                all, step + " loses the answers to its compensation", saga, step, refusingStep, Mode.LOSE, NOTHING);
+        addCompensation(all, step + " runs each compensation twice", saga, step, refusingStep, Mode.TWICE, NOTHING);
+        addCompensation(
                 all,
                 step + "'s process is killed (-9) while it is undone",
                 saga,
                 step,
-                refuses,
+                refusingStep,
                 Mode.LATE,
                 () -> killService(step));
     }
 
-    private void back(
-            List<DrillExercise> all, String name, String saga, String step, String refuses, Mode mode, Fault action) {
-        Fault fault = () -> {
-            rig.setBehavior(refuses, Mode.REFUSE, Mode.OK);
+    private void addCompensation(
+            List<DrillExercise> all,
+            String name,
+            String saga,
+            String step,
+            String refusingStep,
+            Mode mode,
+            Fault whileRunning) {
+        Fault beforeStart = () -> {
+            rig.setBehavior(refusingStep, Mode.REFUSE, Mode.OK);
             rig.setBehavior(step, Mode.OK, mode);
         };
-        add(all, name, saga, fault, action, SagaStatus.COMPENSATED);
+        add(all, name, saga, beforeStart, whileRunning, SagaStatus.COMPENSATED);
     }
 
     private Fault mode(String step, Mode mode) {
@@ -180,45 +187,50 @@ final class DrillSagas implements DrillExercise.Restorable {
         TimeUnit.MILLISECONDS.sleep(random.nextInt(millisMax / 4, millisMax));
     }
 
-    /** @param wanted the required final status; without one, any is accepted if the ledgers agree */
+    /** @param expected the required final status; without one, any is accepted if the ledgers agree */
     private void add(
-            List<DrillExercise> all, String name, String saga, Fault fault, Fault action, SagaStatus... wanted) {
-        all.add(new DrillExercise(name, () -> exercise(saga, fault, action, wanted)));
+            List<DrillExercise> all,
+            String name,
+            String saga,
+            Fault beforeStart,
+            Fault whileRunning,
+            SagaStatus... expected) {
+        all.add(new DrillExercise(name, () -> exercise(saga, beforeStart, whileRunning, expected)));
     }
 
-    private String exercise(String type, Fault fault, Fault action, SagaStatus... wanted)
+    private String exercise(String type, Fault beforeStart, Fault whileRunning, SagaStatus... expected)
             throws IOException, InterruptedException {
-        fault.inject();
+        beforeStart.inject();
         List<SagaId> sagas = new ArrayList<>();
         for (int i = 0; i < SAGAS; i++) {
             sagas.add(begin(type));
             uncounted.add(sagas.getLast());
         }
-        action.inject();
+        whileRunning.inject();
         awaitAll(sagas);
         for (String step : STEPS) {
             rig.setBehavior(step, Mode.OK, Mode.OK);
         }
         int retried = retryManually(sagas);
-        Map<SagaStatus, Integer> ends = new EnumMap<>(SagaStatus.class);
+        Map<SagaStatus, Integer> outcomes = new EnumMap<>(SagaStatus.class);
         for (SagaId saga : sagas) {
             SagaStatus status = status(saga);
-            ends.merge(status, 1, Integer::sum);
+            outcomes.merge(status, 1, Integer::sum);
             results.check(Invariant.SAGA_ENDS, status.isFinal(), "saga " + saga + " is " + status);
-            if (wanted.length > 0) {
+            if (expected.length > 0) {
                 results.check(
                         Invariant.OUTCOME_AS_EXPECTED,
-                        List.of(wanted).contains(status),
-                        "saga " + saga + " is " + status + " and not " + List.of(wanted));
+                        List.of(expected).contains(status),
+                        "saga " + saga + " is " + status + " and not " + List.of(expected));
             }
         }
-        count();
+        countCompleted();
         checkLedgers();
-        return ends + ", by hand " + retried + ", books of " + completed + " orders";
+        return outcomes + ", by hand " + retried + ", books of " + completed + " orders";
     }
 
     /** Sagas of an aborted exercise are counted once they end, so that the ledgers agree again. */
-    private void count() {
+    private void countCompleted() {
         uncounted.removeIf(saga -> {
             SagaStatus status = status(saga);
             completed += status == SagaStatus.COMPLETED ? 1 : 0;
@@ -233,7 +245,7 @@ final class DrillSagas implements DrillExercise.Restorable {
         awaitAll(left);
         retryDeadLetters(left);
         awaitAll(left);
-        count();
+        countCompleted();
     }
 
     private SagaId begin(String type) {
@@ -265,43 +277,45 @@ final class DrillSagas implements DrillExercise.Restorable {
      * @return their number
      */
     private int retryManually(List<SagaId> sagas) throws InterruptedException {
-        int made = retryDeadLetters(sagas);
+        int retried = retryDeadLetters(sagas);
         awaitAll(sagas);
-        if (made > 0) {
+        if (retried > 0) {
             long audited = stores.admin().auditLog(Long.MAX_VALUE, 1_000).stream()
                     .filter(row -> row.action().equals("saga-retry"))
                     .count();
             results.check(
-                    Invariant.HAND_IS_AUDITED, audited == byHand, byHand + " retries, " + audited + " audit rows");
+                    Invariant.HAND_IS_AUDITED,
+                    audited == manualRetries,
+                    manualRetries + " retries, " + audited + " audit rows");
         }
-        return made;
+        return retried;
     }
 
     private int retryDeadLetters(List<SagaId> sagas) {
-        int made = 0;
+        int retried = 0;
         for (SagaAdminStore.Letter letter : stores.sagaAdmin().deadLetters(true, 1_000)) {
             if (sagas.contains(letter.saga())
                     && stores.sagaAdmin().retry(letter.requestId(), DRILL, "the drill repaired " + letter.step())
                             == SagaAdminStore.ActionResult.MADE) {
-                made++;
+                retried++;
             }
         }
-        byHand += made;
-        return made;
+        manualRetries += retried;
+        return retried;
     }
 
     /** Late requests may still be in flight, so the ledgers must converge and then stay consistent. */
     private void checkLedgers() throws IOException, InterruptedException {
-        Map<String, Long> wanted =
+        Map<String, Long> expected =
                 Map.of("open", completed, "frozen", completed, "used", completed, "charged", completed * PRICE);
-        Map<String, Long> books = rig.ledgers();
-        for (int look = 0; look < 100 && !books.entrySet().containsAll(wanted.entrySet()); look++) {
+        Map<String, Long> ledgers = rig.ledgers();
+        for (int attempt = 0; attempt < 100 && !ledgers.entrySet().containsAll(expected.entrySet()); attempt++) {
             TimeUnit.MILLISECONDS.sleep(50);
-            books = rig.ledgers();
+            ledgers = rig.ledgers();
         }
         results.check(
                 Invariant.BOOKS_AGREE,
-                books.entrySet().containsAll(wanted.entrySet()),
-                completed + " completed orders, books " + books);
+                ledgers.entrySet().containsAll(expected.entrySet()),
+                completed + " completed orders, books " + ledgers);
     }
 }

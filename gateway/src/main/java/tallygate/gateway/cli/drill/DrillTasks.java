@@ -23,14 +23,13 @@ import tallygate.gateway.task.TaskStatus;
 final class DrillTasks {
     private static final int CALLBACKS = 10;
     /** Few, because every attempt waits for its timeout. */
-    private static final int STILL_CALLBACKS = 3;
+    private static final int CALLBACKS_WHILE_HANGING = 3;
 
     private static final int RETRIES = 3;
-    private static final Duration SOON = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Actor DRILL = new Actor("drill", "cli");
 
     private final DrillRig rig;
-    private final Runnable databaseCrash;
     private final MySqlStores stores;
     private final DrillResults results;
     private final Clock clock;
@@ -40,7 +39,6 @@ final class DrillTasks {
     /** @param run makes event ids unique to this run */
     DrillTasks(DrillRig rig, MySqlStores stores, DrillResults results, Clock clock, String run) {
         this.rig = rig;
-        this.databaseCrash = rig::crashDatabase;
         this.stores = stores;
         this.results = results;
         this.clock = clock;
@@ -64,7 +62,7 @@ final class DrillTasks {
     }
 
     private int send(String event) throws InterruptedException {
-        return rig.callback(StripeEvent.paid(event, DrillRig.SECRET, clock.instant()));
+        return rig.sendCallback(StripeEvent.paid(event, DrillRig.SECRET, clock.instant()));
     }
 
     private List<String> sendAll() throws InterruptedException {
@@ -99,25 +97,31 @@ final class DrillTasks {
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + SOON.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean() && System.nanoTime() - end < 0) {
             TimeUnit.MILLISECONDS.sleep(50);
         }
     }
 
-    private void check(List<String> acknowledged, TaskStatus wanted) {
+    private void check(List<String> acknowledged, TaskStatus expected) {
         results.check(Invariant.STORED_ONCE, !acknowledged.isEmpty(), "no webhook was acknowledged");
         for (String event : acknowledged) {
             List<TaskRow> rows = rows(event);
             results.check(Invariant.STORED_ONCE, rows.size() == 1, "event " + event + " has " + rows.size() + " rows");
-            boolean isEnded = rows.size() == 1 && rows.getFirst().status() == wanted;
-            results.check(Invariant.TASK_ENDS, isEnded, "event " + event + " is not " + wanted + ": " + rows);
+            boolean isEnded = rows.size() == 1 && rows.getFirst().status() == expected;
+            results.check(Invariant.TASK_ENDS, isEnded, "event " + event + " is not " + expected + ": " + rows);
         }
     }
 
-    private void checkEffects(int before, int wanted) {
+    private void checkEffects(int before, int expected) {
         int effects = rig.receiver().effects() - before;
-        results.check(Invariant.EFFECT_ONCE, effects == wanted, effects + " effects of " + wanted + " tasks");
+        results.check(Invariant.EFFECT_ONCE, effects == expected, effects + " effects of " + expected + " tasks");
+    }
+
+    private void awaitDeliveredOnce(List<String> acknowledged, int effectsBefore) throws InterruptedException {
+        await(() -> areAll(acknowledged, TaskStatus.SUCCESS));
+        check(acknowledged, TaskStatus.SUCCESS);
+        checkEffects(effectsBefore, acknowledged.size());
     }
 
     private String receiverDown() throws IOException, InterruptedException {
@@ -125,7 +129,7 @@ final class DrillTasks {
         rig.receiver().stop();
         List<String> acknowledged = sendAll();
         int tries = awaitFailed(acknowledged);
-        int settled = decide(acknowledged, TaskStatus.COMPENSATED, "resolved by the drill");
+        int settled = changeManually(acknowledged, TaskStatus.COMPENSATED, "resolved by the drill");
         rig.receiver().start();
         check(acknowledged, TaskStatus.COMPENSATED);
         checkEffects(before, 0);
@@ -135,15 +139,13 @@ final class DrillTasks {
     /** The receiver hangs until retries are exhausted; then it recovers and an operator retries the tasks. */
     private String receiverHangs() throws InterruptedException {
         int before = rig.receiver().effects();
-        rig.receiver().setBehavior(DrillReceiver.Behavior.STILL);
-        List<String> acknowledged = sendAll(STILL_CALLBACKS);
+        rig.receiver().setBehavior(DrillReceiver.Behavior.HANG);
+        List<String> acknowledged = sendAll(CALLBACKS_WHILE_HANGING);
         int tries = awaitFailed(acknowledged);
         checkEffects(before, 0);
-        rig.receiver().setBehavior(DrillReceiver.Behavior.PROMPT);
-        int reopened = decide(acknowledged, TaskStatus.PENDING, "the drill repaired the receiver");
-        await(() -> areAll(acknowledged, TaskStatus.SUCCESS));
-        check(acknowledged, TaskStatus.SUCCESS);
-        checkEffects(before, acknowledged.size());
+        rig.receiver().setBehavior(DrillReceiver.Behavior.NORMAL);
+        int reopened = changeManually(acknowledged, TaskStatus.PENDING, "the drill repaired the receiver");
+        awaitDeliveredOnce(acknowledged, before);
         return acknowledged.size() + " failed after " + tries + " retries, delivered after a manual retry " + reopened;
     }
 
@@ -164,7 +166,7 @@ final class DrillTasks {
      *
      * @return their number
      */
-    private int decide(List<String> events, TaskStatus to, String reason) {
+    private int changeManually(List<String> events, TaskStatus to, String reason) {
         Set<String> moved = new HashSet<>();
         for (String event : events) {
             for (TaskRow row : rows(event)) {
@@ -194,12 +196,10 @@ final class DrillTasks {
         for (int i = 0; i < CALLBACKS; i++) {
             String event = nextEvent();
             forged.add(event);
-            refused += rig.callback(StripeEvent.paid(event, "whsec_forged", clock.instant())) == 401 ? 1 : 0;
+            refused += rig.sendCallback(StripeEvent.paid(event, "whsec_forged", clock.instant())) == 401 ? 1 : 0;
             acknowledged.addAll(sendAll(1));
         }
-        await(() -> areAll(acknowledged, TaskStatus.SUCCESS));
-        check(acknowledged, TaskStatus.SUCCESS);
-        checkEffects(before, acknowledged.size());
+        awaitDeliveredOnce(acknowledged, before);
         boolean isNothingStored = forged.stream().allMatch(event -> rows(event).isEmpty());
         results.check(
                 Invariant.FORGED_REFUSED,
@@ -218,9 +218,7 @@ final class DrillTasks {
                 repeats += send(event) == 200 ? 1 : 0;
             }
         }
-        await(() -> areAll(acknowledged, TaskStatus.SUCCESS));
-        check(acknowledged, TaskStatus.SUCCESS);
-        checkEffects(before, acknowledged.size());
+        awaitDeliveredOnce(acknowledged, before);
         results.check(
                 Invariant.STORED_ONCE,
                 repeats == 4 * acknowledged.size(),
@@ -235,12 +233,10 @@ final class DrillTasks {
         List<String> acknowledged = sendAll();
         await(() -> rig.receiver().calls() > calls);
         rig.gateway().kill();
-        rig.receiver().setBehavior(DrillReceiver.Behavior.PROMPT);
+        rig.receiver().setBehavior(DrillReceiver.Behavior.NORMAL);
         rig.gateway().restart();
         rig.gateway().awaitReady();
-        await(() -> areAll(acknowledged, TaskStatus.SUCCESS));
-        check(acknowledged, TaskStatus.SUCCESS);
-        checkEffects(before, acknowledged.size());
+        awaitDeliveredOnce(acknowledged, before);
         return acknowledged.size() + " tasks done in " + (rig.receiver().calls() - calls) + " calls";
     }
 
@@ -253,36 +249,32 @@ final class DrillTasks {
         await(() -> rig.receiver().calls() > calls);
         rig.gateway().suspend();
         TimeUnit.MILLISECONDS.sleep(DrillRig.LEASE.plusSeconds(2).toMillis());
-        rig.receiver().setBehavior(DrillReceiver.Behavior.PROMPT);
+        rig.receiver().setBehavior(DrillReceiver.Behavior.NORMAL);
         rig.gateway().resume();
-        await(() -> areAll(acknowledged, TaskStatus.SUCCESS));
-        check(acknowledged, TaskStatus.SUCCESS);
-        checkEffects(before, acknowledged.size());
+        awaitDeliveredOnce(acknowledged, before);
         return acknowledged.size() + " tasks done in " + (rig.receiver().calls() - calls) + " calls";
     }
 
     private String databaseKilled() throws IOException, InterruptedException {
         int before = rig.receiver().effects();
         List<String> acknowledged = new ArrayList<>(sendAll());
-        databaseCrash.run();
+        rig.crashDatabase();
         List<String> refused = new ArrayList<>();
-        long end = System.nanoTime() + SOON.toNanos();
-        int good = 0;
+        long end = System.nanoTime() + TIMEOUT.toNanos();
+        int accepted = 0;
         // Send until the database is back, resending rejected webhooks as providers do.
-        while (good < CALLBACKS && System.nanoTime() - end < 0) {
+        while (accepted < CALLBACKS && System.nanoTime() - end < 0) {
             String event = refused.isEmpty() ? nextEvent() : refused.removeFirst();
             if (send(event) == 200) {
                 acknowledged.add(event);
-                good++;
+                accepted++;
             } else {
                 refused.add(event);
                 TimeUnit.MILLISECONDS.sleep(100);
             }
         }
         rig.gateway().awaitReady();
-        await(() -> areAll(acknowledged, TaskStatus.SUCCESS));
-        check(acknowledged, TaskStatus.SUCCESS);
-        checkEffects(before, acknowledged.size());
+        awaitDeliveredOnce(acknowledged, before);
         return acknowledged.size() + " acknowledged and done, " + refused.size() + " still refused at the end";
     }
 }

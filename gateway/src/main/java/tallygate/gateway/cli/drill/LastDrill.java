@@ -46,7 +46,7 @@ public record LastDrill(Instant at, int rounds, int exercises, int broken) {
         }
     }
 
-    public boolean isWhole() {
+    public boolean hasPassedInFull() {
         return rounds >= 3 && exercises > 0 && broken == 0;
     }
 }

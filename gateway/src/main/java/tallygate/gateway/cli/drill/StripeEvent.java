@@ -1,15 +1,12 @@
 package tallygate.gateway.cli.drill;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import tallygate.signature.Hmac;
 
-/** One paid event in Stripe's form, signed as Stripe does: what the drill sends. */
+/** A signed Stripe webhook for a successful payment. */
 public record StripeEvent(byte[] body, String signature) {
-    private static final String HMAC = "HmacSHA256";
 
     public static StripeEvent paid(String id, String secret, Instant at) {
         byte[] body = """
@@ -17,14 +14,14 @@ public record StripeEvent(byte[] body, String signature) {
             "object":"payment_intent","amount":100,"amount_received":100,"currency":"usd","status":"succeeded",\
             "metadata":{"order_id":"o-%s"}}}}\
             """.formatted(id, at.getEpochSecond(), id, id).getBytes(StandardCharsets.UTF_8);
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), HMAC));
-            mac.update((at.getEpochSecond() + ".").getBytes(StandardCharsets.UTF_8));
-            return new StripeEvent(
-                    body, "t=" + at.getEpochSecond() + ",v1=" + HexFormat.of().formatHex(mac.doFinal(body)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks " + HMAC, e);
-        }
+        return new StripeEvent(body, signature(secret, at.getEpochSecond(), body));
+    }
+
+    /** The value of the {@code Stripe-Signature} header. */
+    public static String signature(String secret, long epochSecond, byte[] body) {
+        byte[] mac = Hmac.Hash.SHA256
+                .keyed(secret.getBytes(StandardCharsets.UTF_8))
+                .of((epochSecond + ".").getBytes(StandardCharsets.UTF_8), body);
+        return "t=" + epochSecond + ",v1=" + HexFormat.of().formatHex(mac);
     }
 }

@@ -15,10 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.catalog.Providers;
@@ -27,13 +25,14 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.cli.support.ApiAccess;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.Terminal;
 
 /** Writes a configuration, or adds providers to one, and prints what to do next. */
 @Command(name = "init", mixinStandardHelpOptions = true)
-public final class InitCommand implements Callable<Integer> {
+public final class InitCommand extends BaseCommand implements Callable<Integer> {
     enum Format {
         ENVELOPE,
         ORIGINAL
@@ -53,10 +52,6 @@ public final class InitCommand implements Callable<Integer> {
 
     @Option(names = "--config", paramLabel = "FILE")
     private Path file = Path.of("tallygate.yaml");
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Override
     public Integer call() {
@@ -78,24 +73,19 @@ public final class InitCommand implements Callable<Integer> {
         try {
             config.write();
         } catch (StarterConfig.MergeException e) {
-            spec.commandLine()
-                    .getErr()
-                    .println("tallygate: "
-                            + StarterConfig.text("init.cannot-add", file, String.valueOf(e.getMessage())));
-            return Exit.CANNOT_CREATE;
+            return fail(
+                    Exit.CANNOT_CREATE, StarterConfig.text("init.cannot-add", file, String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            spec.commandLine()
-                    .getErr()
-                    .println("tallygate: "
-                            + (e instanceof FileAlreadyExistsException exists
-                                    ? message("init.exists", exists.getFile())
-                                    : message("init.unwritable", file, e)));
-            return Exit.CANNOT_CREATE;
+            return fail(
+                    Exit.CANNOT_CREATE,
+                    (e instanceof FileAlreadyExistsException exists
+                            ? message("init.exists", exists.getFile())
+                            : message("init.unwritable", file, e)));
         }
         if (config.isNew()) {
             print("init.written", file, file.resolveSibling("secrets"));
         } else {
-            spec.commandLine().getOut().println(StarterConfig.text("init.added", file));
+            out().println(StarterConfig.text("init.added", file));
         }
         if (format == Format.ENVELOPE) {
             print("init.receiver", file.resolveSibling(StarterConfig.RECEIVER_SECRET));
@@ -110,7 +100,7 @@ public final class InitCommand implements Callable<Integer> {
         if (config.isNew()) {
             print("init.database", file.resolveSibling(StarterConfig.DATABASE_SCRIPT), StarterConfig.GRANT);
         }
-        spec.commandLine().getOut().flush();
+        out().flush();
         return Exit.OK;
     }
 
@@ -124,9 +114,7 @@ public final class InitCommand implements Callable<Integer> {
         for (URI receiver : receivers) {
             String route = "routes: { new: { handler: { kind: http, url: " + ConfigFiles.scalar(receiver) + " } } }";
             if (GatewayConfig.parse(route, Path.of("."), Map.of()) instanceof Loading.Broken broken) {
-                throw new ParameterException(
-                        spec.commandLine(),
-                        "--forward-to " + broken.problems().getFirst().text());
+                throw usageError("--forward-to " + broken.problems().getFirst().text());
             }
         }
     }
@@ -181,7 +169,7 @@ public final class InitCommand implements Callable<Integer> {
                 .ifPresent(provider -> provider.warnings().forEach(warning -> print("init.warning", warning)));
         String unreported = notes.text("reconciliation-only", language);
         if (!unreported.isEmpty()) {
-            spec.commandLine().getOut().println(StarterConfig.text("init.reconciliation-only", unreported));
+            out().println(StarterConfig.text("init.reconciliation-only", unreported));
         }
         print("init.live");
     }
@@ -192,10 +180,10 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     private void print(String key, Object... arguments) {
-        spec.commandLine().getOut().println(message(key, arguments));
+        out().println(message(key, arguments));
     }
 
     private ParameterException usage(String key, Object... arguments) {
-        return new ParameterException(spec.commandLine(), message(key, arguments));
+        return usageError(message(key, arguments));
     }
 }

@@ -7,11 +7,9 @@ import tallygate.gateway.admin.web.LocalUrls;
 /** The account and day options of the {@code reconcile} subcommands. */
 final class AccountDay {
     @Option(names = "--account", paramLabel = "ACCOUNT", required = true)
-    @SuppressWarnings("NullAway.Init")
     private String account;
 
     @Option(names = "--day", paramLabel = "DAY", required = true)
-    @SuppressWarnings("NullAway.Init")
     private LocalDate day;
 
     String account() {

@@ -20,7 +20,6 @@ final class AccountPeriod {
     private Optional<LocalDate> through = Optional.empty();
 
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     String account() {

@@ -1,11 +1,8 @@
 package tallygate.gateway.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,22 +13,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.gateway.admin.web.Json;
 import tallygate.gateway.audit.Actor;
-import tallygate.gateway.bootstrap.PaymentModule;
-import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.Backfill;
-import tallygate.gateway.runtime.RuntimeContext;
 
 /** Previews or delivers old events from a provider's event list. */
 @Command(name = "backfill", mixinStandardHelpOptions = true)
 final class ReconcileBackfillCommand implements Callable<Integer> {
     @Mixin
-    @SuppressWarnings("NullAway.Init")
-    private ReconcileMixin reconciling;
+    private ReconcileMixin common;
 
     @Option(names = "--account", paramLabel = "ACCOUNT", required = true)
     private String account = "";
@@ -47,36 +39,28 @@ final class ReconcileBackfillCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return reconciling.run((_, endpoint) -> endpoint.account().equals(account), this::onDatabase, this::throughApi);
+        return common.run((_, endpoint) -> endpoint.account().equals(account), this::onDatabase, this::throughApi);
     }
 
     private int throughApi(ApiAccess api) throws ApiAccess.Unreachable {
         Map<String, Object> body = new HashMap<>(Map.of("account", account, "since", since.toString(), "apply", apply));
         until.ifPresent(end -> body.put("until", end.toString()));
-        return reconciling.handleResponse(api.postLongRunning("/api/v1/backfills", body), this::print);
+        return common.handleResponse(api.postLongRunning("/api/v1/backfills", body), this::print);
     }
 
     private int onDatabase(OfflineDatabase database) throws IOException, InterruptedException {
-        RuntimeContext runtime = new RuntimeContext(
-                        Clock.systemUTC(), System::nanoTime, new SecureRandom(), new SimpleMeterRegistry())
-                .withOutbound(ClientOptionsLoader.load(database.config().outbound()));
-        Backfill backfill = PaymentModule.backfill(
-                new ReconciliationFactory(database.config(), database.bindings()),
-                database.stores(),
-                database.ids()::next,
-                runtime);
+        Backfill backfill = database.reconciliation().backfill();
         try {
             Actor actor = new Actor(System.getProperty("user.name", "cli"), "cli");
             return print(PlainJson.MAPPER.readTree(Json.bytes(backfill.run(account, since, until, apply, actor))));
         } catch (Backfill.InvalidRequestException e) {
-            reconciling.err().println("tallygate: --" + e.field() + " " + e.getMessage());
-            return Exit.REFUSED;
+            return common.fail(Exit.REFUSED, "--" + e.field() + " " + e.getMessage());
         }
     }
 
     private int print(JsonNode report) {
-        PrintWriter out = reconciling.out();
-        if (reconciling.asJson()) {
+        PrintWriter out = common.out();
+        if (common.asJson()) {
             out.println(report);
         } else {
             String row = "%-32s %-32s %-20s %-32s %s %s%n";
@@ -103,11 +87,10 @@ final class ReconcileBackfillCommand implements Callable<Integer> {
                             : "Nothing was stored. Check that they are not booked yet, then repeat with --apply.");
         }
         if (report.hasNonNull("error")) {
-            reconciling
-                    .err()
-                    .println("tallygate: the event list was not read to its end: "
+            return common.fail(
+                    Exit.REFUSED,
+                    "the event list was not read to its end: "
                             + report.path("error").asText());
-            return Exit.REFUSED;
         }
         return Exit.OK;
     }

@@ -1,9 +1,7 @@
 package tallygate.gateway.cli.reconcile;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import tallygate.gateway.cli.support.BaseCommand;
 
 /** Groups the reconciliation subcommands. */
 @Command(
@@ -16,13 +14,9 @@ import picocli.CommandLine.Spec;
             ReconcileFetchCommand.class,
             ReconcileBackfillCommand.class
         })
-public final class ReconcileCommand implements Runnable {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
+public final class ReconcileCommand extends BaseCommand implements Runnable {
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: import, run, show, fetch, backfill");
+        throw usageError("missing subcommand: import, run, show, fetch, backfill");
     }
 }

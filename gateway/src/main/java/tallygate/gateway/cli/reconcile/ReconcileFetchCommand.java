@@ -1,10 +1,8 @@
 package tallygate.gateway.cli.reconcile;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,24 +10,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tallygate.callback.provider.StatementSource.Fetched;
-import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
-import tallygate.gateway.bootstrap.factory.StatementFeedFactory;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.reconcile.FetchStore;
-import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.reconcile.StatementFetcher;
 
 /** Fetches one statement from its provider. */
 @Command(name = "fetch", mixinStandardHelpOptions = true)
 final class ReconcileFetchCommand implements Callable<Integer> {
     @Mixin
-    @SuppressWarnings("NullAway.Init")
-    private ReconcileMixin reconciling;
+    private ReconcileMixin common;
 
     @Mixin
-    @SuppressWarnings("NullAway.Init")
     private AccountDay accountDay;
 
     @Option(names = "--out", paramLabel = "FILE")
@@ -40,53 +33,55 @@ final class ReconcileFetchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return reconciling.run(
-                (_, endpoint) -> endpoint.account().equals(accountDay.account()), this::fetch, this::viaApi);
+        return common.run((_, endpoint) -> endpoint.account().equals(accountDay.account()), this::fetch, this::viaApi);
     }
 
     private int viaApi(ApiAccess api) throws ApiAccess.Unreachable {
         if (out.isPresent()) {
-            reconciling.err().println("tallygate: with an embedded database, stop the gateway before using --out");
-            return Exit.REFUSED;
+            return common.fail(Exit.REFUSED, "with an embedded database, stop the gateway before using --out");
         }
-        return reconciling.handleResponse(api.postLongRunning(accountDay.path("/fetch"), Map.of()), body -> {
-            reconciling.out().println(reconciling.asJson() ? body.toString() : accountDay + ": download scheduled");
+        return common.handleResponse(api.postLongRunning(accountDay.path("/fetch"), Map.of()), body -> {
+            common.out().println(common.asJson() ? body.toString() : accountDay + ": download scheduled");
             return Exit.OK;
         });
     }
 
     private int fetch(OfflineDatabase database) throws IOException, InterruptedException {
-        if (reconciling.account(database, accountDay.account()).isEmpty()) {
+        if (common.account(database, accountDay.account()).isEmpty()) {
             return Exit.REFUSED;
         }
-        RuntimeContext runtime = new RuntimeContext(
-                        Clock.systemUTC(), System::nanoTime, new SecureRandom(), new SimpleMeterRegistry())
-                .withOutbound(ClientOptionsLoader.load(database.config().outbound()));
-        StatementFeedFactory accounts = new ReconciliationFactory(database.config(), database.bindings()).feeds();
+        Optional<StatementFetcher.Feed> feed = database.accounts().feed(accountDay.account());
         if (out.isPresent()) {
-            return written(accounts.download(accountDay.account(), accountDay.day(), kind, out.get(), runtime));
+            if (feed.isEmpty() || !feed.get().source().kinds().contains(kind)) {
+                common.err()
+                        .println(accountDay + ": no endpoint of the account has keys for statements of kind " + kind);
+                return Exit.REFUSED;
+            }
+            return report(StatementFetcher.download(
+                    feed.get(),
+                    accountDay.day(),
+                    kind,
+                    out.get(),
+                    database.runtime().queryTools()));
         }
-        Optional<FetchStore.View> seen = accounts.fetchNow(
-                accountDay.account(), accountDay.day(), database.stores(), database.ids()::next, runtime);
-        if (seen.isEmpty()) {
-            reconciling
-                    .err()
-                    .println("tallygate: no endpoint of account " + accountDay.account()
-                            + " has API credentials for daily statements");
-            return Exit.REFUSED;
+        if (feed.isEmpty() || !feed.get().source().isByDay()) {
+            return common.fail(
+                    Exit.REFUSED,
+                    "no endpoint of account " + accountDay.account() + " has API credentials for daily statements");
         }
-        reconciling
-                .out()
-                .println(accountDay + ": " + seen.get().state() + ", "
-                        + seen.get().detail());
-        return seen.get().state().equals("taken") || seen.get().state().equals("none") ? Exit.OK : Exit.REFUSED;
+        FetchStore fetches = database.stores().fetches();
+        var item = new FetchStore.Item(accountDay.account(), accountDay.day(), "");
+        StatementFetcher fetcher = database.reconciliation().fetcher("reconcile");
+        fetches.enqueueNow(item);
+        fetcher.fetchDue(List.of(feed.get()));
+        FetchStore.View result = fetches.find(item).orElseThrow();
+        common.out().println(accountDay + ": " + result.state() + ", " + result.detail());
+        return result.state().equals("taken") || result.state().equals("none") ? Exit.OK : Exit.REFUSED;
     }
 
-    private int written(Optional<Fetched> fetched) {
-        String message = fetched.map(ReconcileFetchCommand::describe)
-                .orElse("no endpoint of the account has keys for statements of kind " + kind);
-        boolean isWhole = fetched.filter(Fetched.Whole.class::isInstance).isPresent();
-        (isWhole ? reconciling.out() : reconciling.err()).println(accountDay + ": " + message);
+    private int report(Fetched fetched) {
+        boolean isWhole = fetched instanceof Fetched.Whole;
+        (isWhole ? common.out() : common.err()).println(accountDay + ": " + describe(fetched));
         return isWhole ? Exit.OK : Exit.REFUSED;
     }
 

@@ -20,11 +20,9 @@ import tallygate.gateway.reconcile.statement.Period;
 final class ReconcileImportCommand implements Callable<Integer> {
 
     @Mixin
-    @SuppressWarnings("NullAway.Init")
-    private ReconcileMixin reconciling;
+    private ReconcileMixin common;
 
     @Mixin
-    @SuppressWarnings("NullAway.Init")
     private AccountPeriod selection;
 
     @Option(names = "--sha1", paramLabel = "HEX")
@@ -37,7 +35,6 @@ final class ReconcileImportCommand implements Callable<Integer> {
     private boolean replace;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", descriptionKey = "FILE")
-    @SuppressWarnings("NullAway.Init")
     private List<Path> files;
 
     @Override
@@ -45,27 +42,23 @@ final class ReconcileImportCommand implements Callable<Integer> {
         // Programs that read the JSON of a range expect one result per day and file, as released.
         List<Optional<Period>> periods = selection
                 .period()
-                .filter(_ -> reconciling.asJson())
+                .filter(_ -> common.asJson())
                 .map(range -> range.days().stream()
                         .map(day -> Optional.of(Period.of(day)))
                         .toList())
                 .orElse(List.of(selection.period()));
         List<StatementFiles> imports = periods.stream()
                 .map(period -> new StatementFiles(
-                        reconciling,
-                        period,
-                        selection.account(),
-                        files,
-                        new StatementFiles.Options(sha1, dryRun, replace)))
+                        common, period, selection.account(), files, new StatementFiles.Options(sha1, dryRun, replace)))
                 .toList();
-        return reconciling.run(
+        return common.run(
                 database -> {
-                    Optional<Account> found = reconciling.account(database, selection.account());
+                    Optional<Account> found = common.account(database, selection.account());
                     if (found.isEmpty()) {
                         return Exit.REFUSED;
                     }
-                    StatementImport importer = new ReconciliationFactory(database.config(), database.bindings())
-                            .importer(database.stores(), Clock.systemUTC());
+                    StatementImport importer =
+                            ReconciliationFactory.importer(database.config(), database.stores(), Clock.systemUTC());
                     for (StatementFiles period : imports) {
                         period.importInto(importer, found.get());
                     }

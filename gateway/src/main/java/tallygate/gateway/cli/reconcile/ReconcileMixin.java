@@ -3,7 +3,6 @@ package tallygate.gateway.cli.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -22,11 +21,11 @@ import tallygate.config.source.Problems;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
-import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.reconcile.Account;
@@ -34,17 +33,15 @@ import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.task.StoreException;
 
-/** Options, database access and error reporting shared by the {@code reconcile} subcommands. */
+/** Options, database access and error reporting for the commands that open the database themselves. */
 public final class ReconcileMixin {
     @Option(names = "--config", paramLabel = "FILE", required = true)
-    @SuppressWarnings("NullAway.Init")
     private Path config;
 
     @Option(names = "--json")
     private boolean asJson;
 
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     /** Works with an open database. */
@@ -70,9 +67,9 @@ public final class ReconcileMixin {
     /** Prints an error response, or passes a successful one on. Returns the exit code. */
     int handleResponse(ApiAccess.Response response, ToIntFunction<JsonNode> onSuccess) {
         if (!response.isSuccess()) {
-            spec.commandLine().getErr().println("tallygate: " + response.text());
+
             // An unknown account has the same exit code as offline.
-            return response.status() == 404 ? Exit.REFUSED : response.exit();
+            return fail(response.status() == 404 ? Exit.REFUSED : response.exit(), response.text());
         }
         return onSuccess.applyAsInt(response.body());
     }
@@ -91,17 +88,14 @@ public final class ReconcileMixin {
         }
         try {
             return online.call(ApiAccess.of(config));
-        } catch (NoSuchFileException e) {
-            err.println("tallygate: " + e.getFile() + " does not exist");
-            return Exit.NO_INPUT;
         } catch (IOException e) {
-            err.println("tallygate: cannot be read: " + e.getMessage());
-            return Exit.NO_INPUT;
+            return Terminal.failToRead(err, e);
         } catch (ApiAccess.Unreachable e) {
-            err.println("tallygate: a gateway has the embedded database of " + config
-                    + " open, and its management API is unreachable: " + e.getMessage()
-                    + ". Try again when it is up, or stop it first.");
-            return Exit.UNAVAILABLE;
+            return fail(
+                    Exit.UNAVAILABLE,
+                    "a gateway has the embedded database of " + config
+                            + " open, and its management API is unreachable: " + e.getMessage()
+                            + ". Try again when it is up, or stop it first.");
         } finally {
             out().flush();
             err.flush();
@@ -123,6 +117,10 @@ public final class ReconcileMixin {
 
     PrintWriter err() {
         return spec.commandLine().getErr();
+    }
+
+    int fail(int exit, String message) {
+        return Terminal.fail(err(), exit, message);
     }
 
     public int run(Work work) throws InterruptedException {
@@ -147,15 +145,10 @@ public final class ReconcileMixin {
             err.println(
                     "tallygate: " + messages().get("import.refused", e.reason().in(language())));
             return Exit.DATA;
-        } catch (NoSuchFileException e) {
-            err.println("tallygate: " + e.getFile() + " does not exist");
-            return Exit.NO_INPUT;
         } catch (IOException e) {
-            err.println("tallygate: cannot be read: " + e.getMessage());
-            return Exit.NO_INPUT;
+            return Terminal.failToRead(err, e);
         } catch (StoreException | EmbeddedException e) {
-            err.println("tallygate: " + e.getMessage());
-            return Exit.UNAVAILABLE;
+            return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         } finally {
             out().flush();
             err.flush();
@@ -164,14 +157,12 @@ public final class ReconcileMixin {
 
     /** Prints an error if the account is not configured. */
     Optional<Account> account(OfflineDatabase database, String name) {
-        Optional<Account> account = new ReconciliationFactory(database.config(), database.bindings()).account(name);
+        Optional<Account> account = database.accounts().account(name);
         if (account.isEmpty()) {
             List<String> known =
                     database.config().statements().keySet().stream().sorted().toList();
-            spec.commandLine()
-                    .getErr()
-                    .println("tallygate: unknown statement account " + name + "; the configuration has " + known
-                            + " under statements, and an endpoint must use the account");
+            err().println("tallygate: unknown statement account " + name + "; the configuration has " + known
+                    + " under statements, and an endpoint must use the account");
         }
         return account;
     }

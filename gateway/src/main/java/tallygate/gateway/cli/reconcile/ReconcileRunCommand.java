@@ -3,12 +3,9 @@ package tallygate.gateway.cli.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +23,6 @@ import tallygate.config.StatementConfig;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.web.LocalUrls;
-import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
@@ -37,18 +33,15 @@ import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.RunReport;
 import tallygate.gateway.reconcile.statement.Period;
-import tallygate.gateway.runtime.RuntimeContext;
 
 /** Reconciles a day or a period, after importing any files. */
 @Command(name = "run", mixinStandardHelpOptions = true)
 final class ReconcileRunCommand implements Callable<Integer> {
 
     @Mixin
-    @SuppressWarnings("NullAway.Init")
-    private ReconcileMixin reconciling;
+    private ReconcileMixin common;
 
     @Mixin
-    @SuppressWarnings("NullAway.Init")
     private AccountPeriod selection;
 
     @Option(names = "--dry-run")
@@ -61,8 +54,8 @@ final class ReconcileRunCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Optional<Period> requested = files.isEmpty() ? Optional.of(selection.requirePeriod()) : selection.period();
         StatementFiles imports = new StatementFiles(
-                reconciling, requested, selection.account(), files, new StatementFiles.Options("", dryRun, false));
-        return reconciling.run(
+                common, requested, selection.account(), files, new StatementFiles.Options("", dryRun, false));
+        return common.run(
                 this::queriesProvider, database -> onDatabase(database, imports), api -> viaApi(api, imports));
     }
 
@@ -75,17 +68,14 @@ final class ReconcileRunCommand implements Callable<Integer> {
     }
 
     private int onDatabase(OfflineDatabase database, StatementFiles imports) throws IOException, InterruptedException {
-        Optional<Account> found = reconciling.account(database, selection.account());
+        Optional<Account> found = common.account(database, selection.account());
         if (found.isEmpty()) {
             return Exit.REFUSED;
         }
-        RuntimeContext runtime = new RuntimeContext(
-                        Clock.systemUTC(), System::nanoTime, new SecureRandom(), new SimpleMeterRegistry())
-                .withOutbound(ClientOptionsLoader.load(database.config().outbound()));
-        ReconciliationFactory factory = new ReconciliationFactory(database.config(), database.bindings());
-        imports.importInto(factory.importer(database.stores(), runtime.clock()), found.get());
-        List<RunReport> reports = factory.reconciliation(database.stores(), database.ids()::next, runtime)
-                .run(found.get(), imports.days().orElseGet(selection::requirePeriod), dryRun, reconciling.progress());
+        ReconciliationFactory factory = database.reconciliation();
+        imports.importInto(factory.importer(), found.get());
+        List<RunReport> reports = factory.reconciliation("reconcile")
+                .run(found.get(), imports.days().orElseGet(selection::requirePeriod), dryRun, common.progress());
         List<JsonNode> runs = new ArrayList<>();
         for (RunReport report : reports) {
             ObjectNode run = PlainJson.MAPPER.valueToTree(StatementsApi.Run.of(report, ReconcileMixin.language()));
@@ -112,7 +102,7 @@ final class ReconcileRunCommand implements Callable<Integer> {
                 "/api/v1/statements/" + LocalUrls.encode(selection.account()) + "/" + period.first()
                         + "/run?async=true&through=" + period.last(),
                 Map.of("dryRun", dryRun));
-        Progress progress = reconciling.progress();
+        Progress progress = common.progress();
         // Even a job that has finished at once is read again, in the user's language.
         for (boolean isFirst = response.isSuccess();
                 isFirst || response.body().path("state").asText().equals("running");
@@ -126,10 +116,9 @@ final class ReconcileRunCommand implements Callable<Integer> {
             response = api.get(
                     "/api/v1/statement-jobs/" + job.path("id").asText() + "?" + ReconcileMixin.languageParameter());
         }
-        return reconciling.handleResponse(response, job -> {
+        return common.handleResponse(response, job -> {
             if (job.hasNonNull("error")) {
-                reconciling.err().println("tallygate: " + job.path("error").asText());
-                return Exit.UNAVAILABLE;
+                return common.fail(Exit.UNAVAILABLE, job.path("error").asText());
             }
             return print(job.path("runs").valueStream().toList());
         });
@@ -137,11 +126,11 @@ final class ReconcileRunCommand implements Callable<Integer> {
 
     /** @return the exit code */
     private int print(List<JsonNode> runs) {
-        PrintWriter out = reconciling.out();
+        PrintWriter out = common.out();
         long complete =
                 runs.stream().filter(run -> run.path("complete").asBoolean()).count();
         boolean isOneDay = runs.size() == 1;
-        if (reconciling.asJson()) {
+        if (common.asJson()) {
             ObjectNode period = PlainJson.MAPPER
                     .createObjectNode()
                     .put("account", selection.account())

@@ -25,21 +25,20 @@ final class ReconcileShowCommand implements Callable<Integer> {
     private static final int PAGE = 200;
 
     @Mixin
-    @SuppressWarnings("NullAway.Init")
-    private ReconcileMixin reconciling;
+    private ReconcileMixin common;
 
     @Option(names = "--day", paramLabel = "DAY")
     private Optional<LocalDate> day = Optional.empty();
 
     @Override
     public Integer call() throws InterruptedException {
-        return reconciling.run(
+        return common.run(
                 database -> day.isPresent() ? certificates(database, day.get()) : unsettled(database), this::viaApi);
     }
 
     private int viaApi(ApiAccess api) throws ApiAccess.Unreachable {
         if (day.isPresent()) {
-            return reconciling.handleResponse(
+            return common.handleResponse(
                     api.get("/api/v1/certificates?day=" + day.get()), body -> certificates(body, day.get()));
         }
         List<OpenDiscrepancy> found = new ArrayList<>();
@@ -48,7 +47,7 @@ final class ReconcileShowCommand implements Callable<Integer> {
             ApiAccess.Response page = api.get("/api/v1/discrepancies?status=open&status=in_work&"
                     + ReconcileMixin.languageParameter() + "&limit=" + PAGE + after);
             if (!page.isSuccess()) {
-                return reconciling.handleResponse(page, _ -> Exit.OK);
+                return common.handleResponse(page, _ -> Exit.OK);
             }
             page.body().path("items").forEach(item -> found.add(OpenDiscrepancy.of(item)));
             after = page.body().hasNonNull("next")
@@ -81,17 +80,16 @@ final class ReconcileShowCommand implements Callable<Integer> {
     }
 
     private int certificates(ArrayNode found, LocalDate date) {
-        if (reconciling.asJson()) {
-            reconciling.out().println(found);
+        if (common.asJson()) {
+            common.out().println(found);
         } else if (found.isEmpty()) {
-            reconciling.out().println("no certificate of " + date + ": run reconcile run first");
+            common.out().println("no certificate of " + date + ": run reconcile run first");
         }
         boolean isComplete = !found.isEmpty();
         for (JsonNode one : found) {
             isComplete &= one.path("certificate").path("complete").asBoolean();
-            if (!reconciling.asJson()) {
-                reconciling
-                        .out()
+            if (!common.asJson()) {
+                common.out()
                         .println(CertificateText.of(
                                 one.path("certificate"), one.path("digest").asText()));
             }
@@ -106,14 +104,14 @@ final class ReconcileShowCommand implements Callable<Integer> {
     }
 
     private int unsettled(List<OpenDiscrepancy> found) {
-        if (reconciling.asJson()) {
+        if (common.asJson()) {
             ArrayNode all = PlainJson.MAPPER.createArrayNode();
             found.forEach(one -> all.add(one.json()));
-            reconciling.out().println(all);
+            common.out().println(all);
         } else if (found.isEmpty()) {
-            reconciling.out().println("nothing is open");
+            common.out().println("nothing is open");
         } else {
-            found.forEach(one -> reconciling.out().println(one.text()));
+            found.forEach(one -> common.out().println(one.text()));
         }
         return found.isEmpty() ? Exit.OK : Exit.REFUSED;
     }

@@ -25,7 +25,7 @@ final class StatementFiles {
     /** @param replace applies to the first file, so that the others are added to it */
     record Options(String sha1, boolean dryRun, boolean replace) {}
 
-    private final ReconcileMixin reconciling;
+    private final ReconcileMixin common;
     private final Optional<Period> requested;
     private final String account;
     private final List<Path> files;
@@ -33,8 +33,8 @@ final class StatementFiles {
     private final List<StatementsApi.Imported> done = new ArrayList<>();
 
     StatementFiles(
-            ReconcileMixin reconciling, Optional<Period> requested, String account, List<Path> files, Options options) {
-        this.reconciling = reconciling;
+            ReconcileMixin common, Optional<Period> requested, String account, List<Path> files, Options options) {
+        this.common = common;
         this.requested = requested;
         this.account = account;
         this.files = files;
@@ -61,7 +61,7 @@ final class StatementFiles {
                         String.valueOf(file.getFileName()),
                         options.replace() && done.isEmpty());
                 print(StatementsApi.Imported.of(
-                        importer.importFile(owner, request, options.dryRun(), reconciling.progress())));
+                        importer.importFile(owner, request, options.dryRun(), common.progress())));
             }
         } finally {
             reportPartialImport();
@@ -80,7 +80,7 @@ final class StatementFiles {
                         + LocalUrls.encode(options.sha1()) + "&dryRun=" + options.dryRun()
                         + "&replace=" + (options.replace() && done.isEmpty()) + "&"
                         + ReconcileMixin.languageParameter();
-                int exit = reconciling.handleResponse(api.upload(path, file), body -> {
+                int exit = common.handleResponse(api.upload(path, file), body -> {
                     print(PlainJson.MAPPER.convertValue(body, StatementsApi.Imported.class));
                     return Exit.OK;
                 });
@@ -96,8 +96,7 @@ final class StatementFiles {
 
     private void reportPartialImport() {
         if (!done.isEmpty() && done.size() < files.size() && !options.dryRun()) {
-            reconciling
-                    .err()
+            common.err()
                     .println(ReconcileMixin.messages()
                             .get(
                                     "import.before-refusal",
@@ -109,8 +108,8 @@ final class StatementFiles {
 
     private void print(StatementsApi.Imported imported) {
         done.add(imported);
-        if (reconciling.asJson()) {
-            reconciling.out().println(PlainJson.MAPPER.<JsonNode>valueToTree(imported));
+        if (common.asJson()) {
+            common.out().println(PlainJson.MAPPER.<JsonNode>valueToTree(imported));
             return;
         }
         String outcome = imported.dryRun()
@@ -118,19 +117,18 @@ final class StatementFiles {
                 : imported.known()
                         ? "already imported, nothing changed"
                         : imported.rowsNew() + " new, " + imported.rowsKnown() + " known already";
-        reconciling.out().println(imported.file() + ": " + imported.rows() + " rows, " + outcome);
+        common.out().println(imported.file() + ": " + imported.rows() + " rows, " + outcome);
         Messages text = ReconcileMixin.messages();
         StatementPreview preview = imported.preview();
         if (requested.isEmpty()) {
-            reconciling
-                    .out()
+            common.out()
                     .println("  "
                             + text.get(
                                     preview.periodStated() ? "import.period" : "import.period-unstated",
                                     preview.periodFrom(),
                                     preview.periodThrough()));
         }
-        PreviewPrinter printer = new PreviewPrinter(reconciling.out(), text);
+        PreviewPrinter printer = new PreviewPrinter(common.out(), text);
         if (imported.dryRun()) {
             printer.print(preview);
         }

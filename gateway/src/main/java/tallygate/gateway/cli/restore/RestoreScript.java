@@ -35,9 +35,8 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
 
     private BinlogReplay.Result write(Writer out) throws IOException {
         Set<String> tables = OwnTables.names();
-        // Tables of later migrations must not keep rows that the dump's tasks know nothing of. The dump replaces the
-        // history
-        // itself; until then it shows whose tables these are.
+        // Tables of later migrations are dropped too, or they would keep rows about tasks that the dump lacks.
+        // The migration history stays until the dump replaces it, because it marks these tables as ours.
         String dropped = tables.stream()
                 .filter(name ->
                         !name.equals(OwnTables.HISTORY) && !OwnTables.views().contains(name))

@@ -11,14 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tallygate.config.Loading;
 import tallygate.config.source.Problems;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.mysql.MySqlStores;
@@ -30,7 +28,7 @@ import tallygate.gateway.task.StoreException;
 
 /** Writes a restore script for the configured database, which it does not change. */
 @Command(name = "restore-script", mixinStandardHelpOptions = true)
-public final class RestoreScriptCommand implements Callable<Integer> {
+public final class RestoreScriptCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE")
     private Path configFile = Path.of("tallygate.yaml");
 
@@ -44,27 +42,21 @@ public final class RestoreScriptCommand implements Callable<Integer> {
     private boolean skipsStatements;
 
     @Parameters(index = "0", paramLabel = "DUMP", descriptionKey = "DUMP")
-    @SuppressWarnings("NullAway.Init")
     private Path dump;
 
     @Parameters(index = "1..*", paramLabel = "LOG", descriptionKey = "LOG")
     private List<Path> logs = new ArrayList<>();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         var limits = new BinlogReplay.Limits(
-                stopAt.map(text -> LogPosition.parse(text)
-                        .orElseThrow(() -> new ParameterException(spec.commandLine(), message("usage.stop-at")))),
+                stopAt.map(text -> LogPosition.parse(text).orElseThrow(() -> usageError(message("usage.stop-at")))),
                 skipsStatements);
         if (!output.toString().endsWith(".sql")
                 || output.toAbsolutePath()
                         .normalize()
                         .equals(dump.toAbsolutePath().normalize())) {
-            throw new ParameterException(spec.commandLine(), message("usage.output"));
+            throw usageError(message("usage.output"));
         }
         Loading loading = ConfigFiles.loadWithoutSecrets(configFile, new Problems());
         if (!(loading instanceof Loading.Loaded loaded)) {
@@ -82,7 +74,7 @@ public final class RestoreScriptCommand implements Callable<Integer> {
             report(new RestoreScript(database, dump, logs, limits).writeTo(output));
             return Exit.OK;
         } catch (RestoreException e) {
-            return fail(Exit.DATA, String.valueOf(e.getMessage()));
+            return fail(Exit.DATA, e.getMessage());
         } catch (IOException e) {
             return fail(Exit.NO_INPUT, e.toString());
         } catch (StoreException e) {
@@ -116,15 +108,10 @@ public final class RestoreScriptCommand implements Callable<Integer> {
     }
 
     private void report(BinlogReplay.Result result) {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         result.warnings().forEach(warning -> out.println(message("warning", warning)));
         result.lastEvent().ifPresent(time -> out.println(message("replayed", result.transactions(), time)));
         out.println(message("written", output));
         out.flush();
-    }
-
-    private int fail(int exit, String text) {
-        spec.commandLine().getErr().println("tallygate: " + text);
-        return exit;
     }
 }

@@ -20,6 +20,7 @@ import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OrphanedAccounts;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.schema.Finding;
 import tallygate.gateway.task.StoreException;
@@ -101,13 +102,11 @@ final class DatabaseStartup {
                 .forEach(finding -> log.warn("{}", DatabaseReport.line(finding)));
         Optional<String> fault = stores.vault().prepare();
         if (fault.isPresent()) {
-            err.println("tallygate: " + message("serve.payload-key", fault.get()));
-            return Exit.CONFIG;
+            return Terminal.fail(err, Exit.CONFIG, message("serve.payload-key", fault.get()));
         }
         var orphans = OrphanedAccounts.find(stores.accounts(), config.endpoints(), clock.instant());
         if (!orphans.renamed().isEmpty()) {
-            err.println("tallygate: " + message("serve.orphaned-accounts", orphans.renamed()));
-            return Exit.CONFIG;
+            return Terminal.fail(err, Exit.CONFIG, message("serve.orphaned-accounts", orphans.renamed()));
         }
         if (!orphans.removed().isEmpty()) {
             log.warn(
@@ -118,8 +117,7 @@ final class DatabaseStartup {
         List<String> changed = SagaDefinitionFactory.changed(stores, config);
         if (!changed.isEmpty()) {
             changed.forEach(problem -> err.println("tallygate: " + problem));
-            err.println("tallygate: " + message("serve.saga-changed"));
-            return Exit.CONFIG;
+            return Terminal.fail(err, Exit.CONFIG, message("serve.saga-changed"));
         }
         reportLossWindow(findings);
         if (isPaused) {

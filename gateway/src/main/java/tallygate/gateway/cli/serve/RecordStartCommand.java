@@ -17,26 +17,21 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 import tallygate.gateway.cli.drill.StripeEvent;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.embedded.FreePorts;
 import tallygate.gateway.embedded.Trees;
 
 /** The training run for the JVM's AOT cache, which the launcher writes to {@code lib/tallygate.aot} and uses for later starts. */
 @Command(name = "record-start", mixinStandardHelpOptions = true)
-public final class RecordStartCommand implements Callable<Integer> {
+public final class RecordStartCommand extends BaseCommand implements Callable<Integer> {
     private static final String SECRET = "whsec_record0123456789abcdef";
     private static final Duration READY_MAX = Duration.ofMinutes(2);
     private static final Clock CLOCK = Clock.systemUTC();
     private static final int CALLBACKS = 500;
     private static final int RETRIES = 20;
     private static final List<String> PAGES = List.of("/livez", "/metrics", "/", "/login", "/api/v1/openapi.json");
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -64,8 +59,7 @@ public final class RecordStartCommand implements Callable<Integer> {
             routes:
               orders: { handler: { kind: http, url: "http://127.0.0.1:%d/payment-events", timeout: 5s } }
             """.formatted(callbacks, management, folder.resolve("data"), SECRET, downstreamPort));
-        ServerRunner serving = new ServerRunner(
-                new PrintWriter(PrintWriter.nullWriter()), spec.commandLine().getErr(), false);
+        ServerRunner serving = new ServerRunner(new PrintWriter(PrintWriter.nullWriter()), err(), false);
         Visitor visitor = new Visitor("http://127.0.0.1:" + callbacks, "http://127.0.0.1:" + management);
         Thread visits = Thread.ofVirtual().name("record").start(() -> {
             try (visitor) {
@@ -78,15 +72,12 @@ public final class RecordStartCommand implements Callable<Integer> {
         visits.interrupt();
         visits.join();
         if (exit == Exit.OK && visitor.served < CALLBACKS) {
-            spec.commandLine()
-                    .getErr()
-                    .println("tallygate: " + message("record-start.failed", visitor.served, CALLBACKS));
-            return Exit.UNAVAILABLE;
+            return fail(Exit.UNAVAILABLE, message("record-start.failed", visitor.served, CALLBACKS));
         }
         return exit;
     }
 
-    /** What a provider, a scraper and a person do first. */
+    /** Sends the first requests of a provider, a metrics scraper and a console user. */
     private static final class Visitor implements AutoCloseable {
         private final HttpClient client = HttpClient.newHttpClient();
         private final String callbacks;
@@ -138,7 +129,7 @@ public final class RecordStartCommand implements Callable<Integer> {
                     .POST(HttpRequest.BodyPublishers.ofByteArray(paid.body()));
         }
 
-        /** 0 when nobody answers. */
+        /** The response status; 0 if there was no response. */
         private int status(HttpRequest.Builder request) throws InterruptedException {
             try {
                 return client.send(

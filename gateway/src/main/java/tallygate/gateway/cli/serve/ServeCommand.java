@@ -4,13 +4,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+import tallygate.gateway.cli.support.BaseCommand;
 
 /** Runs the gateway until it is told to stop. */
 @Command(name = "serve", mixinStandardHelpOptions = true)
-public final class ServeCommand implements Callable<Integer> {
+public final class ServeCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE")
     private Optional<Path> config = Optional.empty();
 
@@ -25,13 +24,8 @@ public final class ServeCommand implements Callable<Integer> {
         SAGA
     }
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws InterruptedException {
-        return new ServerRunner(spec.commandLine().getOut(), spec.commandLine().getErr(), isPaused)
-                .run(config, demo.isPresent());
+        return new ServerRunner(out(), err(), isPaused).run(config, demo.isPresent());
     }
 }

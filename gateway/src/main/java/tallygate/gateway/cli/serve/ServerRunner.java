@@ -26,13 +26,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.participant.sample.SampleOrder;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.TracingConfig;
 import tallygate.config.source.Problem;
+import tallygate.config.value.Secret;
 import tallygate.gateway.admin.Management;
 import tallygate.gateway.admin.web.WebServer;
 import tallygate.gateway.bootstrap.AdminModule;
@@ -44,19 +45,24 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
+import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.ManagementToken;
 import tallygate.gateway.cli.support.StartProgress;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.cli.warmup.WarmUp;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.DroppingAsyncAppender;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.trace.Exemplars;
+import tallygate.gateway.trace.OtlpSpans;
+import tallygate.gateway.trace.Spans;
 
 /** Runs {@code serve}: loads the configuration, starts the gateway, and drains it on shutdown. */
 final class ServerRunner {
@@ -81,11 +87,10 @@ final class ServerRunner {
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             return file.isPresent()
-                    ? serve(file.get(), Optional.empty(), Optional.empty())
+                    ? serve(new Origin(file.get(), false, Optional.empty()))
                     : showsSagas ? serveSagaDemo() : serveDemo();
         } catch (EmbeddedException | UncheckedIOException | IOException e) {
-            err.println("tallygate: " + e.getMessage());
-            return Exit.UNAVAILABLE;
+            return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         } finally {
             out.flush();
             err.flush();
@@ -111,29 +116,28 @@ final class ServerRunner {
     private int serveDemo() throws IOException, InterruptedException {
         try (DemoDownstream downstream = new DemoDownstream(0, out)) {
             Path file = new Demo(DEMO_DATA, new SecureRandom()).file(downstream.port());
-            return serve(file, Optional.of(downstream), Optional.empty());
+            return serve(new Origin(file, true, Optional.empty()));
         }
     }
 
     private int serveSagaDemo() throws IOException, InterruptedException {
-        try (DemoDownstream downstream = new DemoDownstream(0, out);
-                SampleOrder sample = SampleOrder.listen()) {
+        try (SampleOrder sample = SampleOrder.listen()) {
             Path file = new Demo(DEMO_DATA, new SecureRandom()).sagaFile(sample.yaml());
-            return serve(file, Optional.of(downstream), Optional.of(sample));
+            return serve(new Origin(file, true, Optional.of(sample)));
         }
     }
 
-    private int serve(Path file, Optional<DemoDownstream> demo, Optional<SampleOrder> sample)
-            throws IOException, InterruptedException {
+    private int serve(Origin origin) throws IOException, InterruptedException {
+        Path file = origin.file();
         Loading loading = GatewayConfig.load(file, System.getenv());
         if (!(loading instanceof Loading.Loaded loaded)) {
             return refuse(file, ((Loading.Broken) loading).problems());
         }
-        ProviderLoader own = ProviderLoader.beside(file);
-        if (!own.problems().isEmpty()) {
-            return refuse(file, own.problems());
+        ProviderLoader providers = ProviderLoader.beside(file);
+        if (!providers.problems().isEmpty()) {
+            return refuse(file, providers.problems());
         }
-        EndpointBindings bindings = EndpointBindings.of(loaded.config().endpoints(), own.providers());
+        EndpointBindings bindings = EndpointBindings.of(loaded.config().endpoints(), providers.providers());
         if (!bindings.problems().isEmpty()) {
             return refuse(file, bindings.allProblems());
         }
@@ -144,8 +148,9 @@ final class ServerRunner {
         loaded.warnings().forEach(warning -> log.warn("{}", warning));
         RoutingWarnings.of(loaded.config(), bindings).forEach(warning -> log.warn("{}", warning));
         try (DataDirLock lock = DataDirLock.take(loaded.config().dataDir());
-                DatabaseSource database = DatabaseSource.of(loaded.config(), lock, home(), new StartProgress(out))) {
-            return serve(loaded, bindings, database, new Origin(file, demo, sample));
+                DatabaseSource database =
+                        DatabaseSource.of(loaded.config(), lock, Distribution.home(), new StartProgress(out))) {
+            return serve(loaded, bindings, database, origin);
         }
     }
 
@@ -163,12 +168,11 @@ final class ServerRunner {
     }
 
     /** Where the configuration came from, and what the demo adds. */
-    private record Origin(Path file, Optional<DemoDownstream> demo, Optional<SampleOrder> sample) {}
+    private record Origin(Path file, boolean isDemo, Optional<SampleOrder> sample) {}
 
     private int refuse(Path file, List<Problem> problems) {
         problems.forEach(problem -> err.println(file + ": " + problem));
-        err.println("tallygate: " + message("serve.invalid-config", problems.size(), file));
-        return Exit.CONFIG;
+        return Terminal.fail(err, Exit.CONFIG, message("serve.invalid-config", problems.size(), file));
     }
 
     private int serve(Loading.Loaded loaded, EndpointBindings bindings, DatabaseSource database, Origin origin)
@@ -176,14 +180,20 @@ final class ServerRunner {
         origin.sample().ifPresent(sample -> open(sample, database.settings()));
         PrometheusMeterRegistry meters = meters(loaded.config().tracing().isPresent());
         RuntimeContext runtime = new RuntimeContext(
-                        Clock.systemUTC(), System::nanoTime, (RandomGenerator) new ThreadSafeRandom(), meters)
+                        Clock.systemUTC(),
+                        System::nanoTime,
+                        () -> ThreadLocalRandom.current().nextLong(),
+                        meters)
                 .withOutbound(ClientOptionsLoader.load(loaded.config().outbound()));
         SecureRandom secure = new SecureRandom();
         String token = ManagementToken.of(loaded.config().dataDir(), secure);
         MySqlStores stores =
                 MySqlStores.open(database.settings(), PrivacyFactory.keys(loaded.config()), System::nanoTime);
-        TracingFactory traces = TracingFactory.of(loaded.config(), runtime);
-        Gateway gateway = Gateway.listen(loaded, bindings, stores, runtime.tracing(traces.spans()));
+        Spans traces = loaded.config()
+                .tracing()
+                .map(tracing -> exporter(tracing, runtime))
+                .orElse(Spans.NONE);
+        Gateway gateway = Gateway.listen(loaded, bindings, stores, runtime.tracing(traces));
         gateway.setWarmingUp(loaded.config().warmUp().isPositive());
         ManagementListener listener =
                 ManagementListener.of(loaded.config().server().management());
@@ -198,8 +208,8 @@ final class ServerRunner {
                 Management.Reload result = reload.get();
                 log.debug("reload by signal: {}", result);
             });
-            DatabaseStartup opening = new DatabaseStartup(gateway, stores, loaded.config(), runtime.clock(), isPaused);
-            int exit = opening.awaitOpen(stopRequested, err);
+            DatabaseStartup startup = new DatabaseStartup(gateway, stores, loaded.config(), runtime.clock(), isPaused);
+            int exit = startup.awaitOpen(stopRequested, err);
             if (exit == Exit.OK) {
                 // Real webhooks warm the JVM up as well, and must not compete with generated ones.
                 new WarmUp(runtime)
@@ -213,7 +223,7 @@ final class ServerRunner {
                 Banner banner = new Banner(out, loaded.config(), gateway.callbackPort(), management.port());
                 banner.printAddresses();
                 printFirstPassword(admin, banner, origin.file(), stopRequested);
-                banner.printNextStep(origin.file(), origin.demo().isPresent());
+                banner.printNextStep(origin.file(), origin.isDemo());
                 jobs.schedule(
                         "console-trend",
                         Duration.ofMinutes(1),
@@ -251,8 +261,16 @@ final class ServerRunner {
         return gateway.reload(GatewayConfig.load(file, System.getenv()), ProviderLoader.beside(file));
     }
 
-    private static Optional<Path> home() {
-        return Optional.ofNullable(System.getProperty("tallygate.home")).map(Path::of);
+    private static Spans exporter(TracingConfig config, RuntimeContext runtime) {
+        var collector = new OtlpSpans.Collector(
+                config.endpoint(), config.authorization().map(Secret::reveal).orElse(""), config.oneIn());
+        return new OtlpSpans(
+                collector,
+                ProcessInfo.nodeName(),
+                ProcessInfo.version(),
+                runtime.meters(),
+                runtime.clock(),
+                runtime.nanos());
     }
 
     private static PrometheusMeterRegistry meters(boolean hasTraces) {
@@ -276,13 +294,5 @@ final class ServerRunner {
         JvmGcMetrics collectors = new JvmGcMetrics();
         collectors.bindTo(meters);
         return meters;
-    }
-
-    /** Thread-safe, by delegating to each thread's own generator. */
-    private static final class ThreadSafeRandom implements RandomGenerator {
-        @Override
-        public long nextLong() {
-            return ThreadLocalRandom.current().nextLong();
-        }
     }
 }

@@ -4,8 +4,6 @@ import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,16 +12,15 @@ import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
+import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.privacy.DisplayText;
 
 /** Options and output handling for commands that call the management API. */
 public final class AdminApiMixin {
     @Mixin
-    @SuppressWarnings("NullAway.Init")
     private ApiAccess api;
 
     @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
     /** One API call. */
@@ -41,23 +38,21 @@ public final class AdminApiMixin {
      * Makes the call and prints the response.
      *
      * @param text formats the response for the terminal
-     * @param isGood decides between exit codes 0 and 1
+     * @param isSuccess decides between exit codes 0 and 1
      */
-    public int run(ApiCall apiCall, Function<JsonNode, String> text, Function<JsonNode, Boolean> isGood) {
+    public int run(ApiCall apiCall, Function<JsonNode, String> text, Function<JsonNode, Boolean> isSuccess) {
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
         try {
-            ApiAccess.Response answer = apiCall.call(api);
-            if (!answer.isSuccess()) {
-                err.println("tallygate: " + DisplayText.text(answer.text()));
-                return answer.exit();
+            ApiAccess.Response response = apiCall.call(api);
+            if (!response.isSuccess()) {
+                return Terminal.fail(err, response.exit(), DisplayText.text(response.text()));
             }
-            out.println(api.isJson() ? json(answer.body()) : DisplayText.text(text.apply(answer.body())));
+            out.println(api.isJson() ? json(response.body()) : DisplayText.text(text.apply(response.body())));
             out.flush();
-            return isGood.apply(answer.body()) ? Exit.OK : Exit.REFUSED;
+            return isSuccess.apply(response.body()) ? Exit.OK : Exit.REFUSED;
         } catch (ApiAccess.Unreachable e) {
-            err.println("tallygate: " + e.getMessage());
-            return Exit.UNAVAILABLE;
+            return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         }
     }
 
@@ -68,16 +63,14 @@ public final class AdminApiMixin {
         try {
             ApiAccess.Response response = api.download(path, out);
             if (!response.isSuccess()) {
-                err.println("tallygate: " + DisplayText.text(response.text()));
-                return response.exit();
+                return Terminal.fail(err, response.exit(), DisplayText.text(response.text()));
             }
             if (response.body().path("disposition").asText().contains(mark)) {
                 err.println("tallygate: " + warning);
             }
             return out.checkError() ? Exit.UNAVAILABLE : Exit.OK;
         } catch (ApiAccess.Unreachable e) {
-            err.println("tallygate: " + e.getMessage());
-            return Exit.UNAVAILABLE;
+            return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         }
     }
 
@@ -99,18 +92,13 @@ public final class AdminApiMixin {
         return api.command(arguments);
     }
 
-    /** Encodes a path segment or query value. */
-    public static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
     /** Appends the query parameters that are present. */
     public static String path(String path, Map<String, Optional<?>> parameters) {
         StringBuilder all = new StringBuilder(path);
         parameters.forEach((name, value) -> value.ifPresent(given -> all.append(all.indexOf("?") < 0 ? '?' : '&')
                 .append(name)
                 .append('=')
-                .append(encoded(given.toString()))));
+                .append(LocalUrls.encode(given.toString()))));
         return all.toString();
     }
 

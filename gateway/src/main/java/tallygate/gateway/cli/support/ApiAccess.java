@@ -43,7 +43,7 @@ public final class ApiAccess {
     @Option(names = "--json")
     private boolean isJson;
 
-    /** By the configuration of a gateway on this machine. */
+    /** A client for the gateway on this machine that uses this configuration. */
     public static ApiAccess of(Path config) {
         ApiAccess access = new ApiAccess();
         access.config = Optional.of(config);
@@ -94,10 +94,7 @@ public final class ApiAccess {
      */
     public Response download(String path, Writer out) throws Unreachable {
         HttpRequest request = request(path).GET().build();
-        try (HttpClient client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .build()) {
+        try (HttpClient client = newClient()) {
             HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
             try (var body = new InputStreamReader(response.body(), StandardCharsets.UTF_8)) {
                 if (response.statusCode() != 200) {
@@ -124,14 +121,8 @@ public final class ApiAccess {
 
     /** Sends a POST with a fresh idempotency key. */
     public Response post(String path, Map<String, ?> body) throws Unreachable {
-        try {
-            return send(request(path)
-                    .header("Content-Type", "application/json")
-                    .header("Idempotency-Key", UUID.randomUUID().toString())
-                    .POST(HttpRequest.BodyPublishers.ofString(PlainJson.MAPPER.writeValueAsString(body))));
-        } catch (IOException e) {
-            throw new IllegalStateException("a map is always JSON", e);
-        }
+        return send(
+                jsonPost(path, body).header("Idempotency-Key", UUID.randomUUID().toString()));
     }
 
     /**
@@ -151,14 +142,12 @@ public final class ApiAccess {
 
     /** Sends a POST for a long-running, idempotent operation. */
     public Response postLongRunning(String path, Map<String, ?> body) throws Unreachable {
-        try {
-            return send(request(path)
-                    .timeout(LONG_TIMEOUT)
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(PlainJson.MAPPER.writeValueAsString(body))));
-        } catch (IOException e) {
-            throw new IllegalStateException("a map is always JSON", e);
-        }
+        return send(jsonPost(path, body).timeout(LONG_TIMEOUT));
+    }
+
+    private HttpRequest.Builder jsonPost(String path, Map<String, ?> body) throws Unreachable {
+        String json = PlainJson.MAPPER.valueToTree(body).toString();
+        return request(path).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(json));
     }
 
     private HttpRequest.Builder request(String path) throws Unreachable {
@@ -203,10 +192,7 @@ public final class ApiAccess {
 
     private static Response send(HttpRequest.Builder builder) throws Unreachable {
         HttpRequest request = builder.build();
-        try (HttpClient client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(TIMEOUT)
-                .build()) {
+        try (HttpClient client = newClient()) {
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
             if (response.headers().firstValue("Content-Type").orElse("").startsWith("text/plain")
                     && (response.statusCode() >= 400 || request.uri().getPath().endsWith("/reload"))) {
@@ -226,5 +212,12 @@ public final class ApiAccess {
             Thread.currentThread().interrupt();
             throw new Unreachable("interrupted");
         }
+    }
+
+    private static HttpClient newClient() {
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(TIMEOUT)
+                .build();
     }
 }

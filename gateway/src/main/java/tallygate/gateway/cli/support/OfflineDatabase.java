@@ -1,7 +1,9 @@
 package tallygate.gateway.cli.support;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,16 +17,20 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.config.source.Problems;
+import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
+import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
+import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.node.NodeLease;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.node.ProcessInfo;
+import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
 /**
@@ -113,9 +119,8 @@ public final class OfflineDatabase implements AutoCloseable {
         }
         DataDirLock lock = DataDirLock.take(config.dataDir());
         try {
-            Optional<Path> home =
-                    Optional.ofNullable(System.getProperty("tallygate.home")).map(Path::of);
-            DatabaseSource source = DatabaseSource.of(config, lock, home, new StartProgress(progress));
+
+            DatabaseSource source = DatabaseSource.of(config, lock, Distribution.home(), new StartProgress(progress));
             return new OfflineDatabase(config, bindings, source.settings(), () -> {
                 source.close();
                 lock.close();
@@ -138,8 +143,22 @@ public final class OfflineDatabase implements AutoCloseable {
         return stores;
     }
 
+    public ConfiguredAccounts accounts() {
+        return new ConfiguredAccounts(this::config, this::bindings);
+    }
+
+    /** A runtime with the configured outbound settings, whose metrics are discarded. */
+    public RuntimeContext runtime() {
+        return new RuntimeContext(Clock.systemUTC(), System::nanoTime, new SecureRandom(), new SimpleMeterRegistry())
+                .withOutbound(ClientOptionsLoader.load(config.outbound()));
+    }
+
+    public ReconciliationFactory reconciliation() {
+        return new ReconciliationFactory(this::config, this::bindings, stores, ids()::next, runtime());
+    }
+
     /** Generates ids under a node number that is leased until {@link #close}. */
-    public TaskIds ids() {
+    private TaskIds ids() {
         if (ids == null) {
             lease = stores.nodes()
                     .join(

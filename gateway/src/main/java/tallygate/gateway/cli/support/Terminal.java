@@ -1,8 +1,12 @@
 package tallygate.gateway.cli.support;
 
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.NoSuchFileException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 
@@ -29,5 +33,22 @@ public final class Terminal {
 
     public static String quote(String word) {
         return SHELL_SAFE.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** Prints an error under the program's name and returns the exit code. */
+    public static int fail(PrintWriter err, int exit, @Nullable String message) {
+        err.println("tallygate: " + message);
+        err.flush();
+        return exit;
+    }
+
+    /** Reports an input file that is missing or unreadable, and returns the exit code. */
+    public static int failToRead(PrintWriter err, IOException cause) {
+        return fail(
+                err,
+                Exit.NO_INPUT,
+                cause instanceof NoSuchFileException missing
+                        ? missing.getFile() + " does not exist"
+                        : "cannot be read: " + cause.getMessage());
     }
 }

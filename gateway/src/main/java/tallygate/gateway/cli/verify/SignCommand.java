@@ -22,10 +22,8 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
@@ -35,6 +33,7 @@ import tallygate.callback.provider.offline.SampleLifecycle;
 import tallygate.config.Credential;
 import tallygate.config.EndpointConfig;
 import tallygate.gateway.cli.support.ApiAccess;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.privacy.DisplayText;
@@ -43,20 +42,17 @@ import tallygate.signature.RawRequest;
 
 /** Signs sample webhooks as the endpoint's provider would, and prints or sends them. */
 @Command(name = "sign", mixinStandardHelpOptions = true)
-public final class SignCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+public final class SignCommand extends BaseCommand implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String CONFIGURED_LISTENER = "local";
 
     @Option(names = "--config", required = true, paramLabel = "FILE")
-    @SuppressWarnings("NullAway.Init")
     private Path config;
 
     @Option(names = "--endpoint", required = true, paramLabel = "ENDPOINT")
-    @SuppressWarnings("NullAway.Init")
     private String endpoint;
 
     @Option(names = "--event", defaultValue = "", paramLabel = "TYPE")
-    @SuppressWarnings("NullAway.Init")
     private String type;
 
     @Option(names = "--event-id", paramLabel = "ID")
@@ -72,7 +68,6 @@ public final class SignCommand implements Callable<Integer> {
     private long amountMinor;
 
     @Option(names = "--currency", defaultValue = "", paramLabel = "CURRENCY")
-    @SuppressWarnings("NullAway.Init")
     private String currency;
 
     @Option(names = "--spoil", paramLabel = "MODE")
@@ -98,24 +93,15 @@ public final class SignCommand implements Callable<Integer> {
     @Option(names = "--refund-minor", paramLabel = "N")
     private Optional<Long> refundMinor = Optional.empty();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() throws InterruptedException {
         OfflineVerifier verifier = OfflineVerifier.of(config);
         Optional<BoundProvider> provider = verifier.provider(endpoint);
         if (provider.isEmpty()) {
-            spec.commandLine()
-                    .getErr()
-                    .println("tallygate: endpoint " + endpoint + ": " + verifier.whyBroken(endpoint));
-            return Exit.CONFIG;
+            return fail(Exit.CONFIG, "endpoint " + endpoint + ": " + verifier.whyBroken(endpoint));
         }
-        CallbackMaker maker = provider.get()
-                .maker()
-                .orElseThrow(
-                        () -> new ParameterException(spec.commandLine(), message("sign.no-private-key", endpoint)));
+        CallbackMaker maker =
+                provider.get().maker().orElseThrow(() -> usageError(message("sign.no-private-key", endpoint)));
         String url = url();
         EndpointConfig settings = verifier.settings(endpoint);
         SampleEvent event = sample(settings.provider().equals("stripe"));
@@ -146,12 +132,8 @@ public final class SignCommand implements Callable<Integer> {
         for (SampleLifecycle.Step step : lifecycle) {
             List<SampleEvent> events = samples.events(step, payment, when);
             if (events.isEmpty()) {
-                spec.commandLine()
-                        .getErr()
-                        .println(message(
-                                "sign.lifecycle-step",
-                                settings.provider(),
-                                step.name().toLowerCase(Locale.ROOT)));
+                err().println(message(
+                        "sign.lifecycle-step", settings.provider(), step.name().toLowerCase(Locale.ROOT)));
             }
             for (SampleEvent event : events) {
                 RawRequest request = provider.maker().orElseThrow().genuine(event, url, when);
@@ -248,40 +230,34 @@ public final class SignCommand implements Callable<Integer> {
     }
 
     private ParameterException usage(String key, Object... arguments) {
-        return new ParameterException(spec.commandLine(), message(key, arguments));
+        return usageError(message(key, arguments));
     }
 
     private int print(RawRequest request) {
         Optional<String> curl = asCurl ? RequestRecord.curl(request) : Optional.empty();
-        spec.commandLine()
-                .getOut()
-                .println(curl.orElseGet(() -> RequestRecord.of(request).toString()));
-        spec.commandLine().getOut().flush();
+        out().println(curl.orElseGet(() -> RequestRecord.of(request).toString()));
+        out().flush();
         return Exit.OK;
     }
 
-    private int send(RawRequest made, String label) throws InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(made.url()))
-                .timeout(PATIENCE)
-                .method(made.method(), HttpRequest.BodyPublishers.ofByteArray(made.body()));
-        for (Header header : made.headers()) {
+    private int send(RawRequest webhook, String label) throws InterruptedException {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(webhook.url()))
+                .timeout(TIMEOUT)
+                .method(webhook.method(), HttpRequest.BodyPublishers.ofByteArray(webhook.body()));
+        for (Header header : webhook.headers()) {
             if (!header.isNamed("Content-Length") && !header.isNamed("Host")) {
                 request.header(header.name(), header.value());
             }
         }
-        try (HttpClient client =
-                HttpClient.newBuilder().connectTimeout(PATIENCE).build()) {
+        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
             HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            spec.commandLine()
-                    .getOut()
-                    .println(response.statusCode() + " " + label
-                            + (label.isEmpty() || response.body().isEmpty() ? "" : " ")
-                            + DisplayText.text(response.body()));
-            spec.commandLine().getOut().flush();
+            out().println(response.statusCode() + " " + label
+                    + (label.isEmpty() || response.body().isEmpty() ? "" : " ")
+                    + DisplayText.text(response.body()));
+            out().flush();
             return response.statusCode() / 100 == 2 ? Exit.OK : Exit.REFUSED;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("tallygate: " + ApiAccess.noResponse(URI.create(made.url()), e));
-            return Exit.UNAVAILABLE;
+            return fail(Exit.UNAVAILABLE, ApiAccess.noResponse(URI.create(webhook.url()), e));
         }
     }
 }

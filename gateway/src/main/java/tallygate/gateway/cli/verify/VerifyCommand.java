@@ -5,29 +5,26 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tallygate.callback.provider.offline.JudgementReport;
 import tallygate.callback.provider.offline.RecordedRequest;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
+import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.json.PlainJson;
 
 /** Verifies recorded requests without a database or network. */
 @Command(name = "verify", mixinStandardHelpOptions = true)
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE")
-    @SuppressWarnings("NullAway.Init")
     private Path config;
 
     @Option(names = "--endpoint", paramLabel = "ENDPOINT")
@@ -45,33 +42,25 @@ public final class VerifyCommand implements Callable<Integer> {
     @Parameters(paramLabel = "REQUEST.json", descriptionKey = "REQUEST.json")
     private List<Path> files = List.of();
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
         if (batch.isEmpty() == files.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "name request files, or one --batch FILE");
+            throw usageError("name request files, or one --batch FILE");
         }
         OfflineVerifier verifier = OfflineVerifier.of(config);
         if (!verifier.hasUsableEndpoint()) {
-            verifier.problems().forEach(spec.commandLine().getErr()::println);
+            verifier.problems().forEach(err()::println);
             return Exit.CONFIG;
         }
         try {
             return batch.isPresent() ? verifyBatch(verifier, batch.get()) : verifyFiles(verifier);
-        } catch (NoSuchFileException e) {
-            spec.commandLine().getErr().println("tallygate: " + e.getFile() + " does not exist");
-            return Exit.NO_INPUT;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("tallygate: cannot be read: " + e.getMessage());
-            return Exit.NO_INPUT;
+            return Terminal.failToRead(err(), e);
         }
     }
 
     private int verifyBatch(OfflineVerifier verifier, Path file) throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         boolean verifiedAll = true;
         try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             int number = 0;
@@ -99,11 +88,11 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private void printError(String place, UnreadableException problem) {
-        spec.commandLine().getErr().println("tallygate: " + place + ": " + problem.getMessage());
+        err().println("tallygate: " + place + ": " + problem.getMessage());
     }
 
     private int verifyFiles(OfflineVerifier verifier) throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         int exit = Exit.OK;
         for (Path file : files) {
             try {

@@ -23,6 +23,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.mysql.MySqlStores;
@@ -75,11 +76,14 @@ class StatementFolderJobTest {
                     }
                 });
         TaskIds ids = new TaskIds(12, 0, Clock.systemUTC());
+        var factory = new ReconciliationFactory(loaded::config, () -> bindings, stores, ids::next, runtime);
+        var accounts = new ConfiguredAccounts(loaded::config, () -> bindings);
         new StatementFolderJob(
                         loaded::config,
-                        new ReconciliationFactory(loaded.config(), bindings),
+                        accounts::account,
+                        factory.importer(),
+                        factory.reconciliation("reconcile"),
                         stores,
-                        ids::next,
                         runtime)
                 .round();
     }

@@ -24,12 +24,12 @@ class BenchTest {
 
     @Test
     void whatTheFeedMakesIsGenuineOfOneKilobyteAndNeverTheSameEvent() {
-        var feed = new BenchFeed("r", NOW.getEpochSecond());
+        var feed = new SignedRequests("r", NOW.getEpochSecond());
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < 500; i++) {
             RawRequest request = feed.request(i);
             assertThat(request.body()).hasSize(1024);
-            Judgement judgement = BenchVerify.provider().judge(request, Optional.of(NOW));
+            Judgement judgement = VerificationBenchmark.provider().judge(request, Optional.of(NOW));
             assertThat(judgement).isInstanceOf(Judgement.Genuine.class);
             var event = ((Judgement.Genuine) judgement).events().getFirst();
             assertThat(event.effect()).as("a paid event has an effect").isPresent();
@@ -40,33 +40,33 @@ class BenchTest {
 
     @Test
     void aRunInWhichEverythingWasAcceptedHasNoProblem() throws Exception {
-        BenchDrive drive = BenchDrive.of(printed(1000, 1000, 0, false), "gateway");
-        assertThat(drive).isEqualTo(new BenchDrive(64, 5_000, 42.5, 20.1, 8.2, 900, 4_000, 0.12, ""));
+        LoadResult drive = LoadResult.of(printed(1000, 1000, 0, false), "gateway");
+        assertThat(drive).isEqualTo(new LoadResult(64, 5_000, 42.5, 20.1, 8.2, 900, 4_000, 0.12, ""));
     }
 
     @Test
     void aRunWithAnotherAnswerOrWithoutEnoughCallbacksSaysSo() throws Exception {
-        assertThat(BenchDrive.of(printed(1000, 998, 2, false), "gateway").problem())
+        assertThat(LoadResult.of(printed(1000, 998, 2, false), "gateway").problem())
                 .contains("not all callbacks were accepted")
                 .contains("\"503\":2");
-        assertThat(BenchDrive.of(printed(1000, 1000, 0, true), "gateway").problem())
+        assertThat(LoadResult.of(printed(1000, 1000, 0, true), "gateway").problem())
                 .contains("feed of signed callbacks ended");
     }
 
     @Test
     void processorTimeIsReadForThisProcessAndTheRestCountsAsOthers() {
-        var before = new BenchCpu.Reading(1_000_000, 2_000_000, 10_000_000, 0);
-        var after = new BenchCpu.Reading(2_000_000, 5_000_000, 15_000_000, 4_000_000_000L);
-        BenchCpu.Use use = before.until(after);
+        var before = new CpuMeter.Reading(1_000_000, 2_000_000, 10_000_000, 0);
+        var after = new CpuMeter.Reading(2_000_000, 5_000_000, 15_000_000, 4_000_000_000L);
+        CpuMeter.Use use = before.until(after);
         assertThat(use.self()).isEqualTo(1_000_000);
         assertThat(use.database()).isEqualTo(3_000_000);
         assertThat(use.othersCores()).as("1 s of 5 s in 4 s").isEqualTo(0.25);
-        BenchRate rate = BenchRate.of(40_000, use);
+        Throughput rate = Throughput.of(40_000, use);
         assertThat(rate.perSecond()).isEqualTo(10_000);
         assertThat(rate.gatewayMicros()).isEqualTo(25.0);
         assertThat(rate.databaseMicros()).isEqualTo(75.0);
-        assertThat(BenchRate.of(0, use).gatewayMicros()).isZero();
-        assertThat(new BenchCpu(OptionalLong.empty()).read().self()).isPositive();
+        assertThat(Throughput.of(0, use).gatewayMicros()).isZero();
+        assertThat(new CpuMeter(OptionalLong.empty()).read().self()).isPositive();
     }
 
     @Test
@@ -107,7 +107,7 @@ class BenchTest {
 
     @Test
     void benchOutsideOfADistributionSaysWhatItNeeds(@TempDir Path directory) {
-        assertThatThrownBy(() -> BenchTools.in(directory)).hasMessageContaining("bin/tallygate bench");
+        assertThatThrownBy(() -> LoadTools.in(directory)).hasMessageContaining("bin/tallygate bench");
     }
 
     @Test
@@ -118,15 +118,15 @@ class BenchTest {
 
     private static BenchAdvice.Measurements seen(
             BenchResult.Intake intake, BenchResult.Raw single, BenchResult.Lone lone) {
-        var pickup = new BenchPickup.Result(300, 900, 0, 800, 4_000, 9_000);
-        var settings = new BenchSettings(true, true, 512L << 30, 200);
+        var pickup = new PickupBenchmark.Result(300, 900, 0, 800, 4_000, 9_000);
+        var settings = new ServerSettings(true, true, 512L << 30, 200);
         return new BenchAdvice.Measurements(6_000, intake, single, lone, List.of(pickup), settings, true);
     }
 
     @Test
     void adviceSpeaksOfTheServersSettingsAndOfTasksThatWait() {
-        var pickup = new BenchPickup.Result(300, 900, 0, 800, 40_000, 90_000);
-        var settings = new BenchSettings(false, false, 512L << 20, 200);
+        var pickup = new PickupBenchmark.Result(300, 900, 0, 800, 40_000, 90_000);
+        var settings = new ServerSettings(false, false, 512L << 20, 200);
         var single = new BenchResult.Raw(1, 1, 1_400, 200, 90, 600, 0);
         var seen = new BenchAdvice.Measurements(
                 6_000,
@@ -147,8 +147,8 @@ class BenchTest {
     void pickUpTimesAreThoseOfTasksThatWereCalled() {
         var committed = Map.of(1L, 1_000_000L, 2L, 1_000_000L, 3L, 1_000_000L);
         var called = Map.of(1L, 3_000_000L, 2L, 500_000L);
-        assertThat(BenchPickup.Result.of(300, committed, called))
-                .isEqualTo(new BenchPickup.Result(300, 3, 1, 2_000, 2_000, 2_000));
+        assertThat(PickupBenchmark.Result.of(300, committed, called))
+                .isEqualTo(new PickupBenchmark.Result(300, 3, 1, 2_000, 2_000, 2_000));
     }
 
     private static BenchResult.Intake intake(double writerRatio, double micros, double batch) {

@@ -94,7 +94,7 @@ public class ChecklistPointsTest {
 
     private List<String> open(String yaml) {
         return judge(yaml).stream()
-                .filter(Checkpoint::isOpen)
+                .filter(Checkpoint::hasFailed)
                 .map(Checkpoint::key)
                 .toList();
     }

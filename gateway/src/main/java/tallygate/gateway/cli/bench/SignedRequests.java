@@ -3,15 +3,14 @@ package tallygate.gateway.cli.bench;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import tallygate.gateway.cli.drill.StripeEvent;
 import tallygate.signature.Header;
-import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 
 /** Generates signed requests of equal size for benchmarks that bypass HTTP. */
-final class BenchFeed {
+final class SignedRequests {
     private static final int BODY_BYTES = 1024;
 
-    private final Hmac hmac = Hmac.Hash.SHA256.keyed(BenchGateway.SECRET.getBytes(StandardCharsets.UTF_8));
     private final String run;
     private final long signedAt;
 
@@ -19,15 +18,13 @@ final class BenchFeed {
      * @param run makes the events of two runs different
      * @param signedAt seconds since 1970
      */
-    BenchFeed(String run, long signedAt) {
+    SignedRequests(String run, long signedAt) {
         this.run = run;
         this.signedAt = signedAt;
     }
 
     RawRequest request(long number) {
         byte[] body = body(number);
-        byte[] time = Long.toString(signedAt).getBytes(StandardCharsets.US_ASCII);
-        String signature = HexFormat.of().formatHex(hmac.of(time, new byte[] {'.'}, body));
         return new RawRequest(
                 "POST",
                 "http",
@@ -39,15 +36,15 @@ final class BenchFeed {
                         new Header("Accept", "*/*; q=0.5, application/xml"),
                         new Header("Cache-Control", "no-cache"),
                         new Header("Content-Type", "application/json; charset=utf-8"),
-                        new Header("Stripe-Signature", "t=" + signedAt + ",v1=" + signature),
+                        new Header("Stripe-Signature", StripeEvent.signature(BenchGateway.SECRET, signedAt, body)),
                         new Header("Content-Length", Integer.toString(body.length))),
                 body,
                 "127.0.0.1");
     }
 
     private byte[] body(long number) {
-        // One to one, and spread over the whole range: providers' ids do not come in order.
-        String name = run + HexFormat.of().toHexDigits(number * 0x9E3779B97F4A7C15L);
+
+        String name = run + HexFormat.of().toHexDigits(scatter(number));
         long amount = 100 + number % 900_000;
         String head = ("{\"id\":\"evt_%s\",\"object\":\"event\",\"created\":%d,\"livemode\":true,"
                         + "\"type\":\"payment_intent.succeeded\",\"data\":{\"object\":{\"id\":\"pi_%s\","
@@ -57,5 +54,10 @@ final class BenchFeed {
         String tail = "\"}}}";
         return (head + ".".repeat(BODY_BYTES - head.length() - tail.length()) + tail)
                 .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Maps a counter to unique values in random order, because providers' ids do not arrive in index order. */
+    static long scatter(long number) {
+        return number * 0x9E3779B97F4A7C15L;
     }
 }

@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /** Reads the CPU time of this process, the database server and all other processes from {@code /proc}. */
-final class BenchCpu {
-    /** The most that others may use in a run that counts. */
+final class CpuMeter {
+    /** A run is invalid if other processes use more cores than this. */
     static final double OTHERS_CORES_MAX = 0.3;
 
-    /** USER_HZ: what /proc counts in on every Linux, whatever the kernel's own tick is. */
+    /** One USER_HZ tick, the unit of /proc on every Linux, whatever the kernel's tick rate. */
     private static final long TICK_MICROS = 10_000;
 
     /**
-     * Processor time between two readings, in microseconds.
+     * CPU time between two readings, in microseconds.
      *
      * @param database zero when the database server runs elsewhere
      */
@@ -24,7 +24,7 @@ final class BenchCpu {
         }
     }
 
-    /** One reading. */
+    /** Cumulative CPU times in microseconds, and the monotonic time at which they were read. */
     record Reading(long self, long database, long busy, long nanos) {
         Use until(Reading later) {
             long ownSelf = later.self - self;
@@ -36,7 +36,7 @@ final class BenchCpu {
 
     private final OptionalLong databasePid;
 
-    BenchCpu(OptionalLong databasePid) {
+    CpuMeter(OptionalLong databasePid) {
         this.databasePid = databasePid;
     }
 
@@ -56,7 +56,7 @@ final class BenchCpu {
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * TICK_MICROS;
     }
 
-    /** User, nice, system, interrupts, and what the host's other guests took. */
+    /** User, nice, system, interrupts, and steal time. */
     private static long busyMicros() throws IOException {
         String[] fields = Files.readString(Path.of("/proc/stat"))
                 .lines()

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 /**
  * The load generator's results for one run.
  *
- * @param micros processor time of the receiver for each accepted callback
- * @param problem why the run does not count; empty when it does
+ * @param micros CPU time of the server under test per accepted callback
+ * @param problem why the run is invalid; empty if it is valid
  */
-record BenchDrive(
+record LoadResult(
         int connections,
         long perSecond,
         double micros,
@@ -22,27 +22,27 @@ record BenchDrive(
     /**
      * Reads the driver's JSON.
      *
-     * @param receiver the name that the measured process was watched by
+     * @param server the name given to the server under test in {@code --watch}
      */
-    static BenchDrive of(JsonNode printed, String receiver) {
-        JsonNode window = printed.path("window");
-        JsonNode each = window.path("microsPerAccepted");
+    static LoadResult of(JsonNode report, String server) {
+        JsonNode window = report.path("window");
+        JsonNode cpuPerCallback = window.path("microsPerAccepted");
         JsonNode latency = window.path("latencyMicros");
-        return new BenchDrive(
-                printed.path("connections").asInt(),
+        return new LoadResult(
+                report.path("connections").asInt(),
                 Math.round(window.path("perSecond").asDouble()),
-                each.path(receiver).asDouble(),
-                each.path("database").asDouble(),
-                each.path("generator").asDouble(),
+                cpuPerCallback.path(server).asDouble(),
+                cpuPerCallback.path("database").asDouble(),
+                cpuPerCallback.path("generator").asDouble(),
                 latency.path("p50").asLong(),
                 latency.path("p99").asLong(),
                 window.path("cpu").path("othersCores").asDouble(),
-                problem(printed.path("whole")));
+                problem(report.path("whole")));
     }
 
     private static String problem(JsonNode whole) {
-        JsonNode books = whole.path("books");
-        if (books.path("sent").asLong() != books.path("accepted").asLong()) {
+        JsonNode counts = whole.path("books");
+        if (counts.path("sent").asLong() != counts.path("accepted").asLong()) {
             return "not all callbacks were accepted: " + whole.path("statuses") + " (0: no answer)";
         }
         return whole.path("usedUp").asBoolean() ? "the feed of signed callbacks ended before the time did" : "";

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/** Runs the load tools against what is measured; each run sends events that no other run sent. */
-final class BenchLoad {
+/** Drives the load tools. Each run has its own seed, so no two runs send the same events. */
+final class LoadGenerator {
     private static final String SECRET = "SECRET";
     private static final int FEED_PER_SECOND_MAX = 30_000;
 
-    private final BenchTools tools;
+    private final LoadTools tools;
     private final BenchPlan plan;
     private final BenchDatabase database;
     private final Consumer<String> progress;
@@ -24,7 +24,7 @@ final class BenchLoad {
     private long amountMinor;
 
     /** @param seed of the first run */
-    BenchLoad(BenchTools tools, BenchPlan plan, BenchDatabase database, Consumer<String> progress, int seed) {
+    LoadGenerator(LoadTools tools, BenchPlan plan, BenchDatabase database, Consumer<String> progress, int seed) {
         this.tools = tools;
         this.plan = plan;
         this.database = database;
@@ -32,34 +32,33 @@ final class BenchLoad {
         this.seed = seed;
     }
 
-    /** The bare HTTP floor. */
-    BenchDrive floor(int connections) throws InterruptedException {
+    /** The HTTP baseline: a server that only responds 200. */
+    LoadResult floor(int connections) throws InterruptedException {
         progress.accept("bare HTTP answers over " + connections + " connections");
         int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        try (BenchTools.Server floor = tools.server(List.of("floor", "--loops", Integer.toString(loops)))) {
-            List<String> arguments =
-                    new ArrayList<>(timed(List.of("http://127.0.0.1:" + floor.port() + "/"), connections));
+        try (LoadTools.Server floor = tools.server(List.of("floor", "--loops", Integer.toString(loops)))) {
+            List<String> arguments = timedDrive("http://127.0.0.1:" + floor.port() + "/", connections);
             arguments.addAll(List.of("--feed", "20000", "--repeat", "true", "--watch", "floor=" + floor.pid()));
-            return BenchDrive.of(drive(arguments), "floor");
+            return LoadResult.of(drive(arguments), "floor");
         }
     }
 
     /**
      * Sends Stripe Checkout payments, with refunds and duplicates, as fast as the gateway acknowledges them.
      *
-     * @param watched other processes of ours, by name
+     * @param watched the pids whose CPU time is measured, by name
      */
-    BenchDrive gateway(BenchGateway gateway, int connections, SequencedMap<String, Long> watched)
+    LoadResult gateway(BenchGateway gateway, int connections, SequencedMap<String, Long> watched)
             throws InterruptedException {
         progress.accept("signed callbacks over " + connections + " connections");
-        List<String> arguments = new ArrayList<>(timed(List.of(gateway.url()), connections));
+        List<String> arguments = timedDrive(gateway.url(), connections);
         long seconds = plan.whole().toSeconds();
         arguments.addAll(List.of(
                 "--feed", Long.toString(seconds * FEED_PER_SECOND_MAX), "--checkout", "true", "--duplicates", "0.02"));
         watched.forEach((name, pid) -> arguments.addAll(List.of("--watch", name + "=" + pid)));
         JsonNode report = drive(arguments);
         amountMinor += report.path("amountMinor").asLong();
-        return BenchDrive.of(report, "gateway");
+        return LoadResult.of(report, "gateway");
     }
 
     /** The net amount that all calls of {@link #gateway} have had acknowledged. */
@@ -68,10 +67,9 @@ final class BenchLoad {
     }
 
     /**
-     * So many signed callbacks to two gateways at once, three in ten of them repeated.
+     * Sends callbacks to several gateways at once, 30 % of them duplicates.
      *
      * @param accepted where the accepted event ids are written
-     * @return the different events that were accepted, and how fast
      */
     Repeated duplicates(List<BenchGateway> gateways, int count, Path accepted) throws InterruptedException {
         progress.accept("three in ten callbacks repeated, to two nodes");
@@ -82,7 +80,7 @@ final class BenchLoad {
                 "--duplicates", "0.3",
                 "--connections", Integer.toString(plan.connections()),
                 "--accepted", accepted.toString()));
-        BenchDrive drive = BenchDrive.of(drive(arguments), "gateway");
+        LoadResult drive = LoadResult.of(drive(arguments), "gateway");
         try {
             return new Repeated(drive, new HashSet<>(Files.readAllLines(accepted)).size());
         } catch (IOException e) {
@@ -90,34 +88,24 @@ final class BenchLoad {
         }
     }
 
-    /** What a run with repeated callbacks came to. */
-    record Repeated(BenchDrive drive, long events) {}
+    /** @param events the number of distinct events that were accepted */
+    record Repeated(LoadResult drive, long events) {}
 
-    /** Sagas a second that a plain loop writes. */
+    /** The saga baseline: sagas per second when a plain loop does their writes. */
     double rawSagas(int connections) throws InterruptedException {
         progress.accept("the writes of sagas, " + connections + " connections");
         return tools.run(
                         database.secrets(),
-                        List.of(
-                                "raw-saga",
-                                "--url",
-                                database.url(),
-                                "--user",
-                                database.user(),
-                                "--connections",
-                                Integer.toString(connections),
-                                "--warmup",
-                                plan.warmup().toSeconds() + "s",
-                                "--duration",
-                                plan.window().toSeconds() + "s"))
+                        timed(connections, "raw-saga", "--url", database.url(), "--user", database.user()))
                 .path("perSecond")
                 .asDouble();
     }
 
-    /** The raw loop on a copy of the task table. */
+    /** The insert baseline: a plain loop on a copy of the task table. */
     BenchResult.Raw raw(int connections, int batch) throws InterruptedException {
         progress.accept("raw inserts, " + connections + " connections × " + batch + " rows");
-        List<String> arguments = new ArrayList<>(List.of(
+        List<String> arguments = timed(
+                connections,
                 "raw",
                 "--url",
                 database.url(),
@@ -125,14 +113,8 @@ final class BenchLoad {
                 database.user(),
                 "--table",
                 "async_task",
-                "--connections",
-                Integer.toString(connections),
                 "--batch",
-                Integer.toString(batch),
-                "--warmup",
-                plan.warmup().toSeconds() + "s",
-                "--duration",
-                plan.window().toSeconds() + "s"));
+                Integer.toString(batch));
         database.pid().ifPresent(pid -> arguments.addAll(List.of("--database-pid", Long.toString(pid))));
         JsonNode raw = tools.run(database.secrets(), arguments);
         return new BenchResult.Raw(
@@ -145,13 +127,21 @@ final class BenchLoad {
                 raw.path("cpu").path("othersCores").asDouble());
     }
 
-    private List<String> timed(List<String> urls, int connections) {
-        var arguments = new ArrayList<String>(List.of("drive"));
-        urls.forEach(url -> arguments.addAll(List.of("--url", url)));
+    /** A tool's command with the options for a timed run. */
+    private List<String> timed(int connections, String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of(
-                "--connections", Integer.toString(connections),
-                "--warmup", plan.warmup().toSeconds() + "s",
-                "--duration", plan.window().toSeconds() + "s"));
+                "--connections",
+                Integer.toString(connections),
+                "--warmup",
+                plan.warmup().toSeconds() + "s",
+                "--duration",
+                plan.window().toSeconds() + "s"));
+        return arguments;
+    }
+
+    private List<String> timedDrive(String url, int connections) {
+        List<String> arguments = timed(connections, "drive", "--url", url);
         database.pid().ifPresent(pid -> arguments.addAll(List.of("--watch", "database=" + pid)));
         return arguments;
     }

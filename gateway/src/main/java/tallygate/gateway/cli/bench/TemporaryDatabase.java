@@ -2,9 +2,11 @@ package tallygate.gateway.cli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -17,24 +19,24 @@ import tallygate.gateway.embedded.EmbeddedDatabase;
 import tallygate.gateway.embedded.EmbeddedSettings;
 
 /** Provides a temporary database: a private server, or a schema on the configured one. */
-final class BenchSource implements AutoCloseable {
+final class TemporaryDatabase implements AutoCloseable {
     private static final Set<String> SERVERS = Set.of("mariadbd", "mysqld");
     private static final Pattern URL = Pattern.compile("(jdbc:mysql:[^?]*/)([A-Za-z0-9_$-]+)(\\?.*)?");
-    /** As the capacity guide asks for: the default holds six seconds of what is measured here. */
+    /** As the capacity guide recommends. The default would fill in six seconds at this load. */
     private static final int REDO_LOG_MEBIBYTES = 1024;
 
     private static final int BUFFER_POOL_MEBIBYTES = 1024;
 
     private final BenchDatabase database;
-    private final Runnable end;
+    private final Runnable onClose;
 
-    private BenchSource(BenchDatabase database, Runnable end) {
+    private TemporaryDatabase(BenchDatabase database, Runnable onClose) {
         this.database = database;
-        this.end = end;
+        this.onClose = onClose;
     }
 
     /** @param directory where the private server keeps its programs and its data */
-    static BenchSource embedded(Path home, Path directory, Consumer<String> progress) {
+    static TemporaryDatabase embedded(Path home, Path directory, Consumer<String> progress) {
         Path archive = home.resolve("lib").resolve("embedded");
         var settings = new EmbeddedSettings(
                 directory,
@@ -42,7 +44,7 @@ final class BenchSource implements AutoCloseable {
                 Optional.of(archive).filter(Files::isDirectory),
                 BUFFER_POOL_MEBIBYTES,
                 REDO_LOG_MEBIBYTES,
-                java.util.List.of());
+                List.of());
         DataDirLock lock = DataDirLock.take(directory);
         progress.accept("a private MariaDB server in " + directory);
         EmbeddedDatabase server = EmbeddedDatabase.start(settings, lock, new SecureRandom(), (_, _) -> {});
@@ -53,27 +55,31 @@ final class BenchSource implements AutoCloseable {
                 .mapToLong(ProcessHandle::pid)
                 .findFirst();
         String url = "jdbc:mysql://" + address.host() + ":" + address.port() + "/" + address.database();
-        return new BenchSource(new BenchDatabase(url, address.user(), address.password(), pid), () -> {
+        return new TemporaryDatabase(new BenchDatabase(url, address.user(), address.password(), pid), () -> {
             server.close();
             lock.close();
         });
     }
 
-    /** A schema beside the configured one, named like it with {@code _bench} behind. It must not be there before. */
-    static BenchSource external(DatabaseConfig.Location.External at, BenchTools tools) throws InterruptedException {
-        Matcher url = URL.matcher(at.url());
+    /** Creates a schema named like the configured one plus {@code _bench}. It must not exist yet. */
+    static TemporaryDatabase external(DatabaseConfig.Location.External server, LoadTools tools)
+            throws InterruptedException {
+        Matcher url = URL.matcher(server.url());
         if (!url.matches()) {
             throw new BenchException("database.url names no schema that bench could put one beside");
         }
         String schema = url.group(2) + "_bench";
-        var configured =
-                new BenchDatabase(at.url(), at.username(), at.password().reveal(), OptionalLong.empty());
-        // Without IF NOT EXISTS: a schema that is there may be somebody's.
+        var configured = new BenchDatabase(
+                server.url(), server.username(), server.password().reveal(), OptionalLong.empty());
+        // Without IF NOT EXISTS: an existing schema may hold someone's data.
         configured.query(tools, "CREATE DATABASE `" + schema + "` CHARACTER SET utf8mb4 COLLATE utf8mb4_bin");
         String options = url.group(3) == null ? "" : url.group(3);
-        var own = new BenchDatabase(
-                url.group(1) + schema + options, at.username(), at.password().reveal(), pid(configured, tools));
-        return new BenchSource(own, () -> drop(configured, tools, schema));
+        var temporary = new BenchDatabase(
+                url.group(1) + schema + options,
+                server.username(),
+                server.password().reveal(),
+                pid(configured, tools));
+        return new TemporaryDatabase(temporary, () -> drop(configured, tools, schema));
     }
 
     BenchDatabase database() {
@@ -82,10 +88,10 @@ final class BenchSource implements AutoCloseable {
 
     @Override
     public void close() {
-        end.run();
+        onClose.run();
     }
 
-    private static void drop(BenchDatabase configured, BenchTools tools, String schema) {
+    private static void drop(BenchDatabase configured, LoadTools tools, String schema) {
         try {
             configured.query(tools, "DROP DATABASE `" + schema + "`");
         } catch (InterruptedException e) {
@@ -95,7 +101,7 @@ final class BenchSource implements AutoCloseable {
     }
 
     /** The server's process, when its pid file can be read here and names a database server. */
-    private static OptionalLong pid(BenchDatabase configured, BenchTools tools) throws InterruptedException {
+    private static OptionalLong pid(BenchDatabase configured, LoadTools tools) throws InterruptedException {
         JsonNode row = configured
                 .query(tools, "SELECT @@pid_file AS pid_file, @@datadir AS datadir")
                 .path(0);

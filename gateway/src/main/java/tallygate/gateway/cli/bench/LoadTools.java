@@ -2,7 +2,6 @@ package tallygate.gateway.cli.bench;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,31 +11,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import tallygate.gateway.json.PlainJson;
 
 /** The load tools of the distribution, each run as a child process that prints JSON. */
-final class BenchTools {
-    private static final ObjectMapper JSON = new ObjectMapper();
+final class LoadTools {
 
     private final Path library;
 
-    private BenchTools(Path library) {
+    private LoadTools(Path library) {
         this.library = library;
     }
 
     /** @param home the distribution's folder */
-    static BenchTools in(Path home) {
+    static LoadTools in(Path home) {
         Path library = home.resolve("lib").resolve("loadtest");
         if (!Files.isDirectory(library)) {
             throw new BenchException("the load tools are not in " + library
                     + ": run bench from a whole distribution (bin/tallygate bench)");
         }
-        return new BenchTools(library);
+        return new LoadTools(library);
     }
 
     /**
-     * Runs a tool to its end.
+     * Runs a tool and waits for it to exit.
      *
-     * @param secrets option values that must not stand on a command line, by option name
+     * @param secrets option values that are passed in the environment instead, by option name
      * @return the one line that it prints
      */
     JsonNode run(Map<String, String> secrets, List<String> arguments) throws InterruptedException {
@@ -48,7 +47,7 @@ final class BenchTools {
                 throw new BenchException("load tool " + arguments.getFirst() + " ended with exit code " + exit
                         + "; its message is above");
             }
-            return JSON.readTree(line);
+            return PlainJson.MAPPER.readTree(line);
         } catch (JsonProcessingException e) {
             throw new BenchException("load tool " + arguments.getFirst() + " printed no JSON", e);
         } catch (IOException e) {
@@ -58,7 +57,7 @@ final class BenchTools {
         }
     }
 
-    /** Starts a tool that listens; it tells its port when it does, and ends when it is closed or this process ends. */
+    /** Starts a server tool, which prints its port. It exits when it is closed or when this process ends. */
     Server server(List<String> arguments) {
         Process process = start(Map.of(), arguments);
         try {
@@ -66,7 +65,8 @@ final class BenchTools {
             if (line == null) {
                 throw new BenchException("load tool " + arguments.getFirst() + " did not start; its message is above");
             }
-            return new Server(process, JSON.readTree(line).path("port").asInt());
+            return new Server(
+                    process, PlainJson.MAPPER.readTree(line).path("port").asInt());
         } catch (IOException e) {
             process.destroyForcibly();
             throw new BenchException("load tool " + arguments.getFirst() + " could not be read: " + e, e);
@@ -92,7 +92,7 @@ final class BenchTools {
         }
     }
 
-    /** A tool that listens. */
+    /** A running server tool. */
     record Server(Process process, int port) implements AutoCloseable {
         long pid() {
             return process.pid();
@@ -104,7 +104,7 @@ final class BenchTools {
                 process.getOutputStream().close();
                 process.waitFor(5, TimeUnit.SECONDS);
             } catch (IOException e) {
-                // Closing its input only asks politely; it is ended below in any case.
+                // Closing its input requests a clean exit; it is killed below in any case.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {

@@ -16,11 +16,11 @@ import tallygate.callback.provider.catalog.Providers;
 import tallygate.signature.RawRequest;
 
 /** Measures the single-threaded cost of verifying and parsing a webhook. */
-final class BenchVerify {
+final class VerificationBenchmark {
     private static final int REQUESTS = 512;
     private static final int WINDOWS = 16;
 
-    /** @param micros processor time for one callback of 1 KB: signature, JSON, event, digest */
+    /** @param micros CPU time for one callback of 1 KB: signature, JSON, event, digest */
     record Result(double micros) {}
 
     /** The Stripe definition with the key of the measured endpoint. */
@@ -32,34 +32,38 @@ final class BenchVerify {
         };
     }
 
-    /** The cheapest of several windows in that time: code that is still being compiled would flatter the cost ratio. */
+    /** Returns the fastest of several windows, because code that the JIT has not compiled yet would inflate the baseline cost. */
     Result measure(Instant now, Duration time) {
         BoundProvider provider = provider();
-        var feed = new BenchFeed("verify", now.getEpochSecond());
+        var feed = new SignedRequests("verify", now.getEpochSecond());
         List<RawRequest> requests =
                 LongStream.range(0, REQUESTS).mapToObj(feed::request).toList();
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long least = Long.MAX_VALUE;
+        long minNanos = Long.MAX_VALUE;
         for (int i = 0; i < WINDOWS; i++) {
             long before = threads.getCurrentThreadCpuTime();
-            long judged = judge(provider, requests, now, time.toNanos() / WINDOWS);
-            least = Math.min(least, (threads.getCurrentThreadCpuTime() - before) / judged);
+            long verified = verifyFor(provider, requests, now, time.toNanos() / WINDOWS);
+            minNanos = Math.min(minNanos, (threads.getCurrentThreadCpuTime() - before) / verified);
         }
-        return new Result(Math.round(least / 10.0) / 100.0);
+        return new Result(Math.round(minNanos / 10.0) / 100.0);
     }
 
-    private static long judge(BoundProvider provider, List<RawRequest> requests, Instant now, long nanos) {
-        Optional<Instant> at = Optional.of(now);
+    private static long verifyFor(BoundProvider provider, List<RawRequest> requests, Instant now, long nanos) {
         long until = System.nanoTime() + nanos;
-        long judged = 0;
-        while (judged == 0 || System.nanoTime() < until) {
+        long verified = 0;
+        while (verified == 0 || System.nanoTime() < until) {
             for (RawRequest request : requests) {
-                if (!(provider.judge(request, at) instanceof Judgement.Genuine)) {
-                    throw new IllegalStateException("a callback that was signed right was refused");
-                }
+                verify(provider, request, now);
             }
-            judged += requests.size();
+            verified += requests.size();
         }
-        return judged;
+        return verified;
+    }
+
+    static Judgement.Genuine verify(BoundProvider provider, RawRequest request, Instant now) {
+        if (provider.judge(request, Optional.of(now)) instanceof Judgement.Genuine genuine) {
+            return genuine;
+        }
+        throw new IllegalStateException("a correctly signed callback was rejected");
     }
 }

@@ -1,4 +1,4 @@
-package tallygate.gateway.cli.drill;
+package tallygate.gateway.cli.support;
 
 import java.io.IOException;
 import java.net.URI;
@@ -8,45 +8,40 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A child process of the drill, a command of this program, that can be killed and started again on its port. */
-public final class DrillProcess implements AutoCloseable {
-    private static final Duration READY_MAX = Duration.ofSeconds(90);
+/** A server in a child process, which can be paused, killed and started again. */
+public final class ChildProcess implements AutoCloseable {
 
     private final List<String> command;
     private final Map<String, String> environment;
     private final Path log;
     private final URI readinessUrl;
+    private final Duration readyTimeout;
     private final HttpClient client =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
     private Process process;
 
     /**
-     * Starts it; {@link #awaitReady} waits for it.
+     * Starts the process without waiting for it.
      *
      * @param readinessUrl responds 200 once the process is ready
      */
-    DrillProcess(Path log, URI readinessUrl, Map<String, String> environment, String... arguments) throws IOException {
-        this.command = new ArrayList<>(List.of(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path")));
-        Optional.ofNullable(System.getProperty("tallygate.home"))
-                .ifPresent(home -> command.add("-Dtallygate.home=" + home));
-        command.add("tallygate.gateway.cli.Main");
-        command.addAll(List.of(arguments));
+    public ChildProcess(
+            List<String> command, Map<String, String> environment, Path log, URI readinessUrl, Duration readyTimeout)
+            throws IOException {
+        this.command = List.copyOf(command);
         this.environment = Map.copyOf(environment);
         this.log = log;
         this.readinessUrl = readinessUrl;
+        this.readyTimeout = readyTimeout;
         this.process = launch();
+    }
+
+    public long pid() {
+        return process.pid();
     }
 
     private Process launch() throws IOException {
@@ -57,20 +52,18 @@ public final class DrillProcess implements AutoCloseable {
         return builder.start();
     }
 
-    void awaitReady() throws IOException, InterruptedException {
-        long until = System.nanoTime() + READY_MAX.toNanos();
+    public void awaitReady() throws IOException, InterruptedException {
+        long until = System.nanoTime() + readyTimeout.toNanos();
         while (!isReady()) {
             if (!process.isAlive() || System.nanoTime() > until) {
                 String output = Files.readString(log);
-                throw new IOException(name() + " did not become ready; its log ends with: "
-                        + output.substring(Math.max(0, output.length() - 2_000)));
+                throw new IOException(
+                        "the process " + log.getFileName().toString().replace(".log", "")
+                                + " did not become ready; its log ends with: "
+                                + output.substring(Math.max(0, output.length() - 2_000)));
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
-    }
-
-    private String name() {
-        return "the drill's process " + log.getFileName().toString().replace(".log", "");
     }
 
     private boolean isReady() throws InterruptedException {
@@ -88,11 +81,11 @@ public final class DrillProcess implements AutoCloseable {
     }
 
     /** Suspends the process with SIGSTOP. */
-    void suspend() throws IOException, InterruptedException {
+    public void suspend() throws IOException, InterruptedException {
         signal("-STOP");
     }
 
-    void resume() throws IOException, InterruptedException {
+    public void resume() throws IOException, InterruptedException {
         signal("-CONT");
     }
 
@@ -108,7 +101,7 @@ public final class DrillProcess implements AutoCloseable {
     }
 
     /** Restarts the process unless it responds. */
-    void restore() throws IOException, InterruptedException {
+    public void restore() throws IOException, InterruptedException {
         if (process.isAlive()) {
             resume();
         }
@@ -119,13 +112,13 @@ public final class DrillProcess implements AutoCloseable {
         }
     }
 
-    /** kill -9 */
-    void kill() throws InterruptedException {
+    /** Sends SIGKILL and waits for the process to exit. */
+    public void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 
-    /** After a kill. */
-    void restart() throws IOException {
+    /** Starts the process again after {@link #kill}. */
+    public void restart() throws IOException {
         process = launch();
     }
 

@@ -34,8 +34,8 @@ import tallygate.gateway.saga.Step;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.trace.Spans;
 
-/** Sagas of four steps at local HTTP services that do nothing. */
-final class BenchSaga {
+/** Measures the throughput of four-step sagas whose participants are local no-op HTTP services. */
+final class SagaBenchmark {
     private static final int STEPS = 4;
     private static final int WARM_SAGAS = 2_000;
     private static final int WARM_UP_SECONDS_MAX = 20;
@@ -43,69 +43,69 @@ final class BenchSaga {
     private static final NewSaga.Kind KIND = new NewSaga.Kind(TYPE, 1);
 
     private final MySqlStores stores;
-    private final long owner;
+    private final long incarnation;
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
 
-    BenchSaga(MySqlStores stores, long owner) {
+    SagaBenchmark(MySqlStores stores, long incarnation) {
         this.stores = stores;
-        this.owner = owner;
+        this.incarnation = incarnation;
     }
 
     /**
-     * @param plainPerSecond the same writes by a plain loop, over as many connections as there were sagas in hand
-     * @param ratio sagas ÷ plain
-     * @param guardMicros what the participant's guard adds to its transaction, in microseconds of time
+     * Saga throughput and its baseline.
+     *
+     * @param plainPerSecond the same writes by a plain loop, with one connection per concurrent saga
+     * @param ratio sagas ÷ plain loop
+     * @param guardMicros the latency that the participant's guard adds to its transaction
+     * @param inHand the number of concurrent sagas
      */
     record Result(long perSecond, long plainPerSecond, double ratio, double guardMicros, int inHand) {}
 
-    /** @return completed sagas a second */
-    double measure(int inHand, Duration warmup, Duration window) throws InterruptedException {
+    /** @return completed sagas per second */
+    double measure(int concurrency, Duration warmup, Duration window) throws InterruptedException {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        HttpServer nothing = nothing(threads);
-        // The room of a saga that has ended is free a moment later.
-        SagaWorker worker = worker(2 * inHand, nothing.getAddress().getPort());
+        HttpServer services = startServices(threads);
+        // Twice the capacity, because a finished saga frees its slot with a short delay.
+        SagaWorker worker = worker(2 * concurrency, services.getAddress().getPort());
         worker.start();
         try {
-            var sagas = new Feed(worker, this::completed, inHand);
+            var sagas = new Starter(worker, this::completed, concurrency);
             sagas.run(warmup);
-            // The engine's code is larger than a loop's: it is measured once it has run for a while.
-            for (int more = 0; more < WARM_UP_SECONDS_MAX && completed() < WARM_SAGAS; more++) {
+            // The saga engine takes longer to warm up than the other components.
+            for (int seconds = 0; seconds < WARM_UP_SECONDS_MAX && completed() < WARM_SAGAS; seconds++) {
                 sagas.run(Duration.ofSeconds(1));
             }
             double before = completed();
-            long began = System.nanoTime();
+            long startNanos = System.nanoTime();
             sagas.run(window);
-            return (completed() - before) / ((System.nanoTime() - began) / 1e9);
+            return (completed() - before) / ((System.nanoTime() - startNanos) / 1e9);
         } finally {
             worker.drain(Duration.ofSeconds(5));
-            nothing.stop(0);
+            services.stop(0);
             threads.shutdownNow();
         }
     }
 
-    /**
-     * Keeps so many sagas under way. It counts those that it began itself: a worker's own count grows only when a saga is
-     * there, and whoever goes by it begins many more than are carried on.
-     */
-    private static final class Feed {
+    /** Keeps a fixed number of sagas running. It counts its own starts, because the worker's count lags behind them. */
+    private static final class Starter {
         private final SagaWorker worker;
         private final DoubleSupplier completed;
-        private final int inHand;
-        private final LongAdder begun = new LongAdder();
+        private final int concurrency;
+        private final LongAdder started = new LongAdder();
 
-        Feed(SagaWorker worker, DoubleSupplier completed, int inHand) {
+        Starter(SagaWorker worker, DoubleSupplier completed, int concurrency) {
             this.worker = worker;
             this.completed = completed;
-            this.inHand = inHand;
+            this.concurrency = concurrency;
         }
 
         void run(Duration time) throws InterruptedException {
             long end = System.nanoTime() + time.toNanos();
-            try (ExecutorService beginning = Executors.newVirtualThreadPerTaskExecutor()) {
+            try (ExecutorService starters = Executors.newVirtualThreadPerTaskExecutor()) {
                 while (System.nanoTime() - end < 0) {
-                    if (begun.sum() - completed.getAsDouble() < inHand) {
-                        begun.increment();
-                        beginning.execute(this::begin);
+                    if (started.sum() - completed.getAsDouble() < concurrency) {
+                        started.increment();
+                        starters.execute(this::begin);
                     } else {
                         TimeUnit.MICROSECONDS.sleep(200);
                     }
@@ -116,17 +116,13 @@ final class BenchSaga {
         private void begin() {
             try {
                 worker.begin(
-                        saga("b" + owner() + "-" + System.nanoTime() + "-"
+                        saga("b" + ProcessHandle.current().pid() + "-" + System.nanoTime() + "-"
                                 + Thread.currentThread().threadId()),
                         Optional.empty());
             } catch (StoreException e) {
-                begun.decrement();
+                started.decrement();
                 throw e;
             }
-        }
-
-        private long owner() {
-            return ProcessHandle.current().pid();
         }
 
         private static NewSaga saga(String key) {
@@ -145,7 +141,7 @@ final class BenchSaga {
                 .count();
     }
 
-    private static HttpServer nothing(ExecutorService threads) {
+    private static HttpServer startServices(ExecutorService threads) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1_024);
             server.setExecutor(threads);
@@ -162,7 +158,7 @@ final class BenchSaga {
         }
     }
 
-    private SagaWorker worker(int room, int port) {
+    private SagaWorker worker(int capacity, int port) {
 
         List<Step> steps = new ArrayList<>();
         Map<String, Participant> participants = new HashMap<>();
@@ -193,10 +189,10 @@ final class BenchSaga {
                 new LoggedAlerts(),
                 new SagaMetrics(meters),
                 System::nanoTime,
-                owner,
+                incarnation,
                 Duration.ofSeconds(30),
                 3,
-                room,
+                capacity,
                 Spans.NONE,
                 new SagaCatalog(Map.of(KIND, definition), participants),
                 new MeasuredTimeouts(stores.timeoutChanges(), new LoggedAlerts()));

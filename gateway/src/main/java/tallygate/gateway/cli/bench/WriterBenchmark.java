@@ -36,85 +36,89 @@ import tallygate.gateway.task.RejectedStore;
 import tallygate.signature.RawRequest;
 
 /** Measures deduplication, commit and acknowledgement of verified 1 KB webhooks, without HTTP. */
-final class BenchWriter {
+final class WriterBenchmark {
     /**
-     * What the writers did.
+     * The throughput of the commit threads.
      *
-     * @param batchRows rows of a commit, on average
-     * @param busy callbacks that were told to come again: none in a run that counts
+     * @param batchRows the average number of rows per commit
+     * @param busy callbacks that were shed; 0 in a valid run
      */
-    record Result(int connections, double batchRows, long busy, BenchRate rate) {}
+    record Result(int connections, double batchRows, long busy, Throughput rate) {}
 
     private final Supplier<IntakeStore> stores;
     private final RejectedStore rejected;
     private final NodeIdentity identity;
-    private final BenchCpu cpu;
-    private final After after;
+    private final CpuMeter cpu;
+    private final Pipeline pipeline;
     private final IngestLimits limits = IngestLimits.standard();
 
-    /** @param stores makes a store for each writer */
-    BenchWriter(
-            Supplier<IntakeStore> stores, RejectedStore rejected, NodeIdentity identity, BenchCpu cpu, After after) {
+    /** @param stores creates a store for each writer */
+    WriterBenchmark(
+            Supplier<IntakeStore> stores,
+            RejectedStore rejected,
+            NodeIdentity identity,
+            CpuMeter cpu,
+            Pipeline pipeline) {
         this.stores = stores;
         this.rejected = rejected;
         this.identity = identity;
         this.cpu = cpu;
-        this.after = after;
+        this.pipeline = pipeline;
     }
 
     /**
-     * What becomes of rows that are stored.
+     * What happens to tasks once they are stored.
      *
-     * @param route whose tasks they are
-     * @param done how many have come to their end, empty when they stay: then what is stored is counted
-     * @param underWayMax callbacks that were taken in and are not done
+     * @param done counts completed tasks; empty if nothing works on them, so that stored tasks are counted instead
+     * @param inFlightMax the limit on callbacks that are accepted but not completed
      */
-    record After(String route, HandOver handOver, Optional<LongSupplier> done, int underWayMax, boolean arePayments) {
+    record Pipeline(
+            String route, HandOver handOver, Optional<LongSupplier> done, int inFlightMax, boolean arePayments) {
         /** Payments that wait to be booked, as they are when they are acknowledged. */
-        static After unbooked() {
-            return new After("bench", new NoHandOver(), Optional.empty(), Integer.MAX_VALUE, true);
+        static Pipeline unbooked() {
+            return new Pipeline("bench", new NoHandOver(), Optional.empty(), Integer.MAX_VALUE, true);
         }
 
         /** Tasks that need no booking, as a backlog for workers. */
-        static After backlog() {
-            return new After("bench", new NoHandOver(), Optional.empty(), Integer.MAX_VALUE, false);
+        static Pipeline backlog() {
+            return new Pipeline("bench", new NoHandOver(), Optional.empty(), Integer.MAX_VALUE, false);
         }
     }
 
     Result measure(Duration warmup, Duration window) throws InterruptedException {
         var registry = new SimpleMeterRegistry();
 
-        var provider = new Prejudged(Instant.now(), after.arePayments());
+        var provider = new StubProvider(Instant.now(), pipeline.arePayments());
         var intake = new CallbackIntake(
                 stores,
                 rejected,
                 DuplicateStore.NONE,
-                after.handOver(),
+                pipeline.handOver(),
                 () -> Optional.of(identity),
                 CertificateRequests.NONE,
                 new RuntimeContext(Clock.systemUTC(), System::nanoTime, new SplittableRandom(), registry),
                 limits,
                 RejectionLimits.standard(),
-                table(provider, after.route()));
+                table(provider, pipeline.route()));
         intake.start();
         try {
-            // One batch in hand, and the next always there when its commit returns; more would be overload.
-            var feeder = new Feeder(intake, provider.request, limits.writers() * 2 * limits.batchRows(), after);
+            // Two batches per writer: one is committing and the next is ready. More would be shed.
+            var feeder = new Feeder(intake, provider.request, limits.writers() * 2 * limits.batchRows(), pipeline);
             feeder.feedFor(warmup);
             long busyBefore = feeder.busy.sum();
             long storedBefore = feeder.stored.sum();
             long rowsBefore = feeder.counted();
             double commitsBefore = commits(registry);
-            BenchCpu.Reading before = cpu.read();
+            CpuMeter.Reading before = cpu.read();
             feeder.feedFor(window);
-            BenchCpu.Use use = before.until(cpu.read());
+            CpuMeter.Use use = before.until(cpu.read());
             long rows = feeder.counted() - rowsBefore;
             double batch = (feeder.stored.sum() - storedBefore) / Math.max(1, commits(registry) - commitsBefore);
             return new Result(
                     limits.writers(),
-                    Math.round(batch * 10) / 10.0,
+                    Throughput.round1(batch),
                     feeder.busy.sum() - busyBefore,
-                    BenchRate.of(rows, use));
+                    Throughput.of(rows, use));
         } finally {
             intake.drain(Duration.ofSeconds(10));
         }
@@ -137,26 +141,26 @@ final class BenchWriter {
                 false)));
     }
 
-    /** Keeps so many callbacks waiting as long as it feeds. */
+    /** Submits callbacks so that a fixed number is always waiting for a commit. */
     private static final class Feeder {
         private final CallbackIntake intake;
         private final RawRequest request;
-        private final Semaphore room;
+        private final Semaphore permits;
         private final LongAdder stored = new LongAdder();
         private final LongAdder busy = new LongAdder();
-        private final After after;
-        private long fed;
-        private long ended;
+        private final Pipeline pipeline;
+        private long submitted;
+        private long completed;
 
-        Feeder(CallbackIntake intake, RawRequest request, int waiting, After after) {
+        Feeder(CallbackIntake intake, RawRequest request, int queued, Pipeline pipeline) {
             this.intake = intake;
             this.request = request;
-            this.room = new Semaphore(waiting);
-            this.after = after;
+            this.permits = new Semaphore(queued);
+            this.pipeline = pipeline;
         }
 
         long counted() {
-            return after.done().map(LongSupplier::getAsLong).orElseGet(stored::sum);
+            return pipeline.done().map(LongSupplier::getAsLong).orElseGet(stored::sum);
         }
 
         void feedFor(Duration time) throws InterruptedException {
@@ -166,66 +170,64 @@ final class BenchWriter {
                     TimeUnit.MICROSECONDS.sleep(100);
                     continue;
                 }
-                room.acquire();
-                fed++;
-                intake.handle(request, this::answered);
+                permits.acquire();
+                submitted++;
+                intake.handle(request, this::onReply);
             }
         }
 
         private boolean isFull() {
-            if (after.done().isEmpty() || fed - busy.sum() - ended < after.underWayMax()) {
+            if (pipeline.done().isEmpty() || submitted - busy.sum() - completed < pipeline.inFlightMax()) {
                 return false;
             }
-            ended = counted();
-            return fed - busy.sum() - ended >= after.underWayMax();
+            completed = counted();
+            return submitted - busy.sum() - completed >= pipeline.inFlightMax();
         }
 
-        private void answered(HttpReply reply) {
+        private void onReply(HttpReply reply) {
             (reply.status() == 200 ? stored : busy).increment();
-            room.release();
+            permits.release();
         }
     }
 
-    /** Says of every request that it is genuine and holds another event of the same size; called by one thread. */
-    private static final class Prejudged implements BoundProvider {
+    /** Skips verification and returns a new event of the same size for every request. Not thread-safe. */
+    private static final class StubProvider implements BoundProvider {
         private final RawRequest request;
-        private final PaymentEvent model;
+        private final PaymentEvent template;
         private final String idPrefix;
         private final Answer success;
         private final boolean isPayment;
-        private long made;
+        private long generated;
 
-        Prejudged(Instant now, boolean isPayment) {
+        StubProvider(Instant now, boolean isPayment) {
             this.isPayment = isPayment;
-            request = new BenchFeed("writer", now.getEpochSecond()).request(0);
-            if (!(BenchVerify.provider().judge(request, Optional.of(now)) instanceof Judgement.Genuine genuine)) {
-                throw new IllegalStateException("a callback that was signed right was refused");
-            }
-            model = genuine.events().getFirst();
+            request = new SignedRequests("writer", now.getEpochSecond()).request(0);
+            Judgement.Genuine genuine = VerificationBenchmark.verify(VerificationBenchmark.provider(), request, now);
+            template = genuine.events().getFirst();
             success = genuine.success();
             idPrefix = Long.toUnsignedString(now.toEpochMilli(), 36);
         }
 
         @Override
         public Judgement judge(RawRequest ignored, Optional<Instant> at) {
-            // One to one, and spread over the whole range: providers' ids do not come in order.
-            String name = idPrefix + Long.toUnsignedString(made++ * 0x9E3779B97F4A7C15L, 36);
+
+            String name = idPrefix + Long.toUnsignedString(SignedRequests.scatter(generated++), 36);
             var event = new PaymentEvent(
                     "evt_" + name,
-                    model.eventType(),
-                    model.bizType(),
+                    template.eventType(),
+                    template.bizType(),
                     "o" + name,
                     "pi_" + name,
-                    model.amount(),
-                    model.amountMinor(),
-                    model.currency(),
-                    model.status(),
-                    model.occurredAt(),
+                    template.amount(),
+                    template.amountMinor(),
+                    template.currency(),
+                    template.status(),
+                    template.occurredAt(),
                     isPayment
                             ? Optional.of(new PaymentEvent.Effect(EffectKind.PAID.code(), "pi_" + name))
                             : Optional.empty(),
-                    model.digest(),
-                    model.content());
+                    template.digest(),
+                    template.content());
             return new Judgement.Genuine(List.of(event), "", "bench", success);
         }
 

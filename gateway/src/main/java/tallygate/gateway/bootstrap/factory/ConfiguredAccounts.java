@@ -1,0 +1,225 @@
+package tallygate.gateway.bootstrap.factory;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.EventList;
+import tallygate.callback.provider.StatementSource;
+import tallygate.config.Credential;
+import tallygate.config.CsvConfig;
+import tallygate.config.EndpointConfig;
+import tallygate.config.GatewayConfig;
+import tallygate.config.StatementConfig;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.AgreedFee;
+import tallygate.gateway.reconcile.StatementFetcher;
+import tallygate.gateway.reconcile.statement.CsvMapping;
+import tallygate.gateway.reconcile.statement.Notation;
+import tallygate.gateway.reconcile.statement.ReadOptions;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementFormat;
+
+/** The provider accounts of the current configuration, as reconciliation sees them. A reload applies from the next call. */
+public final class ConfiguredAccounts {
+    private final Supplier<GatewayConfig> config;
+    private final Supplier<EndpointBindings> bindings;
+
+    public ConfiguredAccounts(Supplier<GatewayConfig> config, Supplier<EndpointBindings> bindings) {
+        this.config = config;
+        this.bindings = bindings;
+    }
+
+    /** Empty unless the account has both statement settings and an endpoint. */
+    public Optional<Account> account(String name) {
+        StatementConfig statement = config.get().statements().get(name);
+        List<Account.Target> targets = config.get().endpoints().stream()
+                .filter(endpoint -> endpoint.account().equals(name))
+                .map(this::target)
+                .toList();
+        return statement == null || targets.isEmpty() ? Optional.empty() : Optional.of(account(statement, targets));
+    }
+
+    /** The accounts that have both statement settings and an endpoint. */
+    List<String> accountNames() {
+        return config.get().statements().keySet().stream()
+                .filter(name -> account(name).isPresent())
+                .toList();
+    }
+
+    /** For each account, its first endpoint that can list events. */
+    public Map<String, Account.Target> eventLists() {
+        Map<String, Account.Target> eventLists = new LinkedHashMap<>();
+        for (EndpointConfig endpoint : config.get().endpoints()) {
+            if (bindings.get()
+                    .provider(endpoint.name())
+                    .flatMap(BoundProvider::eventList)
+                    .isPresent()) {
+                eventLists.putIfAbsent(endpoint.account(), target(endpoint));
+            }
+        }
+        return eventLists;
+    }
+
+    /** How long the account's provider keeps listable events; empty if it has no event list. */
+    public Optional<Duration> eventRetention(String account) {
+        return config.get().endpoints().stream()
+                .filter(endpoint -> endpoint.account().equals(account))
+                .flatMap(endpoint -> EndpointBindings.apiClients(endpoint).events().stream())
+                .map(EventList::retention)
+                .findFirst();
+    }
+
+    public List<StatementFetcher.Feed> feeds() {
+        List<StatementFetcher.Feed> feeds = new ArrayList<>();
+        for (StatementConfig statement : config.get().statements().values()) {
+            if (statement.fetch().isOn()) {
+                feed(statement.account()).ifPresent(feeds::add);
+            }
+        }
+        return feeds;
+    }
+
+    /** Accounts with {@code fetch: on} for which nothing can be downloaded. */
+    public List<String> unfetchableAccounts() {
+        return config.get().statements().values().stream()
+                .filter(statement -> statement.fetch().isOn())
+                .map(StatementConfig::account)
+                .filter(account -> feed(account).isEmpty())
+                .toList();
+    }
+
+    /** Empty if no endpoint of the account has credentials for downloads. */
+    public Optional<StatementFetcher.Feed> feed(String name) {
+        Optional<Account> account = account(name);
+        Optional<StatementSource> source = account.stream()
+                .flatMap(found -> found.endpoints().stream())
+                .flatMap(target -> bindings.get().provider(target.endpoint()).stream())
+                .flatMap(provider -> provider.statementSource().stream())
+                .findFirst();
+        StatementConfig statement = config.get().statements().get(name);
+        if (account.isEmpty() || source.isEmpty() || statement == null) {
+            return Optional.empty();
+        }
+        StatementConfig.Fetch fetch = statement.fetch();
+        return Optional.of(new StatementFetcher.Feed(
+                account.get(), source.get(), fetch.after().orElse(source.get().readyAfter()), fetch.days()));
+    }
+
+    Optional<Account.Target> endpoint(String name) {
+        return config.get().endpoints().stream()
+                .filter(one -> one.name().equals(name))
+                .map(this::target)
+                .findFirst();
+    }
+
+    private Account.Target target(EndpointConfig endpoint) {
+        return new Account.Target(
+                endpoint.name(), endpoint.provider(), EndpointFactory.routing(config.get(), endpoint));
+    }
+
+    private Account account(StatementConfig statement, List<Account.Target> targets) {
+        ZoneId zone = statement.zone().orElse(ZoneOffset.UTC);
+        StatementFormat format = switch (statement.format()) {
+            case "wechat" -> new StatementFormat.Wechat();
+            case "alipay" -> new StatementFormat.Alipay();
+            case "unionpay" -> new StatementFormat.UnionPay();
+            case "stripe" -> new StatementFormat.Stripe();
+            case "paypal" -> new StatementFormat.PayPal();
+            case "adyen" -> new StatementFormat.Adyen();
+            case "square" -> new StatementFormat.Square();
+            case "mollie" -> new StatementFormat.Mollie();
+            case "razorpay" -> new StatementFormat.Razorpay();
+            case "csv" -> new StatementFormat.Mapped(mapping(statement.csv().orElseThrow(), zone));
+            default -> throw new IllegalStateException("unknown statement format " + statement.format());
+        };
+        Account.RecoveryMode recoveryMode = switch (statement.recover()) {
+            case NEVER -> Account.RecoveryMode.NEVER;
+            case ASK -> Account.RecoveryMode.ASK;
+            case STATEMENT -> Account.RecoveryMode.STATEMENT;
+        };
+        return new Account(
+                statement.account(),
+                format,
+                statement.zone().orElse(format.zone()),
+                Set.copyOf(statement.merchants()),
+                new Account.Rules(
+                        statement.orderPrefix(),
+                        statement.poolBills().orElse(format.poolBills()),
+                        recoveryMode,
+                        statement.recoverMax(),
+                        statement.discrepanciesMax(),
+                        statement
+                                .fees()
+                                .percent()
+                                .map(percent -> new AgreedFee(
+                                        new BigDecimal(percent),
+                                        statement.fees().fixedMinor()))),
+                targets,
+                readOptions(statement));
+    }
+
+    private static CsvMapping mapping(CsvConfig csv, ZoneId zone) {
+        Map<String, RowKind> kinds = new HashMap<>();
+        csv.payWords().forEach(word -> kinds.put(word, RowKind.PAY));
+        csv.refundWords().forEach(word -> kinds.put(word, RowKind.REFUND));
+        csv.chargebackWords().forEach(word -> kinds.put(word, RowKind.CHARGEBACK));
+        csv.chargebackReversalWords().forEach(word -> kinds.put(word, RowKind.CHARGEBACK_REVERSED));
+        csv.feeWords().forEach(word -> kinds.put(word, RowKind.FEE));
+        csv.payoutWords().forEach(word -> kinds.put(word, RowKind.PAYOUT));
+        CsvMapping.Unit unit = switch (csv.unit()) {
+            case MAJOR -> CsvMapping.Unit.MAJOR;
+            case MINOR -> CsvMapping.Unit.MINOR;
+            case HUNDREDTHS -> CsvMapping.Unit.HUNDREDTHS;
+        };
+        char separator = switch (csv.separator()) {
+            case "semicolon" -> ';';
+            case "tab" -> '\t';
+            case "pipe" -> '|';
+            default -> ',';
+        };
+        return new CsvMapping(
+                csv.columns(), kinds, unit, csv.currency(), csv.charset(), separator, csv.timePattern(), zone);
+    }
+
+    private ReadOptions readOptions(StatementConfig statement) {
+        StatementConfig.Reading reading = statement.reading();
+        Notation notation = new Notation(
+                Notation.DateOrder.valueOf(
+                        reading.dateOrder().toUpperCase(Locale.ROOT).replace('-', '_')),
+                Notation.Decimal.valueOf(reading.decimalSeparator().toUpperCase(Locale.ROOT)));
+        List<String> capture = endpointSetting(statement.account(), "capture");
+        return new ReadOptions(
+                statement.zone(),
+                notation,
+                endpointSetting(statement.account(), "order-field"),
+                capture.size() == 1 ? capture.getFirst() : "",
+                reading.nonPaymentKinds(),
+                reading.currency());
+    }
+
+    private List<String> endpointSetting(String account, String key) {
+        return config.get().endpoints().stream()
+                .filter(endpoint -> endpoint.account().equals(account))
+                .flatMap(endpoint -> endpoint.credentials().value(key).stream())
+                .flatMap(value -> switch (value) {
+                    case Credential.Text text -> Stream.of(text);
+                    case Credential.Texts texts -> texts.texts().stream();
+                    case Credential.TextMap _ -> Stream.<Credential.Text>empty();
+                })
+                .map(text -> text.secret().reveal())
+                .distinct()
+                .toList();
+    }
+}
