@@ -312,6 +312,8 @@
                 <goals><goal>test</goal></goals>
                 <configuration>
                   <skip>${integration.skip}</skip>
+                  <!-- Each fork initializes a MySQL server, and these tests rarely wait. -->
+                  <forkCount>2</forkCount>
                   <groups>mysql</groups>
                   <excludedGroups>${integration.excluded}</excludedGroups>
                   <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,17 +21,13 @@ import tallygate.deploy.Deployment.Said;
 import tallygate.gateway.mysql.AgedInstallation;
 
 /** A year-old installation in production mode is upgraded during a dump, works, is restored from that dump, and starts again. */
+@Tag("full")
 class AgedInstallationIT {
     private static final Duration PATIENCE = Duration.ofMinutes(Integer.getInteger("tallygate.aged.minutes", 5));
     private static final Pattern JOB = Pattern.compile("tallygate_job_successes_total\\{name=\"(.*)\"} 0.0");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
-
-    @Test
-    void with20000Tasks() throws Exception {
-        upgradesRestoresAndRestarts(Kind.MARIADB, 20_000);
-    }
 
     private void upgradesRestoresAndRestarts(Kind kind, int tasks) throws Exception {
         try (var server = new BackedUpServer(kind, folder);
@@ -67,7 +62,6 @@ class AgedInstallationIT {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("full")
     void with200000Tasks(Kind kind) throws Exception {
         upgradesRestoresAndRestarts(kind, Integer.getInteger("tallygate.aged.tasks", 200_000));
     }

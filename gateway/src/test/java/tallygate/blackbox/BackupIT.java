@@ -9,10 +9,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.blackbox.BackedUpServer.Kind;
 import tallygate.deploy.Deployment.Said;
 import tallygate.gateway.mysql.AgedInstallation;
@@ -42,9 +41,18 @@ class BackupIT {
         assertThat(said.exit()).isEqualTo(65);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void restoresEveryTaskAcrossAnUpgradeAndLeavesTheShopsTablesAlone(Kind kind) throws Exception {
+    @Test
+    void restoresOnMariaDb() throws Exception {
+        restoresEveryTaskAcrossAnUpgradeAndLeavesTheShopsTablesAlone(Kind.MARIADB);
+    }
+
+    @Test
+    @Tag("full")
+    void restoresOnMySql() throws Exception {
+        restoresEveryTaskAcrossAnUpgradeAndLeavesTheShopsTablesAlone(Kind.MYSQL);
+    }
+
+    private void restoresEveryTaskAcrossAnUpgradeAndLeavesTheShopsTablesAlone(Kind kind) throws Exception {
         try (BackedUpServer server = installation(kind)) {
             TestDatabase database = server.database();
             execute(

@@ -69,6 +69,7 @@ class BrokersIT {
 
     @Test
     @Tag("F-47")
+    @Tag("full")
     void tasksGoThroughRabbitMqAndEndByTheirConsumersWordAlsoOverACrashOfTheBroker() throws Exception {
         Optional<RabbitServer> found = RabbitServer.start(folder.resolve("rabbit"));
         assumeTrue(found.isPresent(), "no RabbitMQ here: Debian's rabbitmq-server is not installed");

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,11 +17,12 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.cli.TestCommands.Result;
 
 /** The reconcile commands against a running gateway with an embedded database. */
 class ReconcileIT {
@@ -34,8 +34,6 @@ class ReconcileIT {
     private RunningGateway gateway;
     private String day;
     private Path bill;
-
-    private record Ended(int exit, String out, String err) {}
 
     @BeforeEach
     void start() throws Exception {
@@ -103,35 +101,28 @@ class ReconcileIT {
         }
     }
 
-    private Ended reconcile(String verb, String... rest) throws IOException, InterruptedException {
-        List<String> line = new ArrayList<>(List.of(RunningGateway.launcher().toString(), "reconcile", verb));
+    private Result reconcile(String verb, String... rest) {
+        List<String> line = new ArrayList<>(List.of("reconcile", verb));
         line.addAll(List.of("--config", gateway.config().toString()));
         line.addAll(List.of(rest));
-        Path out = folder.resolve("command-out.txt");
-        Path err = folder.resolve("command-err.txt");
-        Process process = new ProcessBuilder(line)
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile())
-                .start();
-        assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
-        return new Ended(process.exitValue(), Files.readString(out), Files.readString(err));
+        return TestCommands.run(line.toArray(String[]::new));
     }
 
-    private Ended taken(String... rest) throws IOException, InterruptedException {
+    private Result importStatement(String... rest) {
         List<String> all = new ArrayList<>(List.of("--account", "shop-eu", "--day", day));
         all.addAll(List.of(rest));
         return reconcile("import", all.toArray(String[]::new));
     }
 
-    private Ended run(String... rest) throws IOException, InterruptedException {
+    private Result run(String... rest) {
         List<String> all = new ArrayList<>(List.of("--account", "shop-eu", "--day", day));
         all.addAll(List.of(rest));
         return reconcile("run", all.toArray(String[]::new));
     }
 
-    private static void isSaid(Ended ended, int exit, String... words) {
-        assertThat(ended.out() + ended.err()).contains(words);
-        assertThat(ended.exit()).as(ended.out() + ended.err()).isEqualTo(exit);
+    private static void assertResult(Result result, int exit, String... words) {
+        assertThat(result.out() + result.err()).contains(words);
+        assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(exit);
     }
 
     @Test
@@ -142,9 +133,10 @@ class ReconcileIT {
     }
 
     private void files() throws Exception {
-        isSaid(taken("--dry-run", bill.toString()), 0, "bill.csv: 2 rows, valid, nothing stored (dry run)");
-        isSaid(taken(bill.toString()), 0, "2 new, 0 known already");
-        isSaid(taken(bill.toString()), 0, "already imported, nothing changed");
+        assertResult(
+                importStatement("--dry-run", bill.toString()), 0, "bill.csv: 2 rows, valid, nothing stored (dry run)");
+        assertResult(importStatement(bill.toString()), 0, "2 new, 0 known already");
+        assertResult(importStatement(bill.toString()), 0, "already imported, nothing changed");
         JsonNode uploaded = api(
                 "POST",
                 "/api/v1/statements/shop-eu/" + day + "?name=by-hand",
@@ -153,20 +145,20 @@ class ReconcileIT {
         assertThat(uploaded.path("known").asBoolean()).isTrue();
         Path bad = Files.writeString(
                 folder.resolve("bad.csv"), Files.readString(bill).replace("10.49", "10.48"));
-        isSaid(taken("--json", bad.toString()), 65, "is not net 10.48");
-        isSaid(taken(folder.resolve("none.csv").toString()), 66, "none.csv does not exist");
-        isSaid(
+        assertResult(importStatement("--json", bad.toString()), 65, "is not net 10.48");
+        assertResult(importStatement(folder.resolve("none.csv").toString()), 66, "none.csv does not exist");
+        assertResult(
                 reconcile("import", "--account", "nobody", "--day", day, bill.toString()),
                 1,
                 "Unknown statement account nobody");
     }
 
     private void differences() throws Exception {
-        isSaid(run("--dry-run"), 0, "dry run", "1 callback-missing", "1 matched");
-        isSaid(reconcile("show"), 0, "nothing is open");
-        isSaid(run(), 1, "NOT COMPLETE", "new discrepancies 1");
-        isSaid(run(), 1, "new discrepancies 0");
-        isSaid(reconcile("show"), 1, "callback-missing shop-eu paid:pi_evt_2", "20.00 USD");
+        assertResult(run("--dry-run"), 0, "dry run", "1 callback-missing", "1 matched");
+        assertResult(reconcile("show"), 0, "nothing is open");
+        assertResult(run(), 1, "NOT COMPLETE", "new discrepancies 1");
+        assertResult(run(), 1, "new discrepancies 0");
+        assertResult(reconcile("show"), 1, "callback-missing shop-eu paid:pi_evt_2", "20.00 USD");
         JsonNode open = new ObjectMapper().readTree(reconcile("show", "--json").out());
         assertThat(open).hasSize(1);
         api(
@@ -174,14 +166,14 @@ class ReconcileIT {
                 "/api/v1/discrepancies/" + open.path(0).path("id").asText() + "/resolve",
                 HttpRequest.BodyPublishers.ofString("{\"version\": 0, \"reason\": \"delivered by hand\"}"),
                 "application/json");
-        isSaid(reconcile("show"), 0, "nothing is open");
-        isSaid(run(), 1, "new discrepancies 0");
+        assertResult(reconcile("show"), 0, "nothing is open");
+        assertResult(run(), 1, "new discrepancies 0");
     }
 
     private void certificates() throws Exception {
         JsonNode report = new ObjectMapper().readTree(run("--json").out());
         String digest = report.path("certificates").path(0).asText();
-        Ended shown = reconcile("show", "--day", day, "--json");
+        Result shown = reconcile("show", "--day", day, "--json");
         assertThat(shown.exit()).as(shown.err()).isEqualTo(1);
         JsonNode certificates = new ObjectMapper().readTree(shown.out());
         assertThat(certificates).hasSize(1);
@@ -190,11 +182,11 @@ class ReconcileIT {
                 .hasSize(64);
         assertThat(certificates.path(0).path("certificate").path("account").asText())
                 .isEqualTo("shop-eu");
-        isSaid(reconcile("show", "--day", day), 1, "NOT COMPLETE, because:", "payment without webhook", digest);
+        assertResult(reconcile("show", "--day", day), 1, "NOT COMPLETE, because:", "payment without webhook", digest);
 
         // The late callback makes the day complete.
         paid("evt_2", 2000);
         await().atMost(Duration.ofSeconds(60)).until(() -> run().exit() == 0);
-        isSaid(reconcile("show", "--day", day), 0, "COMPLETE", "we booked 30.99 USD");
+        assertResult(reconcile("show", "--day", day), 0, "COMPLETE", "we booked 30.99 USD");
     }
 }

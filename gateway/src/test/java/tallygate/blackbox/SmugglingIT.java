@@ -73,6 +73,7 @@ class SmugglingIT {
     }
 
     @Test
+    @Tag("full")
     void whatHaproxyPassesOnIsReadAsTheSameRequests() throws Exception {
         try (FrontedBackEnd ours = new FrontedBackEnd.Ours();
                 Balancer front = haproxy(ours)) {

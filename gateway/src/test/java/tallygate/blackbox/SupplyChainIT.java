@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The lists of what is shipped name the jars that are shipped, to the byte, and each has a licence that lets us ship it. */
+/** The SBOM and the licence list match the shipped jars, and each licence allows shipping. Only the full tier builds the SBOM. */
 @Tag("T-40")
 class SupplyChainIT {
     private static final Path DISTRIBUTION = Path.of("target/tallygate").toAbsolutePath();
@@ -30,7 +31,7 @@ class SupplyChainIT {
 
     private static JsonNode bom(String folder) throws IOException {
         Path file = DISTRIBUTION.resolve(folder).resolve("bom.json");
-        assertThat(file).as("made by an online build: mvn package").exists();
+        assertThat(file).as("built by -Pfull or -Prelease").exists();
         return new ObjectMapper().readTree(file.toFile());
     }
 
@@ -69,14 +70,15 @@ class SupplyChainIT {
         return listed;
     }
 
-    /** The module's own jar is what the list is about, not a part of the list. */
+    /** A module's own jar is the subject of its SBOM, not a component. */
     private static Map<String, String> without(Map<String, String> jars, String own) {
         jars.values().removeIf(name -> name.startsWith(own));
         return jars;
     }
 
     @Test
-    void theListNamesExactlyTheJarsOfTheDistribution() throws IOException {
+    @Tag("full")
+    void sbomListsExactlyTheShippedJars() throws IOException {
         Map<String, String> shipped = without(jars("lib", "lib/embedded"), "tallygate-gateway-");
         Map<String, String> listed = listed(bom("sbom"));
         assertThat(difference(shipped, listed)).as("shipped, and not listed").isEmpty();
@@ -92,7 +94,8 @@ class SupplyChainIT {
     }
 
     @Test
-    void everyPartHasALicenceThatLetsItBeShipped() throws IOException {
+    @Tag("full")
+    void everySbomComponentHasAnAllowedLicence() throws IOException {
         Set<String> wrong = new TreeSet<>();
         for (JsonNode component : bom("sbom").path("components")) {
             String name = component.path("group").asText() + ":"
@@ -111,7 +114,8 @@ class SupplyChainIT {
     }
 
     @Test
-    void everyPartIsOnTheListOfLicences() throws IOException {
+    @Tag("full")
+    void everySbomComponentIsInTheLicenceList() throws IOException {
         String list = Files.readString(DISTRIBUTION.resolve("THIRD-PARTY.txt"));
         Set<String> missing = new TreeSet<>();
         for (JsonNode component : bom("sbom").path("components")) {
@@ -125,8 +129,30 @@ class SupplyChainIT {
     }
 
     @Test
+    void everyShippedLibraryIsListedWithAnAllowedLicence() throws IOException {
+        Pattern entry = Pattern.compile(" *(\\(.*\\)) .*\\([^: ]+:([^: ]+):([^: ]+) - .*");
+        List<String> allowed = Files.readAllLines(DISTRIBUTION.resolve("THIRD-PARTY.txt")).stream()
+                .map(entry::matcher)
+                .filter(line -> line.matches() && ALLOWED.matcher(line.group(1)).matches())
+                .map(line -> line.group(2) + "-" + line.group(3))
+                .toList();
+        assertThat(jarNames("lib"))
+                .filteredOn(jar -> !jar.startsWith("tallygate-"))
+                .isNotEmpty()
+                .allMatch(jar -> allowed.stream().anyMatch(jar::startsWith));
+    }
+
+    private static List<String> jarNames(String folder) throws IOException {
+        try (Stream<Path> files = Files.list(DISTRIBUTION.resolve(folder))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".jar"))
+                    .toList();
+        }
+    }
+
+    @Test
     void theBundledServerComesWithItsLicenceAndTheSourceOfferForItsVersion() throws IOException {
-        String jar = jars("lib/embedded").values().iterator().next();
+        String jar = jarNames("lib/embedded").getFirst();
         String version = jar.replaceFirst(".*-([0-9.]+)\\.jar", "$1");
         assertThat(DISTRIBUTION.resolve("lib/embedded/COPYING"))
                 .content()
@@ -137,7 +163,8 @@ class SupplyChainIT {
     }
 
     @Test
-    void theListsAreTheSameInEveryBuild() throws IOException {
+    @Tag("full")
+    void sbomIsReproducible() throws IOException {
         assertThat(bom("sbom").has("serialNumber")).isFalse();
         assertThat(bom("sbom").path("metadata").has("timestamp")).isFalse();
     }

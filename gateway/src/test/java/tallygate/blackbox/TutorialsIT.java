@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.project.InstalledPrograms;
 import tallygate.project.Repository;
 import tallygate.project.TestPorts;
@@ -29,9 +29,18 @@ class TutorialsIT {
                 .collect(Collectors.joining());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"tutorial-stripe.md", "tutorial-wechat-alipay.md"})
-    void theCommandsWorkAsWritten(String page) throws Exception {
+    @Test
+    void stripeTutorialWorksAsWritten() throws Exception {
+        follow("tutorial-stripe.md");
+    }
+
+    @Test
+    @Tag("full")
+    void wechatAndAlipayTutorialWorksAsWritten() throws Exception {
+        follow("tutorial-wechat-alipay.md");
+    }
+
+    private void follow(String page) throws Exception {
         assumeTrue(InstalledPrograms.program(Path.of("/usr/bin/php")).isPresent(), "php is not installed");
         assumeTrue(InstalledPrograms.program(Path.of("/usr/bin/curl")).isPresent(), "curl is not installed");
         String commands = blocks("en", page, "sh");
@@ -55,6 +64,8 @@ class TutorialsIT {
                         "en",
                         "TALLYGATE_JAVA_OPTS",
                         "-XX:TieredStopAtLevel=1",
+                        "TALLYGATE__SERVER__WARM_UP",
+                        "0s",
                         "TALLYGATE__SERVER__DRAIN__DELAY",
                         "0s",
                         "TALLYGATE__SERVER__CALLBACKS__BIND",

@@ -20,6 +20,9 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tallygate.callback.provider.Judgement;
+import tallygate.gateway.task.Insertion;
+import tallygate.gateway.task.TaskId;
 
 /** Who may know whom. One class, because importing everything is what takes the time. */
 @AnalyzeClasses(packages = "tallygate", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -147,6 +150,34 @@ class ArchitectureTest {
                     .allowEmptyShould(true)
                     .check(classes);
         });
+    }
+
+    /** Only a commit produces a receipt, and only a receipt a success response. */
+    @ArchTest
+    static void onlyAcknowledgementBuildsSuccessResponses(JavaClasses classes) {
+        String receipt = classes.get("tallygate.gateway.ingest.Receipt").getName();
+        noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName("tallygate.gateway.ingest.Acknowledgement")
+                .and()
+                .resideInAPackage("tallygate.gateway.ingest..")
+                .should()
+                .callMethod(Judgement.Genuine.class, "success")
+                .check(classes);
+        noClasses()
+                .that()
+                .doNotHaveFullyQualifiedName(receipt)
+                .should()
+                .callConstructor(receipt, TaskId.class.getName(), "boolean")
+                .check(classes);
+        noClasses()
+                .that()
+                .resideInAPackage("tallygate.gateway.ingest..")
+                .should()
+                .callConstructor(Insertion.Fresh.class, TaskId.class)
+                .orShould()
+                .callConstructor(Insertion.Duplicate.class, TaskId.class)
+                .check(classes);
     }
 
     @ArchTest

@@ -8,7 +8,6 @@ import com.palantir.javaformat.java.JavaFormatterOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,26 +18,31 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("integration")
 class FormatTest {
+    private static final Formatter FORMATTER = Formatter.createFormatter(JavaFormatterOptions.builder()
+            .style(JavaFormatterOptions.Style.PALANTIR)
+            .build());
+
     @Test
-    void everySourceFileIsFormatted() throws IOException, FormatterException {
-        boolean apply = "apply".equals(System.getProperty("tallygate.format"));
-        Formatter formatter = Formatter.createFormatter(JavaFormatterOptions.builder()
-                .style(JavaFormatterOptions.Style.PALANTIR)
-                .build());
-        List<String> unformatted = new ArrayList<>();
-        for (Path file : Repository.files(".java")) {
-            String text = Repository.text(file);
-            String formatted = formatter.formatSourceAndFixImports(text);
-            if (!formatted.equals(text)) {
-                if (apply) {
-                    Files.writeString(Repository.root().resolve(file), formatted);
-                } else {
-                    unformatted.add(file.toString());
-                }
+    void everySourceFileIsFormatted() throws IOException {
+        List<Path> unformatted = Repository.files(".java").parallelStream()
+                .filter(file -> !formatted(file).equals(Repository.text(file)))
+                .toList();
+        if ("apply".equals(System.getProperty("tallygate.format"))) {
+            for (Path file : unformatted) {
+                Files.writeString(Repository.root().resolve(file), formatted(file));
             }
+        } else {
+            assertThat(unformatted)
+                    .as("run FormatTest with -Dtallygate.format=apply")
+                    .isEmpty();
         }
-        assertThat(unformatted)
-                .as("run FormatTest with -Dtallygate.format=apply")
-                .isEmpty();
+    }
+
+    private static String formatted(Path file) {
+        try {
+            return FORMATTER.formatSourceAndFixImports(Repository.text(file));
+        } catch (FormatterException e) {
+            throw new IllegalStateException("cannot format " + file, e);
+        }
     }
 }

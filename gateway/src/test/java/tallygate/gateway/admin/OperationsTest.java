@@ -35,6 +35,7 @@ import tallygate.gateway.task.TaskTransition;
 
 /** Replay, search, stored responses and the overview's diagnosis. */
 @Tag("integration")
+@Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperationsTest {
     private static final Actor LIN = new Actor("lin", "test");

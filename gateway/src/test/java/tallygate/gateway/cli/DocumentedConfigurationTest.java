@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,12 +65,13 @@ class DocumentedConfigurationTest {
             Files.writeString(providers.resolve(example.path("name").asText() + ".yaml"), yaml);
         }
         Files.writeString(file, withEndpointsAndRoutes(atItsPlace(example)).toString());
-        var output = new StringWriter();
 
-        int exit = Main.commandLine().setOut(new PrintWriter(output)).execute("check-config", file.toString());
+        TestCommands.Result result = TestCommands.run("check-config", file.toString());
 
-        assertThat(exit).as("%s%n%s", output, yaml).isZero();
-        assertThat(output.toString()).doesNotContain("has no effect");
+        assertThat(result.exit())
+                .as("%s%s%n%s", result.out(), result.err(), yaml)
+                .isZero();
+        assertThat(result.out()).doesNotContain("has no effect");
     }
 
     /** An example is a provider definition, Helm values, a retry policy, a route, or the top of a configuration file. */

@@ -108,7 +108,14 @@ public final class TestServers {
             run(folder, program.toString(), "--no-defaults", "--datadir=" + data, "--initialize-insecure");
         }
         // A non-UTC zone exposes any dependence on the server's zone.
-        return start(folder, program, "--mysqlx=OFF", "--default-time-zone=+08:00");
+        // The performance schema and the log writer's own threads only cost CPU here.
+        return start(
+                folder,
+                program,
+                "--mysqlx=OFF",
+                "--default-time-zone=+08:00",
+                "--performance-schema=OFF",
+                "--innodb-log-writer-threads=OFF");
     }
 
     private static ServerAddress start(Folder folder, Path program, String... settings) {

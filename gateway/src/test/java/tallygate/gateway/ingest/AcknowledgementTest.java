@@ -3,10 +3,6 @@ package tallygate.gateway.ingest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -101,35 +97,6 @@ class AcknowledgementTest {
                 .isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> Acknowledgement.stored(two, List.of())).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> Acknowledgement.nothingToStore(two)).isInstanceOf(IllegalStateException.class);
-    }
-
-    @Test
-    void onlyAcknowledgementBuildsSuccessResponses() {
-        JavaClasses classes = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("tallygate.gateway");
-        ArchRuleDefinition.noClasses()
-                .that()
-                .doNotHaveFullyQualifiedName(Acknowledgement.class.getName())
-                .and()
-                .resideInAPackage("tallygate.gateway.ingest..")
-                .should()
-                .callMethod(Judgement.Genuine.class, "success")
-                .check(classes);
-        ArchRuleDefinition.noClasses()
-                .that()
-                .doNotHaveFullyQualifiedName(Receipt.class.getName())
-                .should()
-                .callConstructor(Receipt.class, TaskId.class, boolean.class)
-                .check(classes);
-        ArchRuleDefinition.noClasses()
-                .that()
-                .resideInAPackage("tallygate.gateway.ingest..")
-                .should()
-                .callConstructor(Insertion.Fresh.class, TaskId.class)
-                .orShould()
-                .callConstructor(Insertion.Duplicate.class, TaskId.class)
-                .check(classes);
     }
 
     @Test

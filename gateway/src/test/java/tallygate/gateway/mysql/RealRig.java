@@ -65,10 +65,20 @@ public final class RealRig implements StoreRig, AutoCloseable {
     }
 
     public void empty() {
-        for (String table : TABLES) {
-            execute("DELETE FROM " + table);
-        }
+        delete(TABLES);
         execute("UPDATE lane SET paused_at = NULL, ordered = 0");
+    }
+
+    /** Deletes all rows of the tables, on one connection. */
+    public void delete(List<String> tables) {
+        try (Connection connection = database.connect();
+                Statement statement = connection.createStatement()) {
+            for (String table : tables) {
+                statement.execute("DELETE FROM " + table);
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot empty " + tables, e);
+        }
     }
 
     public void execute(String sql) {

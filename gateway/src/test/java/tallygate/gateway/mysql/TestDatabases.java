@@ -26,6 +26,7 @@ public final class TestDatabases {
     private static final Map<String, SchemaTemplate> TEMPLATES = new HashMap<>();
     public static final String NO_MYSQL = "MySQL is not installed";
     private static final String PREFIX = "tallygate_t";
+    private static final String NO_TLS = "?sslMode=DISABLED&allowPublicKeyRetrieval=true";
     /** It ended by itself after it was listed. */
     private static final int NO_SUCH_THREAD = 1094;
 
@@ -43,11 +44,20 @@ public final class TestDatabases {
 
         /** A plain connection with the gateway's rights, in UTC. */
         public Connection connect() throws SQLException {
-            return new ConnectionFactory(settings).connect(Duration.ofSeconds(30));
+            return new ConnectionFactory(withoutTls(settings)).connect(Duration.ofSeconds(30));
         }
 
         public Connection connectAsRoot() throws SQLException {
-            return new ConnectionFactory(root).connect(Duration.ofSeconds(30));
+            return new ConnectionFactory(withoutTls(root)).connect(Duration.ofSeconds(30));
+        }
+
+        /** Tests open thousands of these connections, and on MySQL a TLS handshake would be most of the cost of each. */
+        private static DatabaseSettings withoutTls(DatabaseSettings old) {
+            if (!old.url().matches("jdbc:mysql://127\\.0\\.0\\.1:\\d+/\\w+")) {
+                return old;
+            }
+            return new DatabaseSettings(
+                    old.url() + NO_TLS, old.username(), old.password(), old.timeouts(), old.poolSize());
         }
 
         /** Ends every connection to this database that is not root's. */
@@ -84,8 +94,7 @@ public final class TestDatabases {
 
         private static DatabaseSettings withPort(DatabaseSettings old, int port) {
             return new DatabaseSettings(
-                    old.url().replaceFirst("127\\.0\\.0\\.1:\\d+", "127.0.0.1:" + port)
-                            + "?sslMode=DISABLED&allowPublicKeyRetrieval=true",
+                    old.url().replaceFirst("127\\.0\\.0\\.1:\\d+", "127.0.0.1:" + port) + NO_TLS,
                     old.username(),
                     old.password(),
                     old.timeouts(),

@@ -69,7 +69,8 @@ class BarrierModelTest {
     private String check(String model) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("barrier.pml"), model);
         run("spin", "-a", "barrier.pml");
-        run("gcc", "-O2", "-w", "-o", "pan", "pan.c");
+        // The model is small: optimizing the checker would take longer than running it.
+        run("gcc", "-O0", "-w", "-o", "pan", "pan.c");
         return run("./pan", "-a");
     }
 

@@ -58,6 +58,7 @@ class SagaQueueTest extends SagaQueueRig {
     }
 
     @Test
+    @Tag("full")
     void survivesBrokerCrash() throws Exception {
         node(1, "2s");
         consume(STEPS.toArray(String[]::new));

@@ -74,6 +74,7 @@ class ForgeriesTest {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
         RawRequest genuine = fixture.request();
         List<PaymentEvent> said = fixture.genuine(genuine).events();
+        boolean signsBody = coversTheBody(fixture);
         int refused = 0;
         List<Forgery> forgeries = forgeries(genuine);
         for (Forgery forgery : forgeries) {
@@ -82,20 +83,20 @@ class ForgeriesTest {
                     refused++;
                     assertThat(r.answer().status()).as(forgery.what).isGreaterThanOrEqualTo(400);
                 }
-                case Judgement.Genuine taken -> assertNoOtherMoney(endpoint, forgery.what, said, taken.events());
+                case Judgement.Genuine taken -> assertNoOtherMoney(endpoint, signsBody, forgery.what, said, taken.events());
                 case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> {} // Neither carries an event.
             }
         }
         assertThat(forgeries).hasSizeGreaterThan(FORGERIES_MIN);
-        if (coversTheBody(fixture)) {
+        if (signsBody) {
             assertThat(refused).isGreaterThanOrEqualTo(REFUSED_MIN);
         }
     }
 
     /** A token does not cover the body, so the event must have no effect. */
     private static void assertNoOtherMoney(
-            SampleEndpoint endpoint, String what, List<PaymentEvent> said, List<PaymentEvent> taken) {
-        if (!coversTheBody(ProviderFixture.of(endpoint))) {
+            SampleEndpoint endpoint, boolean signsBody, String what, List<PaymentEvent> said, List<PaymentEvent> taken) {
+        if (!signsBody) {
             assertThat(taken).as(what).allMatch(event -> event.effect().isEmpty());
             return;
         }

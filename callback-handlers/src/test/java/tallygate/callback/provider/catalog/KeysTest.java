@@ -33,7 +33,11 @@ class KeysTest {
     }
 
     private static KeyPair pair(String algorithm) throws GeneralSecurityException {
-        return KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+        if (algorithm.equals("RSA")) {
+            generator.initialize(2048); // The default of 3,072 bits takes seconds to generate.
+        }
+        return generator.generateKeyPair();
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -57,8 +58,12 @@ class ConsoleBrowserTest {
     }
 
     private void tour(ScreenCheck.Variant variant) {
+        tour(variant, scene().screens());
+    }
+
+    private void tour(ScreenCheck.Variant variant, Map<String, String> screens) {
         Page page = signedIn(variant);
-        scene().screens().forEach((name, path) -> {
+        screens.forEach((name, path) -> {
             scene().rig.advanceClock(Duration.ofSeconds(1));
             int status = page.navigate(path).status();
             if (status != 200) {
@@ -73,6 +78,17 @@ class ConsoleBrowserTest {
     }
 
     @Test
+    void rendersOneScreenOfEachKind() {
+        List<String> names = List.of("overview", "tasks", "task-hostile", "plan");
+        Map<String, String> screens = scene().screens();
+        screens.keySet().retainAll(names);
+        assertThat(screens).containsOnlyKeys(names);
+        tour(new ScreenCheck.Variant("en", "light", 1280, 900), screens);
+        assertThat(faults).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
     void rendersEveryScreenInEnglishLight() {
         tour(new ScreenCheck.Variant("en", "light", 1280, 900));
         assertThat(faults).isEmpty();

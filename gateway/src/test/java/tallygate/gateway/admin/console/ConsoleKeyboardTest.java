@@ -144,6 +144,7 @@ class ConsoleKeyboardTest {
     }
 
     @Test
+    @Tag("full")
     void withoutScriptTheEssentialsWork() {
         Page page = signedIn(PHONE, false, "boss");
         assertThat(page.isVisible("nav.menu a[href='/failed']"))
@@ -181,6 +182,7 @@ class ConsoleKeyboardTest {
     @Tag("O-141")
     @Tag("T-25")
     @Test
+    @Tag("full")
     void hostileTextInEveryFieldIsTextOnEveryPage() {
         try (ConsoleFixture spoilt = new ConsoleFixture("target/console-hostile")) {
             hostile(spoilt, PHONE);

@@ -3,8 +3,6 @@ package tallygate.gateway.cli.init;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
-import tallygate.gateway.cli.Main;
+import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.project.Repository;
 
@@ -32,15 +30,14 @@ class InitCommandTest {
     private Path folder;
 
     private String run(int expectedExit, String... arguments) {
-        var output = new StringWriter();
-        var writer = new PrintWriter(output, true);
         String[] all = Stream.concat(
                         Stream.of(arguments),
                         Stream.of("--config", folder.resolve("tallygate.yaml").toString()))
                 .toArray(String[]::new);
-        int exit = Main.commandLine().setOut(writer).setErr(writer).execute(all);
-        assertThat(exit).as("%s", output).isEqualTo(expectedExit);
-        return output.toString();
+        TestCommands.Result result = TestCommands.run(all);
+        String output = result.out() + result.err();
+        assertThat(result.exit()).as("%s", output).isEqualTo(expectedExit);
+        return output;
     }
 
     @Test

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,7 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.gateway.cli.Main;
+import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.cli.TestCommands.Result;
 import tallygate.gateway.cli.check.ChecklistPointsTest;
 import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.mysql.TestDatabases;
@@ -39,9 +38,7 @@ class ChecklistTest {
 
     private String endpoints = "";
 
-    private record Run(int exit, String out, String err) {}
-
-    private Run run(String... more) throws IOException {
+    private Result run(String... more) throws IOException {
         Path file = folder.resolve("tallygate.yaml");
         Files.writeString(
                 file,
@@ -51,13 +48,7 @@ class ChecklistTest {
                         + ChecklistPointsTest.YAML + endpoints);
         List<String> words = new ArrayList<>(List.of("checklist", "--config", file.toString()));
         words.addAll(List.of(more));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exit = Main.commandLine()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(words.toArray(String[]::new));
-        return new Run(exit, out.toString(), err.toString());
+        return TestCommands.run(words.toArray(String[]::new));
     }
 
     private static String[] json() {
@@ -66,7 +57,7 @@ class ChecklistTest {
         return words.toArray(String[]::new);
     }
 
-    private static List<String> open(Run run) throws IOException {
+    private static List<String> open(Result run) throws IOException {
         List<String> open = new ArrayList<>();
         for (JsonNode point : JSON.readTree(run.out()).path("points")) {
             assertThat(point.path("evidence").path("en").asText()).isNotBlank();
@@ -95,7 +86,7 @@ class ChecklistTest {
 
     @Test
     void aFreshDatabaseLacksTheDrillAndTheMeasurementsOnly() throws Exception {
-        Run run = run(json());
+        Result run = run(json());
         assertThat(run.exit()).as(run.err()).isEqualTo(Exit.REFUSED);
         assertThat(open(run)).containsExactly("drill-dated", "saga-timeouts");
     }
@@ -104,7 +95,7 @@ class ChecklistTest {
     void passesWhenCompleteAndDetectsManualChanges() throws Exception {
         measured();
         new LastDrill(Instant.now(), 3, 75, 0).write(folder);
-        Run whole = run(json());
+        Result whole = run(json());
         assertThat(open(whole)).as(whole.out()).isEmpty();
         assertThat(whole.exit()).isEqualTo(Exit.OK);
         assertThat(whole.out()).contains("k_due = status,lane,next_retry_time").contains("EXPLAIN: ");
@@ -113,7 +104,7 @@ class ChecklistTest {
         sql("ALTER TABLE saga_instance DROP INDEX uk_saga");
         sql("INSERT INTO compensation_dead_letter (saga_id, step_seq, step_name, request_id, tries, last_error,"
                 + " created_at) VALUES ('s', 1, 'stock', 's:c:s1', 4, 'no', UTC_TIMESTAMP(3) - INTERVAL 2 DAY)");
-        Run broken = run(json());
+        Result broken = run(json());
         assertThat(broken.exit()).isEqualTo(Exit.REFUSED);
         assertThat(open(broken)).containsExactly("scan-index", "saga-idempotent", "saga-dead-letter");
     }
@@ -126,7 +117,7 @@ class ChecklistTest {
               - { name: adyen, provider: adyen, secrets: ["%s"], route: mails }
               - { name: ipn, provider: paypal-ipn, route: mails }
             """.formatted("5A".repeat(32));
-        Run run = run(json());
+        Result run = run(json());
 
         assertThat(open(run)).startsWith("live-keys", "booking", "merchant-identity", "reconciliation", "encryption");
         assertThat(run.out())
@@ -142,7 +133,7 @@ class ChecklistTest {
 
     @Test
     void rejectsAttestationOfAutomaticChecks() throws Exception {
-        Run run = run("--attest", "audit=I looked");
+        Result run = run("--attest", "audit=I looked");
         assertThat(run.exit()).isEqualTo(Exit.USAGE);
         assertThat(run.err()).contains("saga-idempotent");
     }

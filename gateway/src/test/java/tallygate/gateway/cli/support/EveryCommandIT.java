@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -34,6 +31,8 @@ import picocli.CommandLine;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.StripeCallback;
 import tallygate.gateway.cli.Main;
+import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.cli.TestCommands.Result;
 
 /**
  * Runs every management command against the packaged gateway: text output, JSON output and bad input. Add new commands
@@ -49,12 +48,6 @@ class EveryCommandIT {
 
     private final Set<String> ran = new TreeSet<>();
     private RunningGateway gateway;
-
-    private record Said(int exit, String out, String err) {
-        JsonNode json() throws IOException {
-            return new ObjectMapper().readTree(out);
-        }
-    }
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
@@ -107,46 +100,41 @@ class EveryCommandIT {
         return cell("SELECT id FROM async_task WHERE event_id = '" + event + "'");
     }
 
-    private Said run(String... words) {
+    private Result run(String... words) {
         ran.add(words[0] + " " + words[1]);
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(List.of("--config", gateway.config().toString()));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exit = Main.commandLine()
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(all.toArray(String[]::new));
-        return new Said(exit, out.toString().strip(), err.toString().strip());
+        Result result = TestCommands.run(all.toArray(String[]::new));
+        return new Result(result.exit(), result.out().strip(), result.err().strip());
     }
 
     /** Runs a command and checks that its output is text, not JSON or null values. */
     private String runForText(String... words) {
-        Said said = run(words);
-        assertThat(said.exit())
-                .as("%s: %s %s", Arrays.asList(words), said.out(), said.err())
+        Result result = run(words);
+        assertThat(result.exit())
+                .as("%s: %s %s", Arrays.asList(words), result.out(), result.err())
                 .isZero();
-        assertThat(said.out()).as("%s", Arrays.asList(words)).isNotBlank().doesNotContain("{\"", "null");
-        return said.out();
+        assertThat(result.out()).as("%s", Arrays.asList(words)).isNotBlank().doesNotContain("{\"", "null");
+        return result.out();
     }
 
     private JsonNode json(String... words) throws IOException {
         String[] all = Arrays.copyOf(words, words.length + 1);
         all[words.length] = "--json";
-        Said said = run(all);
-        assertThat(said.exit())
-                .as("%s: %s %s", Arrays.asList(words), said.out(), said.err())
+        Result result = run(all);
+        assertThat(result.exit())
+                .as("%s: %s %s", Arrays.asList(words), result.out(), result.err())
                 .isZero();
-        return said.json();
+        return result.json();
     }
 
     private void refused(int exit, String... words) {
-        Said said = run(words);
-        assertThat(said.exit())
-                .as("%s: %s %s", Arrays.asList(words), said.out(), said.err())
+        Result result = run(words);
+        assertThat(result.exit())
+                .as("%s: %s %s", Arrays.asList(words), result.out(), result.err())
                 .isEqualTo(exit);
-        assertThat(said.out()).as("%s", Arrays.asList(words)).isEmpty();
-        assertThat(said.err()).as("%s", Arrays.asList(words)).startsWith("tallygate: ");
+        assertThat(result.out()).as("%s", Arrays.asList(words)).isEmpty();
+        assertThat(result.err()).as("%s", Arrays.asList(words)).startsWith("tallygate: ");
     }
 
     @Test
@@ -289,7 +277,7 @@ class EveryCommandIT {
                 json("rejected", "list").path("items").path(0).path("id").asText();
         assertThat(runForText("rejected", "list", "--endpoint", "shop")).contains("signature-mismatch", "REASON");
         assertThat(runForText("rejected", "show", request)).contains("signature-mismatch");
-        Said again = run("rejected", "verify", request);
+        Result again = run("rejected", "verify", request);
         assertThat(again.exit()).as("it still is forged").isEqualTo(Exit.REFUSED);
         refused(Exit.USAGE, "rejected", "verify");
         refused(Exit.DATA, "rejected", "show", "4711");
@@ -349,8 +337,9 @@ class EveryCommandIT {
     @Order(8)
     void noneIsLeftOut() {
         Set<String> all = new TreeSet<>();
+        CommandLine root = Main.commandLine();
         for (String group : GROUPS) {
-            CommandLine parent = Main.commandLine().getSubcommands().get(group);
+            CommandLine parent = root.getSubcommands().get(group);
             parent.getSubcommands().values().forEach(command -> all.add(group + " " + command.getCommandName()));
         }
         assertThat(ran).containsAll(all);
@@ -361,7 +350,7 @@ class EveryCommandIT {
     void reloadReportsSuccessAndProblems() throws IOException {
         assertThat(json("reload").path("detail").asText()).startsWith("reloaded");
         gateway.write("routes: { orders: { handler: { kind: pigeon } } }");
-        Said rejected = run("reload", "--json");
+        Result rejected = run("reload", "--json");
         assertThat(rejected.exit()).isEqualTo(Exit.DATA);
         assertThat(rejected.err()).contains("nothing changed", "routes.orders.handler.kind");
     }

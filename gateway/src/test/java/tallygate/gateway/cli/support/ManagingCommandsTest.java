@@ -3,10 +3,7 @@ package tallygate.gateway.cli.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,9 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 import tallygate.gateway.admin.ManagedRig;
-import tallygate.gateway.cli.Main;
+import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.cli.TestCommands.Result;
 
 /** The commands that ask a running gateway, over its real management port: good and bad input, JSON, exit codes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -33,16 +30,6 @@ class ManagingCommandsTest {
     private Path token = Path.of("none");
 
     /** A command's exit code and output. */
-    private record Result(int exit, String out, String err) {
-        JsonNode json() {
-            try {
-                return new ObjectMapper().readTree(out);
-            } catch (IOException e) {
-                throw new AssertionError(out, e);
-            }
-        }
-    }
-
     @BeforeAll
     void keep(@TempDir Path folder) throws IOException {
         token = Files.writeString(folder.resolve("token"), rig.token());
@@ -65,13 +52,7 @@ class ManagingCommandsTest {
     }
 
     private static Result bare(String... words) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        CommandLine line = Main.commandLine();
-        int exit = line.setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(words);
-        return new Result(exit, out.toString(), err.toString());
+        return TestCommands.run(words);
     }
 
     @Test

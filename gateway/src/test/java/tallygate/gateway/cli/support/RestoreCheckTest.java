@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -20,7 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tallygate.gateway.cli.Main;
+import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.cli.TestCommands.Result;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.project.InstalledPrograms;
 
@@ -54,13 +53,11 @@ class RestoreCheckTest {
     @SuppressWarnings("NullAway.Init")
     private Path folder;
 
-    private record Run(int exit, String out, String err) {}
-
-    private Run check(String... more) throws IOException {
+    private Result check(String... more) throws IOException {
         return run("restore-check", more);
     }
 
-    private Run run(String command, String... more) throws IOException {
+    private Result run(String command, String... more) throws IOException {
         Path file = folder.resolve("tallygate.yaml");
         Files.writeString(
                 file,
@@ -70,13 +67,7 @@ class RestoreCheckTest {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(List.of("--config", file.toString()));
         words.addAll(List.of(more));
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int exit = Main.commandLine()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(words.toArray(String[]::new));
-        return new Run(exit, out.toString(), err.toString());
+        return TestCommands.run(words.toArray(String[]::new));
     }
 
     private void sql(String sql) throws SQLException {
@@ -141,7 +132,7 @@ class RestoreCheckTest {
                 .isEqualTo("evt_2");
 
         tool("mariadb", backup, folder.resolve("out"));
-        Run run = check("--json", "--audit-head", "41");
+        Result run = check("--json", "--audit-head", "41");
         assertThat(run.exit()).as(run.err()).isEqualTo(Exit.REFUSED);
         JsonNode all = JSON.readTree(run.out());
         assertThat(account(all, "cards").path("lastEventId").asText()).isEqualTo("evt_1");
@@ -181,7 +172,7 @@ class RestoreCheckTest {
     void onlyCommandsThatCallAProviderNeedItsSecrets() throws IOException {
         Path statement = Files.writeString(
                 folder.resolve("bank.csv"), "Reference,Booked,Amount,Order\nt1,2026-03-01T09:00:00Z,1.00,A1\n");
-        Run imported = run("reconcile import --account bank --day 2026-03-01", statement.toString());
+        Result imported = run("reconcile import --account bank --day 2026-03-01", statement.toString());
         assertThat(imported.exit()).as(imported.err()).isZero();
         assertThat(run("reconcile run --account bank --day 2026-03-01").out()).contains("new discrepancies 1");
         assertThat(run("checklist --json").out()).contains("[ops]", "queue done-when=");
@@ -189,7 +180,7 @@ class RestoreCheckTest {
 
         for (String command :
                 List.of("run --day 2026-03-01", "fetch --day 2026-03-01", "backfill --since 2026-03-01T00:00:00Z")) {
-            Run refused = run("reconcile " + command + " --account cards");
+            Result refused = run("reconcile " + command + " --account cards");
             assertThat(refused.exit()).isEqualTo(Exit.CONFIG);
             assertThat(refused.err()).contains("api-key", "UNSET_STRIPE_SECRET").doesNotContain("PAYSTACK");
         }

@@ -29,7 +29,8 @@ import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
 /** The database's work grows linearly with the day, also with fresh statistics. */
-@Tag("integration")
+@Tag("full")
+@Tag("mysql")
 class ReconcileScaleTest extends ReconcileRig {
     private static final Logger log = LoggerFactory.getLogger(ReconcileScaleTest.class);
     private static final int BOOKED = Flag.TRACKED.bit() | Flag.LEDGER.bit() | Flag.BOOKED.bit();

@@ -20,6 +20,7 @@ import tallygate.gateway.mysql.TestDatabases;
 
 /** The participants' guard on real databases: forward and compensation race for one step, in both orders, thousands of times. */
 @Tag("integration")
+@Tag("mysql")
 class GuardRaceTest {
     private static final int ROUNDS = Integer.getInteger("guard.rounds", 1_500);
 
@@ -31,6 +32,7 @@ class GuardRaceTest {
     }
 
     @Test
+    @Tag("full")
     void racesLeaveNoEffectOnDebianServer() throws Exception {
         var debian = TestDatabases.debian();
         assumeTrue(debian.isPresent(), "no MariaDB of Debian (/usr/sbin/mariadbd) is installed");

@@ -89,6 +89,7 @@ class GuardSamplesTest {
     @Test
     @Tag("O-132")
     @Tag("O-133")
+    @Tag("full")
     void nodeSampleLeavesNoEffectInRaces() throws Exception {
         assumeTrue(InstalledPrograms.succeeds("node", "--version"), "node is not on this machine");
         Path modules = Path.of("target", "guard-node").toAbsolutePath();

@@ -18,15 +18,8 @@ final class RealSagas implements SagaRig {
     }
 
     void empty() {
-        for (String table : List.of(
-                "saga_instance",
-                "saga_log",
-                "saga_note",
-                "compensation_dead_letter",
-                "saga_timeout",
-                "saga_approval")) {
-            real.execute("DELETE FROM " + table);
-        }
+        real.delete(List.of(
+                "saga_instance", "saga_log", "saga_note", "compensation_dead_letter", "saga_timeout", "saga_approval"));
         real.empty();
     }
 
