@@ -42,11 +42,16 @@
     <unit.excluded>integration | full</unit.excluded>
     <integration.excluded>full</integration.excluded>
     <integration.skip>false</integration.skip>
-    <test.jvm>-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8</test.jvm>
+    <!-- Only Linux knows the flag for huge pages. -->
+    <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8</test.jvm>
     <test.preload/>
     <lint.jit>1</lint.jit>
     <lint.phase>prepare-package</lint.phase>
-    <sbom.phase>prepare-package</sbom.phase>
+    <licences.phase>prepare-package</licences.phase>
+    <!-- The SBOM takes a minute and a half, so only releases and the full tier build it. -->
+    <sbom.phase>none</sbom.phase>
+    <!-- Jazzer's bug detectors instrument every class of the test JVM. Without them, fuzz tests still replay their recorded inputs. -->
+    <fuzz.hooks>false</fuzz.hooks>
 
     <amqp.version>5.37.1</amqp.version>
     <armeria.version>1.40.0</armeria.version>
@@ -238,32 +243,32 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
         <plugin>
-          <!-- what is shipped and what it is tested with, for lawyers -->
+          <!-- Lists the licences of all dependencies. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
           <version>2.7.1</version>
           <executions>
             <execution>
               <id>list-licences</id>
-              <phase>${sbom.phase}</phase>
+              <phase>${licences.phase}</phase>
               <goals><goal>add-third-party</goal></goals>
             </execution>
           </executions>
           <configuration>
             <outputDirectory>${project.build.directory}/licences</outputDirectory>
             <thirdPartyFilename>THIRD-PARTY.txt</thirdPartyFilename>
-            <!-- what a module only tests with is shipped by another one now and then: all are listed -->
+            <!-- One module's test dependency may be shipped by another, so all scopes are listed. -->
             <excludedScopes>system</excludedScopes>
             <excludedGroups>^tallygate$</excludedGroups>
-            <!-- SupplyChainIT judges the list: a package without one is better than none -->
+            <!-- SupplyChainIT checks the list. -->
             <failOnMissing>false</failOnMissing>
             <addGeneratedLicenseHeader>false</addGeneratedLicenseHeader>
-            <!-- else the list of the build before stays -->
+            <!-- Otherwise the previous build's list is kept. -->
             <force>true</force>
           </configuration>
         </plugin>
         <plugin>
-          <!-- what is shipped, for scanners: bom.json lists the jars beside which it lies -->
+          <!-- Writes the SBOM of the shipped jars. -->
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.3</version>
@@ -388,7 +393,10 @@
             <!-- a compile is short: the first compiler and one collector thread cost less than they save -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-Xms768m</arg>
+            <arg>-J-Xms1500m</arg>
+            <arg>-J-XX:MetaspaceSize=128m</arg>
+            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+            <arg>-J-XX:+UseTransparentHugePages</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -502,7 +510,7 @@
   </build>
 
   <profiles>
-    <!-- -DskipTests builds only what ships: no test compilation, lint or SBOM. -->
+    <!-- -DskipTests builds only what ships: no test compilation, lint or licence list. -->
     <profile>
       <id>quick</id>
       <activation><property><name>skipTests</name></property></activation>
@@ -510,7 +518,7 @@
         <maven.test.skip>true</maven.test.skip>
         <integration.skip>true</integration.skip>
         <lint.phase>none</lint.phase>
-        <sbom.phase>none</sbom.phase>
+        <licences.phase>none</licences.phase>
       </properties>
     </profile>
     <profile>
@@ -533,6 +541,8 @@
       <id>full</id>
       <properties>
         <integration.excluded/>
+        <sbom.phase>prepare-package</sbom.phase>
+        <fuzz.hooks>true</fuzz.hooks>
         <argLine>-Dsim.histories=30000 -Dtallygate.crash.rounds=3 -Dtallygate.screenshots=true</argLine>
       </properties>
     </profile>
@@ -543,6 +553,7 @@
       <properties>
         <unit.excluded/>
         <integration.skip>true</integration.skip>
+        <fuzz.hooks>true</fuzz.hooks>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
@@ -558,7 +569,10 @@
     </profile>
     <profile>
       <id>release</id>
-      <properties><sbom.phase>prepare-package</sbom.phase></properties>
+      <properties>
+        <licences.phase>prepare-package</licences.phase>
+        <sbom.phase>prepare-package</sbom.phase>
+      </properties>
     </profile>
     <profile>
       <id>load</id>
