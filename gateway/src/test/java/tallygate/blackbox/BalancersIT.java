@@ -27,7 +27,7 @@ import tallygate.deploy.ServedMetrics;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** HAProxy and nginx with the configurations that are shipped, in front of two packaged gateways on one database. */
+/** Runs the shipped HAProxy and nginx configurations in front of two gateways that share a database. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("full")
 class BalancersIT {
@@ -126,7 +126,7 @@ class BalancersIT {
 
     @Test
     @Order(1)
-    void theSenderIsKnownBehindHaproxyByBothVersionsOfTheHeader() throws Exception {
+    void resolvesClientAddressBehindHaproxyWithProxyV1AndV2() throws Exception {
         tellsWhoSent("https", haproxy);
         try (Balancer old = Balancer.haproxy(place("v1"), gateways, Map.of("send-proxy-v2-ssl", "send-proxy"))) {
             tellsWhoSent("https", old);
@@ -135,7 +135,7 @@ class BalancersIT {
 
     @Test
     @Order(2)
-    void theSenderIsKnownBehindNginxByItsHeaderAndByTheFirstVersionOfPROXY() throws Exception {
+    void resolvesClientAddressBehindNginxByHeaderAndProxyV1() throws Exception {
         tellsWhoSent("https", nginx);
         tallygate.deploy.NginxFile.assumeStreams();
         try (Balancer stream = Balancer.nginx(place("stream"), "nginx/nginx-stream.conf", gateways)) {
@@ -145,7 +145,7 @@ class BalancersIT {
 
     @Test
     @Order(3)
-    void onlyCallbacksPass() throws Exception {
+    void forwardsOnlyCallbackPaths() throws Exception {
         for (Balancer balancer : List.of(haproxy, nginx)) {
             try (HttpClient client = ProviderLoad.client("127.0.0.1")) {
                 for (String path : List.of("/", "/metrics", "/api/v1/tasks", "/callbacks")) {
@@ -187,7 +187,7 @@ class BalancersIT {
 
     @Test
     @Order(4)
-    void aRollingRestartUnderLoadFailsAndLosesNoCallback() throws Exception {
+    void rollingRestartUnderLoadRejectsAndLosesNothing() throws Exception {
         try (ProviderLoad load = load()) {
             for (RunningGateway gateway : gateways) {
                 assertThat(gateway.stop()).isIn(0, 143);

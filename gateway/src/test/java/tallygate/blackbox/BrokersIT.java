@@ -23,7 +23,7 @@ import tallygate.brokers.RedisServer;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** Signed callbacks go through the packaged gateway and a real broker to a consumer, and its word ends their tasks. */
+/** Delivers callbacks through the packaged gateway and a real broker. The consumer's result completes each task. */
 class BrokersIT {
     private static final Duration SOON = Duration.ofSeconds(90);
     private static final int CALLBACKS = 60;
@@ -70,7 +70,7 @@ class BrokersIT {
     @Test
     @Tag("F-47")
     @Tag("full")
-    void tasksGoThroughRabbitMqAndEndByTheirConsumersWordAlsoOverACrashOfTheBroker() throws Exception {
+    void deliversThroughRabbitMqAcrossABrokerCrash() throws Exception {
         Optional<RabbitServer> found = RabbitServer.start(folder.resolve("rabbit"));
         assumeTrue(found.isPresent(), "no RabbitMQ here: Debian's rabbitmq-server is not installed");
         try (RabbitServer rabbit = found.get();
@@ -118,7 +118,7 @@ class BrokersIT {
     }
 
     @Test
-    void tasksGoThroughRedisAndNothingIsLostWhenRedisForgetsEverything() throws Exception {
+    void redeliversAfterRedisLosesItsData() throws Exception {
         Optional<RedisServer> found = RedisServer.start(folder);
         assumeTrue(found.isPresent(), "no Redis here: Debian's redis-server is not installed");
         try (RedisServer redis = found.get();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** Packaged nodes whose clocks are an hour apart on one database: what is due and what is leased is the database's to say. */
+/** Nodes with clocks an hour apart share a database, whose clock alone decides due times and leases. */
 @Tag("full")
 class ClocksIT {
     private static final Duration DONE_MAX = Duration.ofSeconds(90);
@@ -141,7 +141,7 @@ class ClocksIT {
     @Tag("O-114")
     @Tag("T-43")
     @Tag("F-24")
-    void noNodeTakesOverWhatAnotherIsWorkingOnAndEachSaysHowFarItsClockIsOff() throws Exception {
+    void skewedNodesKeepTheirLeasesAndReportTheSkew() throws Exception {
         startAnHourFast();
         receiver.hang(true);
         sendTenToEach();
@@ -165,7 +165,7 @@ class ClocksIT {
     }
 
     @Test
-    void retriesAreMadeWhenTheDatabaseSaysSo() throws Exception {
+    void retriesFollowTheDatabaseClock() throws Exception {
         startAnHourFast();
         receiver.answerWith(503);
         sendTenToEach();
@@ -178,7 +178,7 @@ class ClocksIT {
     }
 
     @Test
-    void theWorkOfAKilledNodeIsTakenOverAfterItsLeaseAndNotAnHourLater() throws Exception {
+    void takeoverFollowsTheDatabaseClock() throws Exception {
         startAnHourFast();
         receiver.hang(true);
         sendTenToEach();
@@ -192,7 +192,7 @@ class ClocksIT {
     @Test
     @Tag("O-046")
     @Tag("T-43")
-    void aNodeWhoseClockIsTooFarOffTakesNoWorkUntilItIsRightAgain() throws Exception {
+    void nodeWithExcessiveSkewPausesUntilItsClockIsCorrected() throws Exception {
         Path offset = Files.writeString(folder.resolve("offset"), "+600");
         fast = node(
                 "guarded",

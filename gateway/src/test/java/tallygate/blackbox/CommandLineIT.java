@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the commands say and how they end, as a script sees them. */
+/** Checks the output and exit codes of the packaged launcher. */
 class CommandLineIT {
     @TempDir
     private Path folder;
@@ -50,7 +50,7 @@ class CommandLineIT {
         """;
 
     @Test
-    void anUnknownArgumentNeverFallsThroughToServing() throws Exception {
+    void rejectsUnknownCommandsAndOptions() throws Exception {
         Ended ended = run("serv");
         assertThat(ended.exit()).isEqualTo(64);
         assertThat(ended.err()).contains("serv").contains("--help");
@@ -59,7 +59,7 @@ class CommandLineIT {
 
     @Test
     @Tag("F-42")
-    void everyProblemOfAConfigurationIsSaidAtOnceWithItsLine() throws Exception {
+    void reportsEveryConfigurationProblemWithItsLine() throws Exception {
         Path file = config("""
             endpoints:
               - name: shop
@@ -87,12 +87,12 @@ class CommandLineIT {
     }
 
     @Test
-    void aGoodConfigurationIsGood() throws Exception {
+    void acceptsAValidConfiguration() throws Exception {
         assertThat(run("check-config", config(GOOD).toString()).exit()).isZero();
     }
 
     @Test
-    void whatSignMakesVerifyTakesAndWhatItSpoilsVerifyRefuses() throws Exception {
+    void verifyAcceptsSignedRequestsAndRejectsTamperedOnes() throws Exception {
         String file = config(GOOD).toString();
         Path made = folder.resolve("made.json");
         Files.writeString(
@@ -112,7 +112,7 @@ class CommandLineIT {
     }
 
     @Test
-    void aBatchJudgesEveryLineAndABrokenEndpointFailsItsOwnOnly() throws Exception {
+    void batchVerificationIsolatesAMisconfiguredEndpoint() throws Exception {
         Path file = config("""
             endpoints:
               - name: shop

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Unsigned notices through a whole gateway, with the providers' APIs on local ports. */
+/** The gateway confirms unsigned webhooks with the provider's API, which is simulated on a local port. */
 class ConfirmIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String MOLLIE_KEY = "live_MollieCanary123";

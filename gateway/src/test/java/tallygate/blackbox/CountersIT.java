@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** After a load of every kind, each counter of intake and work is what the tables, the sender and the receiver say. */
+/** After a mixed load, the ingest and worker counters agree with the tables, the sender and the receiver. */
 class CountersIT {
     private static final Duration DONE_MAX = Duration.ofSeconds(60);
     /** One time for all, so that copies are copies. */
@@ -104,7 +104,7 @@ class CountersIT {
     }
 
     @Test
-    void everyCounterSaysWhatTheTablesSay() throws Exception {
+    void countersMatchTheTables() throws Exception {
         load();
         await().atMost(DONE_MAX).untilAsserted(() -> {
             assertThat(rows("status IN (0, 1) AND wait_reason <> 5")).isZero();

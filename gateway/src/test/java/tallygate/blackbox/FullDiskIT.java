@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disk under the database gets full in the middle of callbacks, and has room again later. */
+/** The database's disk fills up while callbacks arrive, and is then freed. */
 @Tag("full")
 class FullDiskIT {
     private static final int DISK_MEBIBYTES = 900;
@@ -46,7 +46,7 @@ class FullDiskIT {
 
     @Test
     @Tag("F-29")
-    void nothingIsAcknowledgedThatIsNotStoredAndEverythingGoesOnOnceThereIsRoom() throws Exception {
+    void acknowledgesOnlyStoredCallbacksAndRecovers() throws Exception {
         Optional<SmallDisk> small = SmallDisk.at(folder.resolve("data"), DISK_MEBIBYTES);
         assumeTrue(small.isPresent(), "no file system can be mounted here: needs root");
         try (SmallDisk disk = small.orElseThrow();

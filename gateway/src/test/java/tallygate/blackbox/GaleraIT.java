@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A Galera cluster of three private nodes behind the shipped configuration of HAProxy, below packaged gateways. */
+/** Runs gateways on a three-node Galera cluster behind the shipped HAProxy configuration. */
 @Tag("full")
 class GaleraIT {
     @TempDir
@@ -38,7 +38,7 @@ class GaleraIT {
     @Test
     @Tag("F-49")
     @Tag("F-50")
-    void noAcknowledgedCallbackIsLostOrDoubledWhenWritersDieOrAreCutOff() throws Exception {
+    void storesEachCallbackOnceWhenWritersCrashOrArePartitioned() throws Exception {
         RunningGateway first = scene.gateway("a", scene.cluster.writerPort()).awaitReady();
         RunningGateway beside = scene.gateway("b", scene.nodes.get(1).port()).awaitReady();
         Set<String> acknowledged = new TreeSet<>(duplicatesOnTwoNodes(first, beside));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is not meant to happen to a Galera cluster: all of it dies at once, two of its nodes are written to. */
+/** Galera's worst cases: all nodes crash at once, or two nodes receive writes. */
 @Tag("full")
 class GaleraLossIT {
     @TempDir
@@ -40,7 +40,7 @@ class GaleraLossIT {
 
     @Test
     @Tag("F-51")
-    void whatWasAcknowledgedIsThereWhenAllNodesHaveBeenKilledAtOnce() throws Exception {
+    void keepsAcknowledgedCallbacksWhenAllNodesCrash() throws Exception {
         RunningGateway gateway = scene.gateway("a", scene.cluster.writerPort()).awaitReady();
         try (ProviderLoad load = new ProviderLoad()) {
             for (int i = 0; i < 3; i++) {
@@ -66,7 +66,7 @@ class GaleraLossIT {
     @Test
     @Tag("F-50")
     @Tag("F-52")
-    void twoNodesThatAreWrittenToBeatEachOtherAndNothingIsLostOrDoubled() throws Exception {
+    void storesEachCallbackOnceDespiteConflictingWriters() throws Exception {
         RunningGateway first = scene.gateway("a", scene.nodes.get(0).port()).awaitReady();
         RunningGateway beside = scene.gateway("b", scene.nodes.get(1).port()).awaitReady();
         // Each task is due a second time, for the claimers of both.

@@ -15,13 +15,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody changes a task's row in the database, past the gateway: its patrol finds it, and so does whoever asks. */
+/** A task's status is changed directly in the database. The background check and audit verification must both report it. */
 class HandChangedRowIT {
     private static final String SECRET = "whsec_hand0123456789";
     private static final Duration SOON = Duration.ofSeconds(120);
 
     @Test
-    void aStateThatNoDeedMadeIsToldByThePatrolAndByTheVerificationOfTheAuditLog(@TempDir Path folder) throws Exception {
+    void reportsAnUnauditedStatusChange(@TempDir Path folder) throws Exception {
         try (RunningGateway gateway = new RunningGateway(folder, """
             endpoints:
               - { name: shop, provider: stripe, secrets: ["%s"], route: orders }

@@ -26,7 +26,7 @@ import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.project.TestPorts;
 
-/** The image without an engine: the Dockerfile's steps are carried out, and what they make serves as another user on a read-only tree. */
+/** Runs the Dockerfile's steps without a container engine, then starts the result as another user on a read-only tree. */
 @Tag("full")
 class ImageIT {
     private static final Duration READY_MAX = Duration.ofSeconds(120);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A secret that was changed at the provider and not here, from the first refusal to the last lost callback taken. */
+/** Recovers from a secret that was rotated only at the provider, and from a leaked one. */
 class KeysIT {
     private static final String OLD = "whsec_old0123456789";
     private static final String NEW = "whsec_new0123456789";
@@ -78,7 +78,7 @@ class KeysIT {
     }
 
     @Test
-    void refusedRequestsAreExplainedTriedAndTakenOnceTheKeyIsRight() throws Exception {
+    void acceptsRejectedCallbacksOnceTheKeyIsCorrected() throws Exception {
         assertThat(send("evt_1", OLD)).isEqualTo(200);
         assertThat(send("evt_2", NEW)).isEqualTo(401);
         assertThat(send("evt_3", NEW)).isEqualTo(401);
@@ -119,7 +119,7 @@ class KeysIT {
 
     @Test
     @Tag("T-35")
-    void whatALeakedKeySignedIsFoundAndItIsRefusedFromThatInstant() throws Exception {
+    void findsCallbacksSignedWithALeakedKeyAndRevokesIt() throws Exception {
         assertThat(send("evt_1", OLD)).isEqualTo(200);
         Ended signed = command("keys", "signed", "--endpoint", "shop", "--key", "secrets[0]");
         assertThat(signed.exit()).as(signed.err()).isZero();

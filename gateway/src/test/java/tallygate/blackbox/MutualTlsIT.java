@@ -24,7 +24,7 @@ import tallygate.deploy.BalancerTls;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** A packaged gateway whose callback port wants certificates of clients, and an endpoint that wants a certain one. */
+/** The callback listener requires client certificates, and one endpoint requires a specific client name. */
 @Tag("T-16")
 class MutualTlsIT {
     private static final String PROVIDER = "callbacks.provider.example";
@@ -102,7 +102,7 @@ class MutualTlsIT {
     }
 
     @Test
-    void onlyClientsOfTheAuthorityAreHeardAndANamedEndpointHearsOnlyItsOwn() throws Exception {
+    void acceptsOnlyTrustedCertificatesAndListedClientNames() throws Exception {
         TestAuthority ours = TestAuthority.make(folder, "ours");
         TestAuthority theirs = TestAuthority.make(folder, "theirs");
         Optional<KeyManagerFactory> provider = Optional.of(ours.issue(PROVIDER));

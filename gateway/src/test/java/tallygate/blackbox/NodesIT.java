@@ -88,7 +88,7 @@ class NodesIT {
 
     @Test
     @Tag("F-48")
-    void fourNodesStoreRacedDuplicatesOnceAndDoNoTaskTwice() throws Exception {
+    void fourNodesStoreAndDeliverConcurrentDuplicatesOnce() throws Exception {
         for (String name : List.of("a", "b", "c", "d")) {
             start(name);
         }
@@ -148,7 +148,7 @@ class NodesIT {
     @Tag("O-110")
     @Tag("F-04")
     @Tag("F-15")
-    void theLateResultOfANodeThatSleptLongerThanItsLeaseIsRefused() throws Exception {
+    void rejectsAResultAfterItsLeaseExpired() throws Exception {
         RunningGateway first = start("a").awaitReady();
         RunningGateway second = start("b").awaitReady();
         receiver.hang(true);

@@ -23,7 +23,7 @@ import tallygate.gateway.mysql.FaultProxy;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** One packaged gateway, and single statements of its that fail: no sender notices. */
+/** Single SQL statements of a packaged gateway fail, and providers see no error. */
 class RolledBackIT {
     private static final Duration DONE_MAX = Duration.ofSeconds(60);
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** A secret is changed under load, on nodes that take the change at different moments, and no genuine callback is refused. */
+/** Rotates a secret under load on nodes that reload at different times. No genuine callback may be rejected. */
 class RotationIT {
     private static final String OLD = "whsec_old_secret_of_the_shop";
     private static final String NEW = "whsec_new_secret_of_the_shop";
@@ -65,7 +65,7 @@ class RotationIT {
     @Test
     @Tag("O-056")
     @Tag("T-05")
-    void aSecretIsRotatedUnderLoadOnNodesThatReloadAtDifferentMoments() throws Exception {
+    void rotatesASecretWithoutRejectingCallbacks() throws Exception {
         try (RunningGateway a = start("a");
                 RunningGateway b = start("b")) {
             a.awaitReady();

@@ -29,9 +29,8 @@ import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
 /**
- * A packaged gateway whose configuration and whose requests are full of secrets that nothing else looks like. Everything is done to
- * make it talk: the log at DEBUG, receivers and brokers that are away, forgeries, alerts, traces, each page, call and command. Then each
- * output is searched for each of them, plain, in base64 and in hexadecimal.
+ * Fills the configuration and the requests with canary secrets, then provokes every kind of output: DEBUG logs, errors of unreachable
+ * receivers and brokers, alerts, traces, pages, API responses and commands. No output may contain a canary in plain text, Base64 or hex.
  */
 @Tag("T-23")
 @Tag("T-32")
@@ -249,7 +248,7 @@ class SecretsIT {
     }
 
     @Test
-    void noSecretStandsInAnythingThatTheGatewaySays() throws Exception {
+    void noOutputContainsASecret() throws Exception {
         canaries.add("pan", PAN);
         canaries.add("pan-spaced", "4111 1111 1111 1111");
         try (Receiver shop = new Receiver();

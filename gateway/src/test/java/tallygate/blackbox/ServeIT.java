@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One gateway with its embedded database; each test uses events of its own. */
+/** One gateway with its embedded database. Each test uses its own events. */
 class ServeIT {
     private static final String SECRET = "whsec_blackbox0123456789";
     private static final Duration SOON = Duration.ofSeconds(20);

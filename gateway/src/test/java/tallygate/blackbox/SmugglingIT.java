@@ -32,8 +32,8 @@ import tallygate.blackbox.FrontedBackEnd.Taken;
 import tallygate.blackbox.SmugglingCorpus.Attack;
 
 /**
- * What HAProxy and nginx pass on, as shipped, is read by our listener as the same requests: each that it takes carries the mark
- * that the proxy gave it and stands in the proxy's log, and honest senders beside the attacker get their own answers.
+ * Checks for request smuggling behind the shipped HAProxy and nginx configurations. Every request that the listener accepts must carry
+ * the proxy's marker and appear in its log, and concurrent valid requests must get their own responses.
  */
 @Tag("T-10")
 class SmugglingIT {
@@ -74,7 +74,7 @@ class SmugglingIT {
 
     @Test
     @Tag("full")
-    void whatHaproxyPassesOnIsReadAsTheSameRequests() throws Exception {
+    void agreesWithHaproxyOnRequestBoundaries() throws Exception {
         try (FrontedBackEnd ours = new FrontedBackEnd.Ours();
                 Balancer front = haproxy(ours)) {
             isReadAlike(ours, front);
@@ -82,7 +82,7 @@ class SmugglingIT {
     }
 
     @Test
-    void whatNginxPassesOnIsReadAsTheSameRequests() throws Exception {
+    void agreesWithNginxOnRequestBoundaries() throws Exception {
         try (FrontedBackEnd ours = new FrontedBackEnd.Ours();
                 Balancer front = nginx(ours)) {
             isReadAlike(ours, front);
@@ -102,7 +102,7 @@ class SmugglingIT {
 
     /** The proof that the two tests above can fail. */
     @Test
-    void aBackEndThatIsBlindToBodiesIsFoundOut() throws Exception {
+    void detectsABackEndThatIgnoresBodies() throws Exception {
         try (FrontedBackEnd blind = new FrontedBackEnd.BlindToBodies();
                 Balancer front = nginx(blind)) {
             Attack hidden = SmugglingCorpus.all().stream()

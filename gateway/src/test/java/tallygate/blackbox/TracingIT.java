@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One trace from the provider's request to the receiver, over the tries, as a collector and a receiver see it. */
+/** One trace spans the provider's request, the commit and each delivery attempt, as seen by a collector and the receiver. */
 class TracingIT {
     private static final String SECRET = "whsec_tracing0123456789";
     private static final String OUTSIDE = "0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331";
@@ -45,7 +45,7 @@ class TracingIT {
     }
 
     @Test
-    void aCallbackItsCommitAndEachTryAreOneTraceThatTheReceiverGoesOnWith() throws Exception {
+    void propagatesOneTraceFromCallbackToReceiver() throws Exception {
         try (OtlpReceiver collector = new OtlpReceiver();
                 Receiver receiver = new Receiver();
                 RunningGateway gateway = new RunningGateway(folder, config(receiver, collector)).awaitReady()) {

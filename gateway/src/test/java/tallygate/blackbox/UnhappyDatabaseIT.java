@@ -23,10 +23,7 @@ import tallygate.blackbox.DatabaseGate.State;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/**
- * One packaged gateway through everything a database does to it: never a success answer for what is not stored, never a lost one,
- * and it recovers without help.
- */
+/** Under each kind of database fault, the gateway acknowledges only what is stored, loses nothing and recovers by itself. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UnhappyDatabaseIT {
     /** The answer deadline, and what a loaded machine takes to carry an answer over. */
@@ -98,7 +95,7 @@ class UnhappyDatabaseIT {
 
     @Test
     @Order(1)
-    void aGatewayWhoseDatabaseIsDownAtStartSaysComeAgainAndOpensByItself() throws Exception {
+    void returns503UntilTheDatabaseIsUp() throws Exception {
         await().atMost(Duration.ofSeconds(90)).until(() -> gateway.get("/livez").statusCode() == 200);
         assertThat(gateway.get("/readyz").statusCode()).isEqualTo(503);
         isToldToComeAgainInTime(sender.send(gateway, Sender.newId()));
@@ -110,7 +107,7 @@ class UnhappyDatabaseIT {
     @Tag("O-103")
     @Order(2)
     @Tag("F-16")
-    void aDatabaseThatGoesAwayInTheMiddleCostsNothingAcknowledged() throws Exception {
+    void keepsAcknowledgedCallbacksAcrossAnOutage() throws Exception {
         for (int i = 0; i < 20; i++) {
             assertThat(sender.send(gateway, Sender.newId()).status()).isEqualTo(200);
         }
@@ -128,7 +125,7 @@ class UnhappyDatabaseIT {
     @Order(3)
     @Tag("F-18")
     @Tag("F-21")
-    void aDatabaseThatHangsIsAnsweredForBeforeTheProviderGivesUp() throws Exception {
+    void respondsInTimeWhileTheDatabaseHangs() throws Exception {
         gate.be(State.HANGING);
         List<Sender.Answered> answers = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -139,7 +136,7 @@ class UnhappyDatabaseIT {
 
     @Test
     @Order(4)
-    void aSlowDatabaseIsSlowAndNothingElse() throws Exception {
+    void toleratesASlowDatabase() throws Exception {
         gate.be(State.SLOW);
         await().atMost(RECOVERY_MAX)
                 .until(() -> sender.send(gateway, Sender.newId()).status() == 200);
@@ -152,7 +149,7 @@ class UnhappyDatabaseIT {
     @Tag("O-107")
     @Order(5)
     @Tag("F-23")
-    void aReadOnlyDatabaseTakesNothingAndNothingIsAcknowledged() throws Exception {
+    void acknowledgesNothingWhileTheDatabaseIsReadOnly() throws Exception {
         Rows rows = new Rows(database);
         rows.asRoot("SET GLOBAL read_only = 1");
         try {
@@ -166,7 +163,7 @@ class UnhappyDatabaseIT {
 
     @Test
     @Order(6)
-    void aLockedTableMakesCallbacksWaitOrComeAgain() throws Exception {
+    void waitsOrReturns503WhileTheTableIsLocked() throws Exception {
         try (Connection root = database.connectAsRoot();
                 Statement statement = root.createStatement()) {
             statement.execute("LOCK TABLES async_task WRITE");
@@ -177,7 +174,7 @@ class UnhappyDatabaseIT {
 
     @Test
     @Order(7)
-    void connectionsCutByTheServerAreReplaced() throws Exception {
+    void replacesKilledConnections() throws Exception {
         Rows rows = new Rows(database);
         for (int round = 0; round < 3; round++) {
             try (Connection root = database.connectAsRoot();
@@ -207,7 +204,7 @@ class UnhappyDatabaseIT {
     @Test
     @Order(8)
     @Tag("F-28")
-    void aServerWithoutFreeConnectionsIsWaitedFor() throws Exception {
+    void waitsForAFreeConnection() throws Exception {
         Rows rows = new Rows(database);
         List<Connection> taken = new ArrayList<>();
         try {

@@ -29,7 +29,7 @@ import tallygate.callback.guard.Once;
 import tallygate.callback.guard.RedisSeenKeys;
 import tallygate.gateway.mysql.TestDatabases;
 
-/** Key and effect in one transaction, on the real database; with Redis in front, measured. */
+/** The guard commits key and effect in one transaction on a real database, with and without Redis as a cache. */
 @Tag("integration")
 class EffectGuardTest {
     private static final TestDatabases.TestDatabase DATABASE = TestDatabases.embedded();
@@ -81,7 +81,7 @@ class EffectGuardTest {
     }
 
     @Test
-    void anEffectIsAppliedOnceHoweverOftenAndByHoweverManyItIsAskedFor() throws Exception {
+    void appliesAnEffectOnceUnderConcurrentDuplicates() throws Exception {
         List<Callable<Once>> calls = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
             calls.add(() -> guard.once(source, "shop:paid:pi_1", EffectGuardTest::coupon));
@@ -97,7 +97,7 @@ class EffectGuardTest {
     }
 
     @Test
-    void anEffectThatFailsTakesItsKeyBackSoThatTheNextTryAppliesIt() throws SQLException {
+    void aFailedEffectReleasesItsKey() throws SQLException {
         assertThatThrownBy(() -> guard.once(source, "k", connection -> {
                     coupon(connection);
                     throw new IllegalStateException("the process died here");
@@ -109,7 +109,7 @@ class EffectGuardTest {
     }
 
     @Test
-    void inTheCallersTransactionAFailedEffectCanBeLivedWith() throws SQLException {
+    void callersTransactionSurvivesAFailedEffect() throws SQLException {
         try (Connection connection = DATABASE.connect()) {
             connection.setAutoCommit(false);
             assertThatThrownBy(() -> guard.inside(connection, "k", _ -> {
@@ -122,7 +122,7 @@ class EffectGuardTest {
     }
 
     @Test
-    void withoutATransactionItRefusesToWork() throws SQLException {
+    void requiresATransaction() throws SQLException {
         try (Connection connection = DATABASE.connect()) {
             connection.setAutoCommit(true);
             assertThatThrownBy(() -> guard.inside(connection, "k", EffectGuardTest::coupon))
@@ -132,8 +132,7 @@ class EffectGuardTest {
     }
 
     @Test
-    void withRedisInFrontDuplicatesDoNotReachTheDatabaseAndWithoutItNothingIsAppliedTwice(@TempDir Path folder)
-            throws SQLException, IOException {
+    void redisFiltersDuplicatesAndItsLossAppliesNothingTwice(@TempDir Path folder) throws SQLException, IOException {
         Optional<RedisServer> server = RedisServer.start(folder);
         assumeTrue(server.isPresent(), "no Redis here: Debian's redis-server is not installed");
         try (RedisServer redis = server.get();

@@ -38,7 +38,7 @@ import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.Handlers;
 import tallygate.project.TestPorts;
 
-/** What the handler makes of each thing a real RabbitMQ and its consumers can do. */
+/** The AMQP handler's outcome for each behaviour of a real RabbitMQ and its consumers. */
 @Tag("integration")
 class RabbitMqTest {
     private static final Duration SOON = Duration.ofSeconds(20);

@@ -31,7 +31,7 @@ import tallygate.callback.handler.Handlers;
 import tallygate.callback.handler.RedisConfig;
 import tallygate.project.TestPorts;
 
-/** What the handler makes of each thing a real Redis and its consumers can do. */
+/** The Redis handler's outcome for each behaviour of a real Redis and its consumers. */
 @Tag("integration")
 class RedisTest {
     private static final Duration SOON = Duration.ofSeconds(20);

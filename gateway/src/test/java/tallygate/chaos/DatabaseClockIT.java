@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 
-/** The one clock that says what is due and whose lease holds jumps itself. */
+/** The database's clock, which decides due times and leases, jumps. */
 @Tag("full")
 class DatabaseClockIT {
     private static final Duration SOON = Duration.ofSeconds(240);
@@ -35,7 +35,7 @@ class DatabaseClockIT {
 
     @Test
     @Tag("F-25")
-    void aDatabaseWhoseClockJumpsLosesNoTaskAndHasNoneDoneTwice() throws Exception {
+    void completesEachTaskOnceAcrossClockJumps() throws Exception {
         assumeTrue(MariaDb.isHere(), "no MariaDB of Debian (/usr/sbin/mariadbd) is installed");
         Optional<Path> faketime = World.faketime();
         assumeTrue(faketime.isPresent(), "no libfaketime is installed (Debian: faketime)");

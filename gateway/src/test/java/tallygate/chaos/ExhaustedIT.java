@@ -22,7 +22,7 @@ import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 
-/** What a JVM has too little of inside: heap, and it ends; threads, and it goes on without. What was acknowledged is done. */
+/** A node runs out of heap or threads. Every acknowledged callback must still be delivered. */
 @Tag("full")
 class ExhaustedIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -89,7 +89,7 @@ class ExhaustedIT {
 
     @Test
     @Tag("F-08")
-    void aNodeWithoutHeapEndsAndLosesNothing() throws Exception {
+    void exitsOnOutOfMemoryAndLosesNothing() throws Exception {
         Path sign = folder.resolve("eat");
         String hungry = AgentJar.option(folder, HungryAgent.class) + sign;
         try (RunningGateway gateway = gateway(folder, "-Xmx96m " + hungry, List.of("setsid"))) {
@@ -145,7 +145,7 @@ class ExhaustedIT {
 
     @Test
     @Tag("F-10")
-    void aNodeThatCanStartNoThreadGoesOnOrSaysThatItDoesNotAndLosesNothing() throws Exception {
+    void continuesOrReportsFailureWhenItCannotStartThreads() throws Exception {
         try (RunningGateway gateway = gateway(openFolder(), "-Xmx128m", AS_NOBODY)) {
             gateway.awaitReady();
             sends(gateway, 3);

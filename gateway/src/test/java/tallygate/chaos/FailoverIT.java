@@ -25,7 +25,7 @@ import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 import tallygate.blackbox.StripeCallback;
 
-/** A primary dies with rows that its replica never got, the replica is promoted, and nothing that was acknowledged stays lost. */
+/** The primary crashes with rows that its replica never received, and the replica is promoted. The missing events must be recovered. */
 @Tag("full")
 class FailoverIT {
     private static final Duration SOON = Duration.ofSeconds(90);
@@ -81,7 +81,7 @@ class FailoverIT {
 
     @Test
     @Tag("F-23")
-    void aPromotedReplicaThatLacksRowsGetsThemFromResendsAndFromTheProvidersList() throws Exception {
+    void recoversLostRowsFromRedeliveriesAndTheProvidersEventList() throws Exception {
         assumeTrue(MariaDb.isHere(), "no MariaDB of Debian (/usr/sbin/mariadbd) is installed");
         try (MariaDb primary = server(folder.resolve("a"), 1);
                 MariaDb replica = server(folder.resolve("b"), 2);

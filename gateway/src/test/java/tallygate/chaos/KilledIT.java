@@ -20,7 +20,7 @@ import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 import tallygate.gateway.mysql.FaultProxy;
 
-/** A packaged gateway is killed at a chosen moment: in the middle of a callback, and each time one task is called. */
+/** Kills a packaged gateway at chosen points: during a callback, and whenever one particular task is delivered. */
 @Tag("full")
 class KilledIT {
     private static final Duration SOON = Duration.ofSeconds(120);
@@ -98,14 +98,14 @@ class KilledIT {
 
     @Test
     @Tag("F-02")
-    void betweenReadingAndCommittingOrCommittingAndAnsweringTheNextTryFindsWhatThereIs() throws Exception {
+    void redeliveryIsCorrectAfterACrashBeforeOrAfterCommit() throws Exception {
         isFoundBySendingAgain(FaultProxy.Cut.SILENT, 0);
         isFoundBySendingAgain(FaultProxy.Cut.UNANSWERED, 1);
     }
 
     @Test
     @Tag("F-41")
-    void aTaskThatKillsItsNodeEachTimeIsFailedAndAllOthersAreDone() throws Exception {
+    void failsAPoisonTaskAndCompletesTheOthers() throws Exception {
         business.be(Business.Manner.HANGS);
         String deadly = Sender.newId();
         assertThat(sender.send(gateway, deadly).status()).isEqualTo(200);

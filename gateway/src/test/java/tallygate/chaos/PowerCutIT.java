@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 
-/** The power is cut under the database in the middle of callbacks; a second server starts on what the disk held. */
+/** Simulates a power cut under the database while callbacks arrive, then starts a second server on the same disk. */
 @Tag("full")
 class PowerCutIT {
     private static final Logger log = LoggerFactory.getLogger(PowerCutIT.class);
@@ -39,7 +39,7 @@ class PowerCutIT {
 
     @Test
     @Tag("F-17")
-    void everyAcknowledgedRowIsThere() throws Exception {
+    void keepsEveryAcknowledgedRow() throws Exception {
         assertThat(missingAfterPowerCut(1))
                 .as("acknowledged, and not on the disk")
                 .isEmpty();

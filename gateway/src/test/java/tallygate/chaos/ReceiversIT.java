@@ -21,10 +21,7 @@ import tallygate.blackbox.DatabaseGate;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 
-/**
- * A receiver that fails in each of its ways on the wire, behind a packaged gateway: it is asked again under the same key until it
- * has said yes, and what it did is done once.
- */
+/** The receiver fails in every way that HTTP allows. The gateway retries with the same idempotency key, so each effect is applied once. */
 @Tag("full")
 class ReceiversIT {
     private static final Duration SOON = Duration.ofSeconds(90);

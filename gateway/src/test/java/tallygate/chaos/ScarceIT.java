@@ -26,7 +26,7 @@ import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 import tallygate.blackbox.SmallDisk;
 
-/** What a node has too little of: descriptors, a reader of its log. */
+/** A node runs out of file descriptors, or cannot write its log. */
 @Tag("full")
 class ScarceIT {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -73,7 +73,7 @@ class ScarceIT {
 
     @Test
     @Tag("F-11")
-    void aNodeWithoutDescriptorsLosesNothingAndGoesOnWhenThereAreSomeAgain() throws Exception {
+    void recoversFromDescriptorExhaustion() throws Exception {
         try (RunningGateway gateway = new RunningGateway(folder, CONFIGURATION)) {
             gateway.awaitReady();
             acknowledges(gateway, 5);
@@ -103,7 +103,7 @@ class ScarceIT {
 
     @Test
     @Tag("F-56")
-    void aLogThatNobodyReadsHoldsUpNoCallback() throws Exception {
+    void aBlockedLogDelaysNoCallback() throws Exception {
         try (LogPipe log = new LogPipe(folder);
                 RunningGateway gateway =
                         new RunningGateway(folder, CONFIGURATION, Map.of("TALLYGATE_LOG_LEVEL", "DEBUG"), log.pipe())) {
@@ -139,7 +139,7 @@ class ScarceIT {
 
     @Test
     @Tag("F-56")
-    void aLogWhoseDiskIsFullHoldsUpNoCallbackAndIsWrittenAgainOnceThereIsRoom() throws Exception {
+    void aFullLogDiskDelaysNoCallbackAndLoggingResumes() throws Exception {
         Optional<SmallDisk> made = SmallDisk.at(Files.createDirectories(folder.resolve("logs")), LOG_MEBIBYTES);
         assumeTrue(made.isPresent(), "no file system can be mounted here: needs root");
         try (SmallDisk disk = made.orElseThrow()) {

@@ -23,7 +23,7 @@ import tallygate.project.InstalledPrograms;
 import tallygate.project.Repository;
 import tallygate.project.TestPorts;
 
-/** The files of HAProxy, nginx and systemd are taken by HAProxy, nginx and systemd. */
+/** HAProxy, nginx and systemd accept the shipped configuration files. */
 @Tag("integration")
 class BalancerFilesTest {
     @TempDir
@@ -50,7 +50,7 @@ class BalancerFilesTest {
     }
 
     @Test
-    void haproxyTakesItsFilesWithoutAWarning() {
+    void haproxyAcceptsItsFilesWithoutWarnings() {
         for (String file : List.of("haproxy/haproxy.cfg", "haproxy/galera.cfg")) {
             Deployment.Said said = haproxy(Deployment.file(file));
             assertThat(said.exit()).as("%s: %s", file, said.text()).isZero();
@@ -118,14 +118,14 @@ class BalancerFilesTest {
     }
 
     @Test
-    void haproxySeesAMistake() throws IOException {
+    void haproxyRejectsAnInvalidFile() throws IOException {
         Path broken = folder.resolve("broken.cfg");
         Files.writeString(broken, Deployment.text("haproxy/haproxy.cfg").replace("fall 2", "falls 2"));
         assertThat(haproxy(broken).exit()).isNotZero();
     }
 
     @Test
-    void nginxTakesItsFiles() throws IOException {
+    void nginxAcceptsItsFiles() throws IOException {
         String nginx = program("/usr/sbin/nginx").toString();
         NginxFile.assumeStreams();
         for (String file : List.of("nginx/nginx.conf", "nginx/nginx-stream.conf")) {
@@ -138,7 +138,7 @@ class BalancerFilesTest {
     }
 
     @Test
-    void systemdTakesTheUnitAndFindsItShutIn() throws IOException {
+    void systemdAcceptsTheUnitAsHardened() throws IOException {
         Path analyze = Path.of("/usr/bin/systemd-analyze");
         assumeTrue(Files.isExecutable(analyze), analyze + " is not there");
         Path launcher = Repository.root().resolve("gateway/src/distribution/bin/tallygate");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 
-/** The compose file: what it names is there, and what it starts is shut in. No engine reads it here. */
+/** Checks the Compose file's references and hardening, without a container engine. */
 class ComposeFileTest {
     private static final Map<String, Object> FILE =
             Deployment.map(Deployment.yaml(Deployment.text("compose/compose.yaml")));
@@ -71,13 +71,13 @@ class ComposeFileTest {
     }
 
     @Test
-    void itStartsTwoGatewaysAndWhatStandsAround() {
+    void definesTwoGatewaysAndTheirSupportingServices() {
         assertThat(services().keySet())
                 .containsExactlyInAnyOrder("gateway-1", "gateway-2", "mariadb", "haproxy", "prometheus", "grafana");
     }
 
     @Test
-    void everythingThatAServiceNamesIsThere() {
+    void everyReferenceResolves() {
         services().forEach((name, node) -> {
             Map<String, Object> service = Deployment.map(node);
             assertThat(service.keySet()).as(name).isSubsetOf(KEYS);
@@ -112,7 +112,7 @@ class ComposeFileTest {
 
     /** An engine's own log has no end. */
     @Test
-    void noServicesLogFillsTheDisk() {
+    void everyServiceLimitsItsLogSize() {
         assertThat(services().keySet())
                 .allSatisfy(name -> assertThat(Deployment.at(service(name), "logging", "options", "max-size"))
                         .as(name)
@@ -120,7 +120,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void theGatewaysAreShutIn() {
+    void gatewaysAreHardened() {
         for (String name : List.of("gateway-1", "gateway-2")) {
             Map<String, Object> gateway = service(name);
             assertThat(gateway.get("read_only")).as(name).isEqualTo(true);
@@ -140,7 +140,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void theGatewaysConfigurationIsOneThatTheGatewayTakes() {
+    void gatewayConfigurationIsValid() {
         String inline = Deployment.text("compose/tallygate.yaml")
                 .replaceAll("\\$\\{file:[^}]+}", "whsec_MDEyMzQ1Njc4OWFiY2RlZg==");
         Loading loading = GatewayConfig.parse(inline, Path.of("/"), Map.of());
@@ -157,7 +157,7 @@ class ComposeFileTest {
     }
 
     @Test
-    void theDatabaseKeepsWhatItCommits() {
+    void databaseCommitsAreDurable() {
         assertThat(Deployment.text("compose/mariadb.cnf").lines().map(String::strip))
                 .contains(
                         "innodb_flush_log_at_trx_commit = 1",

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 
-/** The chart, rendered by Helm itself; each object is judged by the types of the Kubernetes API, which refuse unknown fields. */
+/** Renders the chart with Helm and validates each object against the Kubernetes API types, which reject unknown fields. */
 @Tag("integration")
 class HelmChartTest {
     private static final String LEAST = """

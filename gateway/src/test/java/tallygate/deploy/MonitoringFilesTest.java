@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.project.InstalledPrograms;
 
-/** Alert rules and dashboards: taken by Prometheus' own tool, seen to fire, and of metrics that are there. */
+/** Validates alert rules and dashboards with promtool, and checks that their metrics exist. */
 @Tag("integration")
 class MonitoringFilesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +41,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void prometheusTakesItsFiles() {
+    void promtoolAcceptsTheFiles() {
         Path directory = Deployment.file("prometheus");
         Deployment.Said rules = promtool(directory, "check", "rules", "--lint-fatal", "alerts.yaml");
         assertThat(rules.exit()).as(rules.text()).isZero();
@@ -50,7 +50,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void everyAlertFiresWhenItMustAndIsSilentOtherwise() {
+    void everyAlertFiresOnlyOnItsCondition() {
         Deployment.Said said =
                 promtool(Deployment.file("prometheus"), "test", "rules", "alerts.test.yaml", "alerts.day.test.yaml");
         assertThat(said.exit()).as(said.text()).isZero();
@@ -75,7 +75,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void aRuleThatNeverFiresIsSeen() throws IOException {
+    void detectsARuleThatNeverFires() throws IOException {
         String rules = Deployment.text("prometheus/alerts.yaml");
         Files.writeString(
                 folder.resolve("alerts.yaml"),
@@ -119,7 +119,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void everyDashboardIsWhole() throws IOException {
+    void everyDashboardIsWellFormed() throws IOException {
         Set<String> uids = new HashSet<>();
         assertThat(dashboards()).hasSizeGreaterThanOrEqualTo(5);
         for (Path file : dashboards()) {
@@ -147,7 +147,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void prometheusReadsEveryExpressionOfTheDashboards() throws IOException {
+    void everyDashboardExpressionParses() throws IOException {
         StringBuilder rules = new StringBuilder("groups:\n  - name: dashboards\n    rules:\n");
         int number = 0;
         for (Path file : dashboards()) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A reader who follows links arrives, in either language, and finds every page. */
+/** Every link resolves, and every page exists and is reachable in both languages. */
 class DocsTest {
     private static final Path DOCS = Repository.root().resolve("docs");
     private static final Pattern CODE = Pattern.compile("```.*?```", Pattern.DOTALL);
@@ -55,7 +55,7 @@ class DocsTest {
     }
 
     @Test
-    void everyLinkLeadsSomewhere() {
+    void everyLinkResolves() {
         List<String> broken = new ArrayList<>();
         for (Path file : Repository.files(".md")) {
             Path page = Repository.root().resolve(file);
@@ -75,7 +75,7 @@ class DocsTest {
     }
 
     @Test
-    void everyPageIsThereInBothLanguages() throws IOException {
+    void everyPageExistsInBothLanguages() throws IOException {
         assertThat(names("zh")).isEqualTo(names("en")).hasSizeGreaterThan(30);
     }
 

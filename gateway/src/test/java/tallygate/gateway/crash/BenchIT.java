@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged {@code bench}, as short as it can be: not for its figures, but for what scripts rely on. */
+/** Runs the shortest possible {@code bench} and checks the output format that scripts rely on. */
 @Tag("full")
 class BenchIT {
     @Test
-    void benchPrintsTheFiguresThatScriptsReadAndLeavesNothingBehind(@TempDir Path directory) throws Exception {
+    void printsItsFiguresAndCleansUp(@TempDir Path directory) throws Exception {
         List<String> command =
                 Distribution.packaged().gateway("bench", "--json", "--seconds", "1", "--dir", directory.toString());
         Process process = new ProcessBuilder(command)

@@ -84,7 +84,7 @@ class CrashIT {
     @Tag("O-108")
     @Tag("O-109")
     @Tag("F-01")
-    void whatWasAcknowledgedBeforeAKillIsStoredOnceAndDelivered() throws Exception {
+    void storesOnceAndDeliversEveryCallbackAcknowledgedBeforeAKill() throws Exception {
         log.warn("seed={} rounds={} replay with -Dtallygate.crash.seed={}", SEED, ROUNDS, SEED);
         for (int round = FIRST; round < FIRST + ROUNDS; round++) {
             round(round, new SplittableRandom(SEED + round));

@@ -83,7 +83,8 @@ class ForgeriesTest {
                     refused++;
                     assertThat(r.answer().status()).as(forgery.what).isGreaterThanOrEqualTo(400);
                 }
-                case Judgement.Genuine taken -> assertNoOtherMoney(endpoint, signsBody, forgery.what, said, taken.events());
+                case Judgement.Genuine taken ->
+                    assertNoOtherMoney(endpoint, signsBody, forgery.what, said, taken.events());
                 case Judgement.NeedsConfirmation _, Judgement.Handshake _ -> {} // Neither carries an event.
             }
         }
@@ -95,7 +96,11 @@ class ForgeriesTest {
 
     /** A token does not cover the body, so the event must have no effect. */
     private static void assertNoOtherMoney(
-            SampleEndpoint endpoint, boolean signsBody, String what, List<PaymentEvent> said, List<PaymentEvent> taken) {
+            SampleEndpoint endpoint,
+            boolean signsBody,
+            String what,
+            List<PaymentEvent> said,
+            List<PaymentEvent> taken) {
         if (!signsBody) {
             assertThat(taken).as(what).allMatch(event -> event.effect().isEmpty());
             return;

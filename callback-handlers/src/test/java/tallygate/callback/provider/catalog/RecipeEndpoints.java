@@ -102,10 +102,10 @@ final class RecipeEndpoints {
     private static KeyPair pair(String algorithm) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-        if (algorithm.equals("RSA")) {
-            generator.initialize(2048); // The default of 3,072 bits takes seconds to generate.
-        }
-        return generator.generateKeyPair();
+            if (algorithm.equals("RSA")) {
+                generator.initialize(2048); // The default of 3,072 bits takes seconds to generate.
+            }
+            return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }

@@ -10,7 +10,7 @@ import tallygate.callback.participant.sample.GuardCost;
 import tallygate.callback.participant.sample.SampleDatabase;
 import tallygate.gateway.mysql.TestDatabases;
 
-/** The bench's saga part in small: that it measures something, not how much. */
+/** A short run of the saga benchmark produces measurements. Their size is not checked. */
 @Tag("integration")
 class BenchSagaTest {
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
@@ -30,7 +30,7 @@ class BenchSagaTest {
     }
 
     @Test
-    void theGuardCostsSomething() throws Exception {
+    void measuresTheGuardsOverhead() throws Exception {
         String url = database.settings().url();
         int cut = url.lastIndexOf('/') + 1;
         var schema = new SampleDatabase(
