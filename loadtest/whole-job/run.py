@@ -77,11 +77,11 @@ def measure(servers: Servers, service: Service, label: str, amounts: dict[int, i
     wait_until(lambda: not servers.is_busy(service), lambda: f'{service.name} did not finish its tasks')
     elapsed, cpu, database_cpu = time.monotonic() - start, service.cpu_seconds() - cpu, servers.database.cpu_seconds() - database_cpu
     service.amount_sent += 0 if repeat else amounts[sent]
-    time.sleep(0.3)  # nginx flushes its log
-    if (received := servers.books.sum(service.name)) != service.amount_sent:
-        sys.exit(f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {received}')
+    # nginx writes its log with a delay.
+    wait_until(lambda: servers.books.sum(service.name) == service.amount_sent,
+               lambda: f'{service.name}: the amount sent is {service.amount_sent}, but the receiver has {servers.books.sum(service.name)}')
     print(f'{label:11}{service.name:10}{sent / elapsed:7.0f} done/s {sent / sending:7.0f} ACK/s  ACK p99 {p99:4.0f} ms  '
-          f'CPU per event {cpu / sent * 1e6:.0f} µs + database {database_cpu / sent * 1e6:.0f} µs  sum {received} ok', flush=True)
+          f'CPU per event {cpu / sent * 1e6:.0f} µs + database {database_cpu / sent * 1e6:.0f} µs  sum {service.amount_sent} ok', flush=True)
     return Round(sent / elapsed, sent / sending, sent)
 
 

@@ -46,7 +46,7 @@ class Service:
         log = Path(self.name + '.log')
         with log.open('w') as output:
             self.process = subprocess.Popen([str(word) for word in self.command], stdin=subprocess.PIPE,
-                                            stdout=output, stderr=output, start_new_session=True)
+                                            stdout=output, stderr=output, process_group=0)
         deadline = time.monotonic() + START_TIMEOUT_SECONDS
         while self.process.poll() is None and time.monotonic() < deadline:
             try:
