@@ -15,10 +15,10 @@ public enum Defence {
     LEASE_FENCING(
             "I3",
             "gateway:gateway/mysql/task/WorkSql",
-            "         WHERE status = 1 AND (id, lease_epoch) IN ((…), (0, 0))\n"
+            "         WHERE status = {task.processing} AND (id, lease_epoch) IN ((…), (0, 0))\n"
                     + "        \"\"\", \"(?, ?)\");\n\n"
                     + "    /** All",
-            "         WHERE status = 1 AND (id, 0 * lease_epoch) IN ((…), (0, 0))\n"
+            "         WHERE status = {task.processing} AND (id, 0 * lease_epoch) IN ((…), (0, 0))\n"
                     + "        \"\"\", \"(?, 0 * ?)\");\n\n"
                     + "    /** All"),
     UNIQUE_KEY("I1", "", "", ""),

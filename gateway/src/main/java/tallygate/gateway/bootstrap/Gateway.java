@@ -188,7 +188,7 @@ public final class Gateway {
                 runtime);
         bookingJobs = booking;
         booking.start();
-        handOver.open(booking);
+        handOver.open(booking.handOver());
 
         var jobs = new MaintenanceJobs(
                 stores,

@@ -2,13 +2,13 @@ package tallygate.gateway.bootstrap.jobs;
 
 import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.BookingHandOver;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.runtime.BackgroundJob;
@@ -16,13 +16,11 @@ import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.HandOver;
-import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 
-/** The ledger's threads on one node. Intake hands the events of payments to them, and all other tasks to the worker. */
-public final class BookingJobs implements HandOver {
+/** The ledger's threads on one node.  */
+public final class BookingJobs {
     private static final Logger log = LoggerFactory.getLogger(BookingJobs.class);
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
     private static final Duration HISTORY_INTERVAL = Duration.ofSeconds(1);
@@ -92,29 +90,11 @@ public final class BookingJobs implements HandOver {
         }
     }
 
-    @Override
-    public boolean booksPayments() {
-        return true;
-    }
-
-    @Override
-    public void book(List<NewTask> tasks) {
-        booker.add(tasks);
-        newEvents.wake();
-    }
-
-    @Override
-    public boolean reserve(String route) {
-        return worker.reserve(route);
-    }
-
-    @Override
-    public void release(String route) {
-        worker.release(route);
-    }
-
-    @Override
-    public void give(List<LeasedTask> tasks, Duration heldFor) {
-        worker.give(tasks, heldFor);
+    /** What intake passes its committed tasks to. */
+    public HandOver handOver() {
+        return new BookingHandOver(worker, tasks -> {
+            booker.add(tasks);
+            newEvents.wake();
+        });
     }
 }

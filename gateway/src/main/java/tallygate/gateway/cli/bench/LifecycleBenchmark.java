@@ -64,8 +64,8 @@ final class LifecycleBenchmark {
                 worker.runtime());
         booking.start();
         try {
-            var pipeline =
-                    new WriterBenchmark.Pipeline(ROUTE, booking, Optional.of(worker::completed), IN_FLIGHT_MAX, true);
+            var pipeline = new WriterBenchmark.Pipeline(
+                    ROUTE, booking.handOver(), Optional.of(worker::completed), IN_FLIGHT_MAX, true);
             return writers.apply(pipeline).measure(warmup, window).rate();
         } finally {
             booking.drain();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.BookingHandOver;
 import tallygate.gateway.payment.BookingPlanner;
 import tallygate.gateway.payment.BookingStore;
 import tallygate.gateway.payment.Payment;
@@ -15,77 +16,50 @@ import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.HandOver;
-import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
-/** Books each batch of generated events as if its payments were new, on intake's thread, and keeps nothing. */
-final class DiscardingLedger implements HandOver {
-    private final HandOver worker;
-    private final Booker booker;
-
-    DiscardingLedger(HandOver worker, Duration lease, RuntimeContext runtime) {
-        var store = new Store(new TaskIds(1, 0, runtime.clock()));
-        this.worker = worker;
-        this.booker = new Booker(store, store, new Booker.Delivery(worker, 1, lease), runtime);
-    }
-
-    @Override
-    public boolean booksPayments() {
-        return true;
-    }
-
-    @Override
-    public synchronized void book(List<NewTask> tasks) {
-        booker.add(tasks);
-        booker.bookNew();
-    }
-
-    @Override
-    public boolean reserve(String route) {
-        return worker.reserve(route);
-    }
-
-    @Override
-    public void release(String route) {
-        worker.release(route);
-    }
-
-    @Override
-    public void give(List<LeasedTask> tasks, Duration heldFor) {
-        worker.give(tasks, heldFor);
-    }
-
-    private record Store(TaskIds ids) implements BookingStore {
-        @Override
-        public Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration) {
-            Map<String, List<PaymentTask>> payments = new LinkedHashMap<>();
-            for (PaymentTask task : tasks) {
-                payments.computeIfAbsent(task.fact().paymentKey(), _ -> new ArrayList<>())
-                        .add(task);
+/** Books each batch of generated events as if its payments were new, and keeps nothing. */
+record DiscardingLedger(TaskIds ids) implements BookingStore {
+    /** Books on intake's thread. */
+    static HandOver before(HandOver worker, Duration lease, RuntimeContext runtime) {
+        var store = new DiscardingLedger(new TaskIds(1, 0, runtime.clock()));
+        var booker = new Booker(store, store, new Booker.Delivery(worker, 1, lease), runtime);
+        return new BookingHandOver(worker, tasks -> {
+            synchronized (booker) {
+                booker.add(tasks);
+                booker.bookNew();
             }
-            List<TaskChange> handedOver = new ArrayList<>();
-            for (List<PaymentTask> own : payments.values()) {
-                for (TaskChange change : new BookingPlanner(Payment.EMPTY, own, BookingContext.NONE, ids::next)
-                        .plan()
-                        .changes()) {
-                    if (change.action() == TaskChange.Action.DELIVER && lease.test(change)) {
-                        handedOver.add(change);
-                    }
+        });
+    }
+
+    @Override
+    public Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration) {
+        Map<String, List<PaymentTask>> payments = new LinkedHashMap<>();
+        for (PaymentTask task : tasks) {
+            payments.computeIfAbsent(task.fact().paymentKey(), _ -> new ArrayList<>())
+                    .add(task);
+        }
+        List<TaskChange> handedOver = new ArrayList<>();
+        for (List<PaymentTask> own : payments.values()) {
+            for (TaskChange change : new BookingPlanner(Payment.EMPTY, own, BookingContext.NONE, ids::next)
+                    .plan()
+                    .changes()) {
+                if (change.action() == TaskChange.Action.DELIVER && lease.test(change)) {
+                    handedOver.add(change);
                 }
             }
-            return new Booked(handedOver, false);
         }
+        return new Booked(handedOver, false);
+    }
 
-        @Override
-        public Booked book(List<TaskId> tasks) {
-            return Booked.NOTHING;
-        }
+    @Override
+    public Booked book(List<TaskId> tasks) {
+        return Booked.NOTHING;
+    }
 
-        @Override
-        public List<TaskId> due(Duration lookBack) {
-            return List.of();
-        }
+    @Override
+    public List<TaskId> due(Duration lookBack) {
+        return List.of();
     }
 }

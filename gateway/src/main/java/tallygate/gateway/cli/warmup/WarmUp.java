@@ -126,7 +126,7 @@ public final class WarmUp {
                 () -> store,
                 store,
                 DuplicateStore.NONE,
-                new DiscardingLedger(worker.handOver(), config.work().lease(), runtime),
+                DiscardingLedger.before(worker.handOver(), config.work().lease(), runtime),
                 () -> identity,
                 CertificateRequests.NONE,
                 runtime,

@@ -19,6 +19,14 @@ public final class MySqlAuditChainStore implements AuditChainStore {
     private static final byte[] ORIGIN = new byte[32];
     private static final int PAGE = 1_000;
 
+    /** Read without a lock, so that idle nodes do not wait for each other. */
+    private static final String HAS_WORK = """
+        SELECT 1 FROM (SELECT 1 AS one) d
+         WHERE EXISTS (SELECT 1 FROM audit_log WHERE chain_seq IS NULL)
+            OR EXISTS (SELECT 1 FROM audit_log)
+               AND NOT EXISTS (SELECT 1 FROM audit_head WHERE at > UTC_TIMESTAMP(3) - INTERVAL 1 HOUR)
+        """;
+
     private static final String DUTY = "INSERT INTO duty (name) VALUES ('audit') ON DUPLICATE KEY UPDATE name = name";
     private static final String LOCK_DUTY = "SELECT name FROM duty WHERE name = 'audit' FOR UPDATE";
     private static final String HEAD =
@@ -142,6 +150,9 @@ public final class MySqlAuditChainStore implements AuditChainStore {
 
     @Override
     public int seal(int limit) {
+        if (!transactor.exists("find unchained audit rows", HAS_WORK)) {
+            return 0;
+        }
         transactor.update("audit duty", DUTY);
         return transactor.transaction("chain audit log", session -> {
             session.prepare(LOCK_DUTY).exists();

@@ -1,7 +1,7 @@
 package tallygate.gateway.mysql.ingest;
 
 import java.nio.ByteBuffer;
-import java.sql.ResultSet;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
@@ -65,7 +65,7 @@ public final class InsertConflictResolver {
         return results;
     }
 
-    private static boolean isMine(InsertRow row, @org.jspecify.annotations.Nullable StoredRow stored) {
+    private static boolean isMine(InsertRow row, @Nullable StoredRow stored) {
         return stored != null && stored.key().equals(StoredRow.Key.of(row.task())) && stored.hasContentOf(row.task());
     }
 
@@ -133,42 +133,24 @@ public final class InsertConflictResolver {
     }
 
     Map<TaskId, StoredRow> byId(List<TaskId> ids) throws SQLException {
-        long[] padded = MultiRowSql.padded(ids.stream().mapToLong(TaskId::value).toArray());
-        Params params = session.prepare(IntakeSql.BY_ID.exactly(padded.length));
-        for (long id : padded) {
-            params.add(id);
-        }
         Map<TaskId, StoredRow> found = new HashMap<>();
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                StoredRow row = StoredRow.read(rows);
-                found.put(row.id(), row);
-            }
-        }
+        Batches.list(session, IntakeSql.BY_ID, ids, StoredRow::read).forEach(row -> found.put(row.id(), row));
         return found;
     }
 
     /** One query per account, which every server version runs as an index range, unlike a list of pairs. */
     static Map<StoredRow.Key, StoredRow> byKey(JdbcSession session, List<StoredRow.Key> keys) throws SQLException {
-        Map<String, List<StoredRow.Key>> byAccount = new HashMap<>();
+        Map<String, List<byte[]>> byAccount = new HashMap<>();
         for (StoredRow.Key key : keys) {
             byAccount
-                    .computeIfAbsent(java.util.HexFormat.of().formatHex(key.source()), _ -> new ArrayList<>())
-                    .add(key);
+                    .computeIfAbsent(new String(key.source(), StandardCharsets.UTF_8), _ -> new ArrayList<>())
+                    .add(key.eventId());
         }
         Map<StoredRow.Key, StoredRow> found = new HashMap<>();
-        for (List<StoredRow.Key> group : byAccount.values()) {
-            Params params = session.prepare(IntakeSql.BY_KEY.atLeast(group.size()))
-                    .add(group.getFirst().source());
-            for (int i = 0; i < MultiRowSql.roundUp(group.size()); i++) {
-                params.add(group.get(Math.min(i, group.size() - 1)).eventId());
-            }
-            try (ResultSet rows = params.query()) {
-                while (rows.next()) {
-                    StoredRow row = StoredRow.read(rows);
-                    found.put(row.key(), row);
-                }
-            }
+        for (Map.Entry<String, List<byte[]>> account : byAccount.entrySet()) {
+            byte[] source = account.getKey().getBytes(StandardCharsets.UTF_8);
+            Batches.list(session, IntakeSql.BY_KEY, account.getValue(), StoredRow::read, source)
+                    .forEach(row -> found.put(row.key(), row));
         }
         return found;
     }

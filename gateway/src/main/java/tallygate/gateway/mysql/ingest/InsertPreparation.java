@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.ingest;
 
-import java.sql.ResultSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,7 +10,6 @@ import tallygate.callback.PaymentFacts;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.IdColumns;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EffectKeys;
@@ -20,13 +18,14 @@ import tallygate.gateway.task.PaymentInfo.Flag;
 
 /** Adjusts the few tasks whose insert depends on what is already stored. An ordinary event costs no statement here. */
 final class InsertPreparation {
-    private static final String SAME_EVENT =
-            "SELECT 1 FROM async_task WHERE source = ? AND event_id = ? AND content_digest = ? AND payment_flags & 1 ="
-                    + " 0";
-    private static final String SAME_EFFECT = "SELECT 1 FROM async_task WHERE effect_key = ? AND payment_flags & 1 = 0";
+    private static final String SAME_EVENT = """
+        SELECT 1 FROM async_task WHERE source = ? AND event_id = ? AND content_digest = ? AND payment_flags & {flag.tracked} = 0
+        """;
+    private static final String SAME_EFFECT =
+            "SELECT 1 FROM async_task WHERE effect_key = ? AND payment_flags & {flag.tracked} = 0";
     private static final String WITHOUT_EFFECT = """
         SELECT 1 FROM async_task
-         WHERE source = ? AND provider_txn_id = ? AND payment_flags & 1 = 0 AND effect_key IS NULL AND effect_of IS NULL
+         WHERE source = ? AND provider_txn_id = ? AND payment_flags & {flag.tracked} = 0 AND effect_key IS NULL AND effect_of IS NULL
          LIMIT 1
         """;
 
@@ -103,16 +102,8 @@ final class InsertPreparation {
         return task;
     }
 
-    private boolean exists(String sql, byte[]... values) {
-        return database.run("find untracked task", Transactor.Mode.READ, session -> {
-            Params params = session.prepare(sql);
-            for (byte[] value : values) {
-                params.add(value);
-            }
-            try (ResultSet row = params.query()) {
-                return row.next();
-            }
-        });
+    private boolean exists(String sql, Object... values) {
+        return database.exists("find untracked task", sql, values);
     }
 
     /** Duplicates store nothing, so a redelivery does not bring back a request that was erased. */

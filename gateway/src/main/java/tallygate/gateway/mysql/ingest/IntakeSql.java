@@ -36,9 +36,9 @@ public final class IntakeSql {
     /** By primary key, as all changes of leased tasks: see {@code WorkSql}. */
     public static final MultiRowSql RELEASE = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
-           SET status = 0, attempts = attempts - 1, lease_owner = 0, next_retry_time = UTC_TIMESTAMP(3),
+           SET status = {task.pending}, attempts = attempts - 1, lease_owner = 0, next_retry_time = UTC_TIMESTAMP(3),
                updated_at = UTC_TIMESTAMP(3)
-         WHERE status = 1 AND lease_epoch = 1 AND lease_owner = ? AND id IN ((…))
+         WHERE status = {task.processing} AND lease_epoch = 1 AND lease_owner = ? AND id IN ((…))
         """, "?");
 
     static final String CONFLICT = """

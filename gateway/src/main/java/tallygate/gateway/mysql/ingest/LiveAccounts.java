@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.ingest;
 
-import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -26,11 +25,7 @@ public final class LiveAccounts {
 
     void mark(Transactor database, String account) {
         if (!live.contains(account)) {
-            database.run(
-                    "mark live account",
-                    Transactor.Mode.AUTOCOMMIT,
-                    session ->
-                            session.prepare(MARK).add(IdColumns.column(account)).update());
+            database.update("mark live account", MARK, IdColumns.column(account));
             live.add(account);
         }
     }
@@ -39,13 +34,7 @@ public final class LiveAccounts {
         long now = nanos.getAsLong();
         Long last = checkedAt.get(account);
         if (!live.contains(account) && (last == null || now - last >= RECHECK_NANOS)) {
-            boolean found = database.run("find live account", Transactor.Mode.READ, session -> {
-                try (ResultSet row =
-                        session.prepare(FIND).add(IdColumns.column(account)).query()) {
-                    return row.next();
-                }
-            });
-            if (found) {
+            if (database.exists("find live account", FIND, IdColumns.column(account))) {
                 live.add(account);
             }
             checkedAt.put(account, now);

@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.ingest;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ public final class MySqlAccounts {
     private static final String UNFINISHED = """
         SELECT 1
           FROM async_task
-         WHERE source = ? AND status IN (0, 1)
+         WHERE source = ? AND status IN ({task.pending}, {task.processing})
          LIMIT 1
         """;
 
@@ -54,9 +53,9 @@ public final class MySqlAccounts {
      * @throws tallygate.gateway.task.StoreException if the database is unavailable
      */
     public List<String> unconfigured(Set<String> known, Instant since) {
-        return transactor.run("accounts", Transactor.Mode.READ, session -> {
+        return transactor.read("accounts", session -> {
             List<String> unconfigured = new ArrayList<>();
-            for (String account : all(session)) {
+            for (String account : new TreeSet<>(session.prepare(ALL).list(row -> row.text("source")))) {
                 if (!known.contains(account)
                         && !known.contains(EffectKeys.account(account))
                         && isInUse(session, account, since)) {
@@ -69,37 +68,19 @@ public final class MySqlAccounts {
 
     /** The provider of one of the account's tasks. Empty if it has none, or only tasks that an application inserted. */
     public Optional<String> provider(String account) {
-        return transactor.run("provider of account", Transactor.Mode.READ, session -> {
-            try (ResultSet row = session.prepare(PROVIDER)
-                    .add(account.getBytes(StandardCharsets.UTF_8))
-                    .query()) {
-                return row.next()
-                        ? Optional.of(row.getString("provider")).filter(name -> !name.isEmpty())
-                        : Optional.empty();
-            }
-        });
-    }
-
-    private static Set<String> all(JdbcSession session) throws SQLException {
-        Set<String> accounts = new TreeSet<>();
-        try (ResultSet rows = session.prepare(ALL).query()) {
-            while (rows.next()) {
-                accounts.add(new String(rows.getBytes(1), StandardCharsets.UTF_8));
-            }
-        }
-        return accounts;
+        return transactor
+                .first(
+                        "provider of account",
+                        row -> row.getString("provider"),
+                        PROVIDER,
+                        account.getBytes(StandardCharsets.UTF_8))
+                .filter(name -> !name.isEmpty());
     }
 
     private static boolean isInUse(JdbcSession session, String account, Instant since) throws SQLException {
         long firstId = Math.max(0, since.toEpochMilli() - TaskIds.EPOCH_MILLIS) << ID_SHIFT;
         byte[] source = account.getBytes(StandardCharsets.UTF_8);
-        try (ResultSet open = session.prepare(UNFINISHED).add(source).query()) {
-            if (open.next()) {
-                return true;
-            }
-        }
-        try (ResultSet recent = session.prepare(SINCE).add(source).add(firstId).query()) {
-            return recent.next();
-        }
+        return session.prepare(UNFINISHED, source).exists()
+                || session.prepare(SINCE, source, firstId).exists();
     }
 }

@@ -1,8 +1,8 @@
 package tallygate.gateway.mysql.ingest;
 
 import java.util.List;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.DuplicateStore;
 
@@ -29,22 +29,17 @@ public final class MySqlDuplicateStore implements DuplicateStore {
 
     @Override
     public void add(List<Increment> copies) {
-        transactor.run("count duplicates", Transactor.Mode.TRANSACTION, session -> {
-            int done = 0;
-            while (done < copies.size()) {
-                int rows = ADD.fit(copies.size() - done);
-                Params params = session.prepare(ADD.exactly(rows));
-                for (Increment one : copies.subList(done, done + rows)) {
-                    params.add(one.task().value())
-                            .add(one.copies())
-                            .add(one.firstAgo().toNanos() / 1000)
-                            .add(one.lastAgo().toNanos() / 1000)
-                            .add(one.lastAddress());
-                }
-                params.update();
-                done += rows;
-            }
-            return done;
-        });
+        transactor.transaction(
+                "count duplicates",
+                session -> Batches.update(
+                        session,
+                        ADD,
+                        copies,
+                        (to, one) -> to.addAll(
+                                one.task(),
+                                one.copies(),
+                                one.firstAgo().toNanos() / 1000,
+                                one.lastAgo().toNanos() / 1000,
+                                one.lastAddress())));
     }
 }

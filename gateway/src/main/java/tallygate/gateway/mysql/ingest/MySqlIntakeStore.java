@@ -10,9 +10,9 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -76,17 +76,17 @@ public final class MySqlIntakeStore implements IntakeStore {
 
     private List<Insertion> insert(JdbcSession session, List<List<InsertRow>> statements, long owner)
             throws SQLException {
-        List<Insertion> answers = new ArrayList<>();
+        List<Insertion> results = new ArrayList<>();
         for (List<InsertRow> rows : statements) {
             if (InsertRow.insert(session, rows, cipher)) {
                 for (InsertRow row : rows) {
-                    answers.add(row.inserted());
+                    results.add(row.inserted());
                 }
             } else {
-                answers.addAll(new InsertConflictResolver(session, newIds, owner, cipher).resolve(rows));
+                results.addAll(new InsertConflictResolver(session, newIds, owner, cipher).resolve(rows));
             }
         }
-        return answers;
+        return results;
     }
 
     private static void check(List<NewTask> batch) {
@@ -177,14 +177,7 @@ public final class MySqlIntakeStore implements IntakeStore {
     public List<Insertion> release(List<TaskId> ids, long owner) {
         checkNumber(ids);
         return connection.run("release", Transactor.Mode.TRANSACTION, session -> {
-            long[] padded =
-                    MultiRowSql.padded(ids.stream().mapToLong(TaskId::value).toArray());
-            Params params =
-                    session.prepare(IntakeSql.RELEASE.exactly(padded.length)).add(owner);
-            for (long id : padded) {
-                params.add(id);
-            }
-            params.update();
+            Batches.updateAll(session, IntakeSql.RELEASE, ids, owner);
             return committed(session, ids);
         });
     }

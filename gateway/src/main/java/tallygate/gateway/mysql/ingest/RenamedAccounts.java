@@ -1,12 +1,8 @@
 package tallygate.gateway.mysql.ingest;
 
-import java.sql.SQLException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.NewTask;
@@ -21,12 +17,13 @@ final class RenamedAccounts {
             return tasks;
         }
         return database.run("find events of former accounts", Transactor.Mode.READ, session -> {
-            Set<StoredRow.Key> events = storedEvents(
-                    session,
-                    tasks.stream()
-                            .flatMap(RenamedAccounts::formerEvents)
-                            .map(StoredRow.Key::of)
-                            .toList());
+            Set<StoredRow.Key> events = InsertConflictResolver.byKey(
+                            session,
+                            tasks.stream()
+                                    .flatMap(RenamedAccounts::formerEvents)
+                                    .map(StoredRow.Key::of)
+                                    .toList())
+                    .keySet();
 
             return tasks.stream()
                     .map(task -> formerEvents(task)
@@ -40,15 +37,5 @@ final class RenamedAccounts {
     private static Stream<NewTask> formerEvents(NewTask task) {
         return task.payment().formerScopes(task.source()).stream()
                 .map(source -> task.withKey(new DedupKey(source, task.event().eventId())));
-    }
-
-    private static Set<StoredRow.Key> storedEvents(JdbcSession session, List<StoredRow.Key> keys) throws SQLException {
-        Set<StoredRow.Key> stored = new HashSet<>();
-        for (int from = 0; from < keys.size(); from += MultiRowSql.MAX) {
-            stored.addAll(InsertConflictResolver.byKey(
-                            session, keys.subList(from, Math.min(keys.size(), from + MultiRowSql.MAX)))
-                    .keySet());
-        }
-        return stored;
     }
 }

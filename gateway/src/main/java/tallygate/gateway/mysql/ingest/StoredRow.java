@@ -1,11 +1,11 @@
 package tallygate.gateway.mysql.ingest;
 
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskId;
@@ -37,16 +37,15 @@ record StoredRow(TaskId id, Key key, byte[] digest, int status, int epoch, long 
         }
     }
 
-    static StoredRow read(ResultSet row) throws SQLException {
-        long effectOf = row.getLong(8);
+    static StoredRow read(Row row) throws SQLException {
         return new StoredRow(
-                new TaskId(row.getLong(1)),
-                new Key(row.getBytes(2), row.getBytes(3)),
-                row.getBytes(4),
-                row.getInt(5),
-                row.getInt(6),
-                row.getLong(7),
-                effectOf == 0 ? Optional.empty() : Optional.of(new TaskId(effectOf)));
+                row.taskId("id"),
+                new Key(row.getBytes("source"), row.getBytes("event_id")),
+                row.getBytes("content_digest"),
+                row.getInt("status"),
+                row.getInt("lease_epoch"),
+                row.getLong("lease_owner"),
+                row.optionalTaskId("effect_of"));
     }
 
     /** The result if an earlier call stored this row under the same id. */

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.jdbc;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,30 +13,7 @@ public final class Batches {
         void bind(Params to, T item) throws SQLException;
     }
 
-    @FunctionalInterface
-    public interface RowHandler {
-        void accept(ResultSet row) throws SQLException;
-    }
-
     private Batches() {}
-
-    /** For a query with an IN list, which is padded by repeating the last item. */
-    public static <T> void query(
-            JdbcSession session, MultiRowSql sql, List<T> items, Binder<T> binder, RowHandler handler)
-            throws SQLException {
-        for (int from = 0; from < items.size(); from += MultiRowSql.MAX) {
-            List<T> part = items.subList(from, Math.min(items.size(), from + MultiRowSql.MAX));
-            Params params = session.prepare(sql.atLeast(part.size()));
-            for (int i = 0; i < MultiRowSql.roundUp(part.size()); i++) {
-                binder.bind(params, part.get(Math.min(i, part.size() - 1)));
-            }
-            try (ResultSet rows = params.query()) {
-                while (rows.next()) {
-                    handler.accept(rows);
-                }
-            }
-        }
-    }
 
     /**
      * For a query whose last parameters are an IN list.

@@ -49,8 +49,8 @@ final class BookingTransaction {
 
     private static final String DEFER = """
         UPDATE async_task
-           SET last_error = ?, link_due = IF(lane = %1$d AND status = 0, NULL, UTC_TIMESTAMP(3) + INTERVAL 60 SECOND),
-               next_retry_time = IF(lane = %1$d AND status = 0 AND wait_reason = 0,
+           SET last_error = ?, link_due = IF(lane = %1$d AND status = {task.pending}, NULL, UTC_TIMESTAMP(3) + INTERVAL 60 SECOND),
+               next_retry_time = IF(lane = %1$d AND status = {task.pending} AND wait_reason = {wait.none},
                                     UTC_TIMESTAMP(3) + INTERVAL 60 SECOND, next_retry_time)
          WHERE id = ?
         """.formatted(LaneIds.BOOKING);
@@ -300,7 +300,7 @@ final class BookingTransaction {
     private void resolveEarlierFailures() throws SQLException {
         for (PaymentTask task : tasks.values()) {
             if (taskRows.wasDeferred(task.id()) && !damaged.containsKey(task.id())) {
-                session.prepare(CLEAR_ERROR).add(task.id().value()).update();
+                session.update(CLEAR_ERROR, task.id());
                 tools.discrepancies()
                         .resolver()
                         .resolve(
@@ -326,10 +326,7 @@ final class BookingTransaction {
 
     static void defer(JdbcSession session, Tools tools, TaskId task, Damage damage) throws SQLException {
         log.error("task={} could not be booked; trying again in 60 s: {}", task, damage.cause());
-        session.prepare(DEFER)
-                .add(TextColumns.truncate(DEFERRED + damage.cause(), TextColumns.ERROR_MAX))
-                .add(task.value())
-                .update();
+        session.update(DEFER, TextColumns.error(DEFERRED + damage.cause()), task);
         tools.discrepancies()
                 .opener()
                 .open(session, LedgerFindings.bookingFailed(damage.account(), task.value(), damage.cause()));

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.payment;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,10 +13,10 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 
 /** Finds the tasks that earlier versions stored, and records how far they have been entered into the ledger. */
@@ -40,7 +39,7 @@ public final class LedgerHistory {
     private static final String CURSOR = "SELECT last_task_id FROM ledger_history";
     private static final String ADVANCE =
             "UPDATE ledger_history SET last_task_id = ?, is_complete = ? WHERE last_task_id = ?";
-    private static final String EARLIER = "payment_flags & " + Flag.LEDGER.bit() + " = 0";
+    private static final String EARLIER = "payment_flags & {flag.ledger} = 0";
     private static final String OF_A_PAYMENT = EARLIER
             + " AND (effect_key IS NOT NULL OR effect_of IS NOT NULL OR payment_facts IS NOT NULL"
             + " OR payment_flags = 0 AND provider_txn_id <> '')";
@@ -67,15 +66,16 @@ public final class LedgerHistory {
     }
 
     static LedgerState state(JdbcSession session) throws SQLException {
-        try (ResultSet row = session.prepare(STATE).query()) {
-            if (!row.next()) {
-                throw new IllegalStateException("table ledger_history has lost its row");
-            }
-            if (row.getBoolean("has_older_node")) {
-                return LedgerState.WAITING_FOR_OLDER_NODES;
-            }
-            return row.getBoolean("is_complete") ? LedgerState.COMPLETE : LedgerState.ENTERING_HISTORY;
+        return session.prepare(STATE)
+                .first(LedgerHistory::readState)
+                .orElseThrow(() -> new IllegalStateException("table ledger_history has lost its row"));
+    }
+
+    private static LedgerState readState(Row row) throws SQLException {
+        if (row.getBoolean("has_older_node")) {
+            return LedgerState.WAITING_FOR_OLDER_NODES;
         }
+        return row.getBoolean("is_complete") ? LedgerState.COMPLETE : LedgerState.ENTERING_HISTORY;
     }
 
     /** If a node of an earlier version has run and left, as after a rollback, its tasks are still to be entered. */
@@ -86,15 +86,11 @@ public final class LedgerHistory {
     }
 
     static Window next(JdbcSession session, int rowsMax, int tasksMax) throws SQLException {
-        long after;
-        try (ResultSet row = session.prepare(CURSOR).query()) {
-            row.next();
-            after = row.getLong("last_task_id");
-        }
+        long after = session.prepare(CURSOR).number();
         long last = after;
         List<TaskId> tasks = new ArrayList<>();
         int seen = 0;
-        try (ResultSet rows = session.prepare(WINDOW).add(last).add(rowsMax).query()) {
+        try (Row rows = session.prepare(WINDOW, last, rowsMax).rows()) {
             while (tasks.size() < tasksMax && rows.next()) {
                 seen++;
                 last = rows.getLong("id");
@@ -108,23 +104,11 @@ public final class LedgerHistory {
 
     /** False if another node has moved the cursor meanwhile. */
     static boolean advance(JdbcSession session, Window window) throws SQLException {
-        return session.prepare(ADVANCE)
-                        .add(window.lastId())
-                        .add(window.isLast() ? 1 : 0)
-                        .add(window.afterId())
-                        .update()
-                == 1;
+        return session.update(ADVANCE, window.lastId(), window.isLast(), window.afterId()) == 1;
     }
 
     static List<TaskId> ofOrder(JdbcSession session, String order) throws SQLException {
-        List<TaskId> tasks = new ArrayList<>();
-        try (ResultSet rows =
-                session.prepare(OF_ORDER).add(IdColumns.column(order)).query()) {
-            while (rows.next()) {
-                tasks.add(new TaskId(rows.getLong("id")));
-            }
-        }
-        return tasks;
+        return session.prepare(OF_ORDER, IdColumns.column(order)).list(row -> row.taskId("id"));
     }
 
     /** The earlier tasks that share an id or an effect with these. A few of them may belong to other payments. */
@@ -144,10 +128,9 @@ public final class LedgerHistory {
         }
         Set<TaskId> found = new HashSet<>();
         for (MultiRowSql query : List.of(BY_TRANSACTION, BY_PAYMENT, BY_EFFECT)) {
-            List<String> values = List.copyOf(query.equals(BY_EFFECT) ? effectKeys : ids);
-            Batches.query(session, query, values, (to, value) -> to.addBlob(IdColumns.column(value)), row -> {
-                if (accounts.contains(EffectKeys.account(PaymentTaskRows.text(row, "source", null)))) {
-                    found.add(new TaskId(row.getLong("id")));
+            Batches.forEach(session, query, IdColumns.columns(query.equals(BY_EFFECT) ? effectKeys : ids), row -> {
+                if (accounts.contains(EffectKeys.account(row.text("source")))) {
+                    found.add(row.taskId("id"));
                 }
             });
         }

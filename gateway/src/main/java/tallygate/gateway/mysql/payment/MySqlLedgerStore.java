@@ -1,9 +1,7 @@
 package tallygate.gateway.mysql.payment;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -15,14 +13,14 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -56,13 +54,10 @@ public final class MySqlLedgerStore implements LedgerStore {
     private static final String WITHOUT_AMOUNT = """
         SELECT effect_key, currency, payment_flags, payment_facts
           FROM async_task FORCE INDEX (k_biz)
-         WHERE biz_id = ? AND effect_key IS NOT NULL AND payment_flags & %d = 0 AND (amount_minor IS NULL OR payment_flags <> 0)
-           AND NOT (status = %d AND wait_reason = %d) AND status <> %d
-        """.formatted(
-                    Flag.BOOKED.bit() | Flag.ADDITIONAL_ROUTE.bit() | Flag.VOIDED.bit(),
-                    TaskStatus.PENDING.code(),
-                    WaitReason.HELD.code(),
-                    TaskStatus.COMPENSATED.code());
+         WHERE biz_id = ? AND effect_key IS NOT NULL AND payment_flags & ({flag.booked} | {flag.additional_route} | {flag.voided}) = 0
+           AND (amount_minor IS NULL OR payment_flags <> 0)
+           AND NOT (status = {task.pending} AND wait_reason = {wait.held}) AND status <> {task.compensated}
+        """;
 
     private final Transactor database;
 
@@ -72,74 +67,62 @@ public final class MySqlLedgerStore implements LedgerStore {
 
     @Override
     public LedgerState state() {
-        return database.run("read ledger state", Transactor.Mode.READ, LedgerHistory::state);
+        return database.read("read ledger state", LedgerHistory::state);
     }
 
     @Override
     public List<LedgerRow> ofOrder(String order) {
-        return database.run(
-                "read order",
-                Transactor.Mode.READ,
-                session -> rows(session.prepare(OF_ORDER).add(IdColumns.column(order))));
+        return database.list("read order", MySqlLedgerStore::entry, OF_ORDER, IdColumns.column(order));
     }
 
     @Override
     public List<LedgerRow> page(Filter filter, Optional<Cursor> after, int limit) {
         Instant from = after.map(Cursor::time).orElse(filter.from());
         String accounts = String.join(",", filter.accounts());
-        return database.run(
+        byte[] afterKey = IdColumns.column(after.map(Cursor::effectKey).orElse(""));
+        return database.list(
                 "read ledger",
-                Transactor.Mode.READ,
-                session -> rows(session.prepare(PAGE)
-                        .add(from)
-                        .add(filter.until())
-                        .add(from)
-                        .add(IdColumns.column(after.map(Cursor::effectKey).orElse("")))
-                        .add(filter.isTest() ? 1 : 0)
-                        .add(accounts)
-                        .add(accounts)
-                        .add(filter.currency())
-                        .add(filter.currency())
-                        .add(limit)));
+                MySqlLedgerStore::entry,
+                PAGE,
+                from,
+                filter.until(),
+                from,
+                afterKey,
+                filter.isTest(),
+                accounts,
+                accounts,
+                filter.currency(),
+                filter.currency(),
+                limit);
     }
 
     @Override
     public List<Sum> sums(Instant from, Instant until, boolean isTest) {
-        return database.run("sum ledger", Transactor.Mode.READ, session -> {
-            List<Sum> sums = new ArrayList<>();
-            try (ResultSet rows = session.prepare(SUMS)
-                    .add(from)
-                    .add(until)
-                    .add(isTest ? 1 : 0)
-                    .query()) {
-                while (rows.next()) {
-                    sums.add(new Sum(
-                            PaymentTaskRows.text(rows, "account", null),
-                            kind(rows),
-                            new Money(rows.getLong("total"), rows.getString("currency")),
-                            rows.getLong("entries")));
-                }
-            }
-            return sums;
-        });
+        return database.list(
+                "sum ledger",
+                row -> new Sum(
+                        row.text("account"),
+                        kind(row),
+                        new Money(row.getLong("total"), row.getString("currency")),
+                        row.getLong("entries")),
+                SUMS,
+                from,
+                until,
+                isTest);
     }
 
     @Override
     public Map<String, Long> unknownAmounts(String order) {
         return database.run("count effects without amount", Transactor.Mode.READ, session -> {
             Map<String, Long> counts = new TreeMap<>();
-            try (ResultSet rows =
-                    session.prepare(WITHOUT_AMOUNT).add(IdColumns.column(order)).query()) {
-                while (rows.next()) {
-                    PaymentInfo info = PaymentColumns.read(rows, rows.findColumn("payment_flags"));
-                    boolean movesMoney = EffectKeys.kind(PaymentTaskRows.text(rows, "effect_key", null))
-                            .filter(kind -> kind.sign() != 0)
-                            .isPresent();
-                    if (movesMoney && info.reverses().isEmpty()) {
-                        counts.merge(rows.getString("currency"), 1L, Long::sum);
-                    }
+            session.prepare(WITHOUT_AMOUNT, IdColumns.column(order)).forEach(row -> {
+                boolean movesMoney = EffectKeys.kind(row.text("effect_key"))
+                        .filter(kind -> kind.sign() != 0)
+                        .isPresent();
+                if (movesMoney && PaymentColumns.read(row).reverses().isEmpty()) {
+                    counts.merge(row.getString("currency"), 1L, Long::sum);
                 }
-            }
+            });
             return counts;
         });
     }
@@ -165,37 +148,30 @@ public final class MySqlLedgerStore implements LedgerStore {
         return found;
     }
 
-    private static List<LedgerRow> rows(Params query) throws SQLException {
-        List<LedgerRow> found = new ArrayList<>();
-        try (ResultSet rows = query.query()) {
-            while (rows.next()) {
-                byte[] overlong = rows.getBytes("overlong");
-                long task = rows.getLong("task_id");
-                found.add(new LedgerRow(
-                        Params.instant(rows, rows.findColumn("occurred_at")),
-                        PaymentTaskRows.text(rows, "effect_key", overlong),
-                        PaymentTaskRows.text(rows, "account", overlong),
-                        rows.getString("provider"),
-                        kind(rows),
-                        new Money(rows.getLong("delta_minor"), rows.getString("currency")),
-                        PaymentTaskRows.text(rows, "order_id", overlong),
-                        PaymentTaskRows.text(rows, "payment_id", overlong),
-                        PaymentTaskRows.text(rows, "corrects", null),
-                        task == 0 ? Optional.empty() : Optional.of(new TaskId(task)),
-                        task == 0 ? LedgerRow.Delivery.NONE : delivery(rows),
-                        rows.getBoolean("is_test"),
-                        rows.getBoolean("is_unverified")));
-            }
-        }
-        return found;
+    private static LedgerRow entry(Row row) throws SQLException {
+        long task = row.getLong("task_id");
+        return new LedgerRow(
+                row.instant("occurred_at"),
+                LongIds.text(row, "effect_key"),
+                LongIds.text(row, "account"),
+                row.getString("provider"),
+                kind(row),
+                new Money(row.getLong("delta_minor"), row.getString("currency")),
+                LongIds.text(row, "order_id"),
+                LongIds.text(row, "payment_id"),
+                row.text("corrects"),
+                task == 0 ? Optional.empty() : Optional.of(new TaskId(task)),
+                task == 0 ? LedgerRow.Delivery.NONE : delivery(row),
+                row.getBoolean("is_test"),
+                row.getBoolean("is_unverified"));
     }
 
-    private static EffectKind kind(ResultSet row) throws SQLException {
+    private static EffectKind kind(Row row) throws SQLException {
         return EffectKind.of(row.getString("kind")).orElseThrow();
     }
 
-    private static LedgerRow.Delivery delivery(ResultSet row) throws SQLException {
-        if (row.getObject("status") == null) {
+    private static LedgerRow.Delivery delivery(Row row) throws SQLException {
+        if (!row.has("status")) {
             return LedgerRow.Delivery.EXPIRED;
         }
         if ((row.getInt("payment_flags") & Flag.IGNORED.bit()) != 0) {

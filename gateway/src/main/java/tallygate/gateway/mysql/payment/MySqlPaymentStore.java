@@ -1,9 +1,7 @@
 package tallygate.gateway.mysql.payment;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +12,7 @@ import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -35,12 +33,11 @@ public final class MySqlPaymentStore implements PaymentStore {
     private static final int BATCH_SIZE = 256;
     private static final int HISTORY_ROWS = 1_000;
     private static final int ATTEMPTS_MAX = 4;
-    private static final int DUPLICATE_KEY = 1062;
 
     /** The lower bound steps over the index entries of booked events that the server has not purged yet. */
     private static final String DUE = """
         (SELECT id FROM async_task FORCE INDEX (k_due)
-          WHERE status = 0 AND lane = %d AND next_retry_time <= UTC_TIMESTAMP(3)
+          WHERE status = {task.pending} AND lane = %d AND next_retry_time <= UTC_TIMESTAMP(3)
             AND next_retry_time >= UTC_TIMESTAMP(3) - INTERVAL ? SECOND
           ORDER BY next_retry_time LIMIT %d)
         UNION
@@ -136,11 +133,10 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     private void defer(TaskId task, String cause) {
         transaction(session -> {
-            try (ResultSet row = session.prepare(ACCOUNT).add(task.value()).query()) {
-                if (row.next()) {
-                    String account = EffectKeys.account(PaymentTaskRows.text(row, "source", null));
-                    BookingTransaction.defer(session, tools, task, new PaymentTaskRows.Damage(account, cause));
-                }
+            Optional<String> account =
+                    session.prepare(ACCOUNT, task).first(row -> EffectKeys.account(row.text("source")));
+            if (account.isPresent()) {
+                BookingTransaction.defer(session, tools, task, new PaymentTaskRows.Damage(account.get(), cause));
             }
             return task;
         });
@@ -148,18 +144,11 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public List<TaskId> due(Duration lookBack) {
-        return database.run("find unbooked events", Transactor.Mode.READ, session -> {
-            List<TaskId> due = new ArrayList<>();
-            if (LedgerHistory.state(session) != LedgerState.WAITING_FOR_OLDER_NODES) {
-                Params query = session.prepare(DUE).add(lookBack.toSeconds());
-                try (ResultSet rows = query.query()) {
-                    while (rows.next()) {
-                        due.add(new TaskId(rows.getLong("id")));
-                    }
-                }
-            }
-            return due;
-        });
+        return database.read(
+                "find unbooked events",
+                session -> LedgerHistory.state(session) == LedgerState.WAITING_FOR_OLDER_NODES
+                        ? List.of()
+                        : session.prepare(DUE, lookBack.toSeconds()).list(row -> row.taskId("id")));
     }
 
     @Override
@@ -203,8 +192,7 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public void enterHistoryOf(String order) {
-        List<TaskId> tasks = database.run(
-                "find earlier tasks", Transactor.Mode.READ, session -> LedgerHistory.ofOrder(session, order));
+        List<TaskId> tasks = database.read("find earlier tasks", session -> LedgerHistory.ofOrder(session, order));
         if (!tasks.isEmpty()) {
             book(tasks, true);
         }
@@ -212,7 +200,7 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public LedgerState state() {
-        return database.run("read ledger state", Transactor.Mode.READ, LedgerHistory::state);
+        return database.read("read ledger state", LedgerHistory::state);
     }
 
     private <T> T transaction(Transactor.Work<T> work) {
@@ -220,7 +208,7 @@ public final class MySqlPaymentStore implements PaymentStore {
             try {
                 return work.run(session);
             } catch (SQLException e) {
-                if (e.getErrorCode() == DUPLICATE_KEY) {
+                if (SqlErrorClassifier.isDuplicateKey(e)) {
                     throw new StoreException(StoreException.Kind.TRANSIENT, "another task or entry has its effect key");
                 }
                 throw e;
@@ -242,10 +230,7 @@ public final class MySqlPaymentStore implements PaymentStore {
 
     @Override
     public Optional<TaskContent> content(TaskId task) {
-        return database.run(
-                "task content",
-                Transactor.Mode.READ,
-                session -> MySqlAdminStore.content(session, task, tools.cipher()));
+        return database.read("task content", session -> MySqlAdminStore.content(session, task, tools.cipher()));
     }
 
     @Override
@@ -256,13 +241,12 @@ public final class MySqlPaymentStore implements PaymentStore {
                     .add(route)
                     .add(task.value())
                     .update();
-            try (ResultSet row =
-                    session.prepare(BATCH_SENDER).addBytes(batchId).add(route).query()) {
-                if (!row.next()) {
-                    throw new StoreException(StoreException.Kind.TRANSIENT, "the sender of the batch was deleted");
-                }
-                return new BatchSender(new TaskId(row.getLong("id")), TaskStatus.of(row.getInt("status")));
-            }
+            return session.prepare(BATCH_SENDER)
+                    .addBytes(batchId)
+                    .add(route)
+                    .first(row -> new BatchSender(row.taskId("id"), TaskStatus.of(row.getInt("status"))))
+                    .orElseThrow(() ->
+                            new StoreException(StoreException.Kind.TRANSIENT, "the sender of the batch was deleted"));
         });
     }
 }

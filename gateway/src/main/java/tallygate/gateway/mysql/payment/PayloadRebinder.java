@@ -58,9 +58,9 @@ final class PayloadRebinder {
             }
         }
         List<Payload> payloads = new ArrayList<>();
-        Batches.query(session, ENCRYPTED, List.copyOf(changed.keySet()), Params::add, row -> {
+        Batches.forEach(session, ENCRYPTED, changed.keySet(), row -> {
             long id = row.getLong("id");
-            PayloadRows.RowBinding old = PayloadRows.RowBinding.read(row, id, row.findColumn("source"));
+            PayloadRows.RowBinding old = PayloadRows.RowBinding.read(row.results(), id, row.position("source"));
             PaymentTask.Booking after = Objects.requireNonNull(changed.get(id));
             byte[] aad = PayloadCipher.taskAad(
                     id,

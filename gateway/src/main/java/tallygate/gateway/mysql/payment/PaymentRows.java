@@ -60,17 +60,17 @@ final class PaymentRows {
             List<String> round = List.copyOf(wanted);
             asked.addAll(round);
             wanted.clear();
-            Batches.query(session, select, round, (to, key) -> to.addBlob(bytes(key)), found -> {
-                byte[] partOf = found.getBytes("part_of");
-                var row = new Row(
-                        text(found.getBytes("payment_key")),
-                        partOf == null ? null : text(partOf),
-                        found.getBytes("state"));
-                stored.put(row.key(), row);
-                if (row.partOf() != null && !asked.contains(row.partOf())) {
-                    wanted.add(row.partOf());
-                }
-            });
+            Batches.forEach(
+                    session, select, round.stream().map(PaymentRows::bytes).toList(), found -> {
+                        var row = new Row(
+                                found.text("payment_key"),
+                                found.has("part_of") ? found.text("part_of") : null,
+                                found.getBytes("state"));
+                        stored.put(row.key(), row);
+                        if (row.partOf() != null && !asked.contains(row.partOf())) {
+                            wanted.add(row.partOf());
+                        }
+                    });
         }
     }
 
@@ -132,9 +132,5 @@ final class PaymentRows {
 
     private static byte[] bytes(String key) {
         return key.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String text(byte[] key) {
-        return new String(key, StandardCharsets.UTF_8);
     }
 }

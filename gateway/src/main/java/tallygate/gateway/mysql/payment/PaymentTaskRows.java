@@ -1,7 +1,5 @@
 package tallygate.gateway.mysql.payment;
 
-import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,15 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
-import tallygate.gateway.mysql.jdbc.RowValues;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
@@ -28,7 +24,6 @@ import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
@@ -39,28 +34,27 @@ import tallygate.gateway.task.WaitReason;
 /** Locks tasks and reads them as the ledger sees them. */
 final class PaymentTaskRows {
     /** An attempt is certainly not applied only if it is recorded as refused or as too early. */
-    private static final MultiRowSql LOCK = MultiRowSql.of(
-            """
-            SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
-                   t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
-                   t.effect_key, t.effect_of, t.status, t.wait_reason, t.lease_epoch, t.attempts, t.overlong,
-                   t.payment_flags, t.payment_facts, t.link_due IS NOT NULL AS needs_recheck,
-                   t.last_error LIKE '%s%%' AS was_deferred,
-                   TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
-                   (SELECT c.effect_key FROM async_task c WHERE c.id = t.effect_of) AS carrier_key,
-                   (SELECT c.overlong FROM async_task c WHERE c.id = t.effect_of) AS carrier_overlong,
-                   t.last_outcome = %d OR t.status_url IS NOT NULL OR t.attempts > (
-                       SELECT COUNT(*) FROM task_attempt a
-                        WHERE a.task_id = t.id
-                          AND (a.last_outcome = %d OR a.outcome = 'park' AND a.error LIKE 'too early%%')) AS is_uncertain
-              FROM async_task t FORCE INDEX (PRIMARY)
-             WHERE t.id IN ((…))
-             ORDER BY t.id
-               FOR UPDATE
-            """.formatted(BookingTransaction.DEFERRED, LastOutcome.UNKNOWN.code(), LastOutcome.REFUSED.code()), "?");
+    private static final MultiRowSql LOCK = MultiRowSql.of("""
+        SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
+               t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
+               t.effect_key, t.effect_of, t.status, t.wait_reason, t.lease_epoch, t.attempts, t.overlong,
+               t.payment_flags, t.payment_facts, t.link_due IS NOT NULL AS needs_recheck,
+               t.last_error LIKE '%s%%' AS was_deferred,
+               TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
+               (SELECT c.effect_key FROM async_task c WHERE c.id = t.effect_of) AS carrier_key,
+               (SELECT c.overlong FROM async_task c WHERE c.id = t.effect_of) AS carrier_overlong,
+               t.last_outcome = {outcome.unknown} OR t.status_url IS NOT NULL OR t.attempts > (
+                   SELECT COUNT(*) FROM task_attempt a
+                    WHERE a.task_id = t.id
+                      AND (a.last_outcome = {outcome.refused} OR a.outcome = 'park' AND a.error LIKE 'too early%%')) AS is_uncertain
+          FROM async_task t FORCE INDEX (PRIMARY)
+         WHERE t.id IN ((…))
+         ORDER BY t.id
+           FOR UPDATE
+        """.formatted(BookingTransaction.DEFERRED), "?");
 
     /** A locked row, before its fact is read. */
-    record Row(
+    record Locked(
             TaskId id,
             PaymentTask.Event event,
             PaymentTask.Booking booking,
@@ -91,17 +85,17 @@ final class PaymentTaskRows {
     /** Leaves out tasks that no longer exist. */
     List<PaymentTask> lock(Collection<TaskId> ids) throws SQLException {
         List<PaymentTask> tasks = new ArrayList<>();
-        for (Row row : lockRows(ids)) {
+        for (Locked row : lockRows(ids)) {
             tasks.add(row.with(row.progress(), readAgain(row)));
         }
         return tasks;
     }
 
-    List<Row> lockRows(Collection<TaskId> ids) throws SQLException {
+    List<Locked> lockRows(Collection<TaskId> ids) throws SQLException {
         List<TaskId> sorted =
                 ids.stream().sorted(Comparator.comparingLong(TaskId::value)).toList();
-        List<Row> rows = new ArrayList<>();
-        Batches.query(session, LOCK, sorted, (to, id) -> to.add(id.value()), found -> {
+        List<Locked> rows = new ArrayList<>();
+        Batches.forEach(session, LOCK, sorted, found -> {
             try {
                 rows.add(read(found));
                 if (found.getBoolean("was_deferred")) {
@@ -109,10 +103,8 @@ final class PaymentTaskRows {
                 }
             } catch (IllegalArgumentException e) {
                 damaged.put(
-                        new TaskId(found.getLong("id")),
-                        new Damage(
-                                EffectKeys.account(text(found, "source", null)),
-                                "its row is damaged: " + e.getMessage()));
+                        found.taskId("id"),
+                        new Damage(EffectKeys.account(found.text("source")), "its row is damaged: " + e.getMessage()));
             }
         });
         return rows;
@@ -124,7 +116,7 @@ final class PaymentTaskRows {
     }
 
     /** Version 0.1.0 stored no payment ids and misread some amounts, so its webhooks are read again. */
-    private Optional<PaymentEvent> readAgain(Row row) throws SQLException {
+    private Optional<PaymentEvent> readAgain(Locked row) throws SQLException {
         if (row.booking().info().has(Flag.TRACKED) || row.event().endpoint().isEmpty()) {
             return Optional.empty();
         }
@@ -143,32 +135,32 @@ final class PaymentTaskRows {
         }
     }
 
-    private static Row read(ResultSet row) throws SQLException {
-        byte[] overlong = row.getBytes("overlong");
-        PaymentInfo info = PaymentColumns.read(row, row.findColumn("payment_flags"));
-        long carrier = row.getLong("effect_of");
+    private static Locked read(Row row) throws SQLException {
+
+        PaymentInfo info = PaymentColumns.read(row);
+
         TaskStatus status = TaskStatus.of(row.getInt("status"));
         Trigger trigger = row.getInt("lane") == LaneIds.BOOKING && status == TaskStatus.PENDING
                 ? Trigger.BOOKING_LANE
                 : row.getBoolean("needs_recheck") ? Trigger.RECHECK : Trigger.NONE;
-        return new Row(
-                new TaskId(row.getLong("id")),
+        return new Locked(
+                row.taskId("id"),
                 new PaymentTask.Event(
-                        info.account(text(row, "source", overlong)),
+                        info.account(LongIds.text(row, "source")),
                         row.getString("endpoint"),
                         row.getString("provider"),
                         row.getString("route"),
                         row.getString("biz_type"),
-                        text(row, "event_id", overlong),
-                        LongIds.text("event_type", row.getString("event_type"), overlong),
-                        text(row, "provider_txn_id", overlong),
-                        Params.instant(row, row.findColumn("event_time"))),
+                        LongIds.text(row, "event_id"),
+                        LongIds.text(row, "event_type"),
+                        LongIds.text(row, "provider_txn_id"),
+                        row.instant("event_time")),
                 new PaymentTask.Booking(
-                        text(row, "biz_id", overlong),
-                        RowValues.amount(row, row.findColumn("amount_minor")),
+                        LongIds.text(row, "biz_id"),
+                        row.optionalLong("amount_minor"),
                         row.getString("currency"),
-                        text(row, "effect_key", overlong),
-                        carrier == 0 ? Optional.empty() : Optional.of(new TaskId(carrier)),
+                        LongIds.text(row, "effect_key"),
+                        row.optionalTaskId("effect_of"),
                         info),
                 new PaymentTask.Progress(
                         status,
@@ -178,12 +170,6 @@ final class PaymentTaskRows {
                         row.getBoolean("is_uncertain"),
                         Duration.ofMillis(row.getLong("age") / 1000),
                         trigger),
-                LongIds.text("effect_key", text(row, "carrier_key", null), row.getBytes("carrier_overlong")));
-    }
-
-    /** The full text of an id column. */
-    static String text(ResultSet row, String column, byte @Nullable [] overlong) throws SQLException {
-        byte[] held = row.getBytes(column);
-        return held == null ? "" : LongIds.text(column, new String(held, StandardCharsets.UTF_8), overlong);
+                LongIds.text("effect_key", row.text("carrier_key"), row.getBytes("carrier_overlong")));
     }
 }

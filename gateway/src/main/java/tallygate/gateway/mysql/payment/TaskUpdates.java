@@ -184,10 +184,7 @@ final class TaskUpdates {
             overlong.text("effect_key", booking.effectKey());
         }
         if (overlong.bytes() != null) {
-            session.prepare(ADD_OVERLONG)
-                    .addBlob(overlong.bytes())
-                    .add(task.id().value())
-                    .update();
+            session.update(ADD_OVERLONG, overlong.bytes(), task.id());
         }
         PaymentInfo info = booking.info();
         if (!info.ids().equals(task.info().ids())

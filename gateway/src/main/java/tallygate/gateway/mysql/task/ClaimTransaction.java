@@ -15,10 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.UnreadableException;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -26,6 +28,8 @@ import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WorkStore;
 
 /**
@@ -54,7 +58,7 @@ public final class ClaimTransaction {
     /** The parameters of a claim. */
     record Request(WorkStore.Scan scan, long owner, Duration lease, Optional<Ordering> ordering) {
         int status() {
-            return scan == WorkStore.Scan.DUE ? 0 : 1;
+            return (scan == WorkStore.Scan.DUE ? TaskStatus.PENDING : TaskStatus.PROCESSING).code();
         }
 
         int crash() {
@@ -141,13 +145,14 @@ public final class ClaimTransaction {
         }
         var due = new Due(new HashMap<>(), new HashMap<>());
         Instant now = Instant.EPOCH;
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                if (rows.getInt(1) < 0) {
-                    now = Params.instant(rows, 2);
+        try (Row row = params.rows()) {
+            while (row.next()) {
+                int lane = row.getInt("lane");
+                if (lane < 0) {
+                    now = row.instant("since");
                 } else {
-                    due.since().merge(rows.getInt(1), Params.instant(rows, 2), (a, b) -> a.isBefore(b) ? a : b);
-                    due.tasks().merge(rows.getInt(1), 1, Integer::sum);
+                    due.since().merge(lane, row.instant("since"), (a, b) -> a.isBefore(b) ? a : b);
+                    due.tasks().merge(lane, 1, Integer::sum);
                 }
             }
         }
@@ -227,7 +232,7 @@ public final class ClaimTransaction {
                         to.add(row);
                     }
                 } catch (UnreadableException e) {
-                    unreadable.put(rows.getLong(1), String.valueOf(e.getMessage()));
+                    unreadable.put(rows.getLong("id"), String.valueOf(e.getMessage()));
                 }
             }
         }
@@ -237,18 +242,8 @@ public final class ClaimTransaction {
     }
 
     private static void leaveToLedger(JdbcSession session, Request claimRequest, List<Long> tasks) throws SQLException {
-        for (int from = 0; from < tasks.size(); from += MultiRowSql.MAX) {
-            List<Long> part = tasks.subList(from, Math.min(tasks.size(), from + MultiRowSql.MAX));
-            long[] ids =
-                    MultiRowSql.padded(part.stream().mapToLong(Long::longValue).toArray());
-            Params params =
-                    session.prepare(WorkSql.TO_BOOKING.exactly(ids.length)).add(claimRequest.status());
-            for (long id : ids) {
-                params.add(id);
-            }
-            if (params.update() != part.size()) {
-                throw new IllegalStateException("tasks for the booking lane changed under their lock");
-            }
+        if (Batches.updateAll(session, WorkSql.TO_BOOKING, tasks, claimRequest.status()) != tasks.size()) {
+            throw new IllegalStateException("tasks for the booking lane changed under their lock");
         }
     }
 
@@ -256,35 +251,25 @@ public final class ClaimTransaction {
             throws SQLException {
         for (Map.Entry<Long, String> row : unreadable.entrySet()) {
             String why = row.getValue() + "; parked for 60 s";
-            session.prepare(WorkSql.PARK_UNREADABLE)
-                    .add(TextColumns.truncate(why, TextColumns.ERROR_MAX))
-                    .add(row.getKey())
-                    .add(claimRequest.status())
-                    .update();
+            session.update(WorkSql.PARK_UNREADABLE, TextColumns.error(why), row.getKey(), claimRequest.status());
             log.error("task={} {}", row.getKey(), why);
         }
     }
 
     private static void lease(JdbcSession session, Request claimRequest, List<LeasedRows.Claimed> taken)
             throws SQLException {
-        for (int from = 0; from < taken.size(); from += MultiRowSql.MAX) {
-            List<LeasedRows.Claimed> part = taken.subList(from, Math.min(taken.size(), from + MultiRowSql.MAX));
-            long[] ids = MultiRowSql.padded(part.stream()
-                    .mapToLong(row -> row.task().lease().id().value())
-                    .toArray());
-            Params params = session.prepare(WorkSql.LEASE.exactly(ids.length))
-                    .add(claimRequest.crash())
-                    .add(claimRequest.owner())
-                    .add(claimRequest.lease().toMillis() * 1000)
-                    .add(claimRequest.status());
-            for (long id : ids) {
-                params.add(id);
-            }
-            int leased = params.update();
-            if (leased != part.size()) {
-                throw new IllegalStateException(
-                        leased + " of " + part.size() + " locked rows were leased: their state changed under the lock");
-            }
+        List<TaskId> ids = taken.stream().map(row -> row.task().lease().id()).toList();
+        int leased = Batches.updateAll(
+                session,
+                WorkSql.LEASE,
+                ids,
+                claimRequest.crash(),
+                claimRequest.owner(),
+                claimRequest.lease(),
+                claimRequest.status());
+        if (leased != ids.size()) {
+            throw new IllegalStateException(
+                    leased + " of " + ids.size() + " locked rows were leased: their state changed under the lock");
         }
     }
 
@@ -295,27 +280,19 @@ public final class ClaimTransaction {
             return row.task()
                     .withEffectKey(row.task().source() + ":" + payment.ledger().effect());
         }
-        try (ResultSet rows =
-                session.prepare(WorkSql.EFFECT_KEY).add(row.effectOf()).query()) {
-            String key = rows.next() ? LeasedRows.key(rows, 1, "effect_key", rows.getBytes(2)) : "";
-            return row.task().withEffectKey(row.task().payment().publicKey(key));
-        }
+        String key = session.prepare(WorkSql.EFFECT_KEY, row.effectOf())
+                .first(carrier -> LongIds.text(carrier, "effect_key"))
+                .orElse("");
+        return row.task().withEffectKey(payment.publicKey(key));
     }
 
     /** Assigns lanes to directly inserted tasks, whether or not this node knows their route. */
     private void assignLanes() {
         connection.run("assign lanes", Transactor.Mode.TRANSACTION, session -> {
-            Map<Long, String> routes = new HashMap<>();
-            try (ResultSet rows = session.prepare(WorkSql.UNASSIGNED).query()) {
-                while (rows.next()) {
-                    routes.put(rows.getLong(1), rows.getString(2));
-                }
-            }
+            Map<Long, String> routes =
+                    session.prepare(WorkSql.UNASSIGNED).map(row -> row.getLong("id"), row -> row.getString("route"));
             for (Map.Entry<Long, String> row : routes.entrySet()) {
-                session.prepare(WorkSql.ASSIGN_LANE)
-                        .add(lanes.ofUnconfigured(row.getValue()))
-                        .add(row.getKey())
-                        .update();
+                session.update(WorkSql.ASSIGN_LANE, lanes.ofUnconfigured(row.getValue()), row.getKey());
             }
             return routes.size();
         });

@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.task;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,8 +8,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.DedicatedConnection;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -135,18 +136,12 @@ public final class CompletionTransaction {
     private record State(int status, int epoch) {}
 
     private static Map<TaskId, State> states(JdbcSession session, List<Lease> leases) throws SQLException {
-        long[] ids = MultiRowSql.padded(
-                leases.stream().mapToLong(lease -> lease.id().value()).toArray());
-        Params params = session.prepare(WorkSql.STATES.exactly(ids.length));
-        for (long id : ids) {
-            params.add(id);
-        }
         Map<TaskId, State> states = new HashMap<>();
-        try (ResultSet rows = params.query()) {
-            while (rows.next()) {
-                states.put(new TaskId(rows.getLong(1)), new State(rows.getInt(2), rows.getInt(3)));
-            }
-        }
+        Batches.forEach(
+                session,
+                WorkSql.STATES,
+                leases.stream().map(Lease::id).toList(),
+                row -> states.put(row.taskId("id"), new State(row.getInt("status"), row.getInt("lease_epoch"))));
         return states;
     }
 
@@ -155,37 +150,24 @@ public final class CompletionTransaction {
         List<TaskTransition> made = recorded.stream()
                 .filter(transition -> !lost.contains(transition.lease()))
                 .toList();
-        int from = 0;
-        while (from < made.size()) {
-            List<TaskTransition> part = made.subList(from, from + MultiRowSql.roundDown(made.size() - from));
-            Params params = session.prepare(WorkSql.ATTEMPT.exactly(part.size()));
-            for (TaskTransition transition : part) {
-                TransitionColumns values = TransitionColumns.of(transition);
-                params.add(transition.lease().id().value())
-                        .add(transition.lease().epoch())
-                        .add(values.name())
-                        .add(values.waitReason())
-                        .add(Math.max(0, values.outcome()))
-                        .add(values.error() == null ? "" : values.error());
-                responses.bind(params, transition);
-            }
-            params.update();
-            from += part.size();
-        }
+        Batches.update(session, WorkSql.ATTEMPT, made, (to, transition) -> {
+            TransitionColumns values = TransitionColumns.of(transition);
+            to.addAll(
+                    transition.lease().id(),
+                    transition.lease().epoch(),
+                    values.name(),
+                    values.waitReason(),
+                    Math.max(0, values.outcome()),
+                    values.error() == null ? "" : values.error());
+            responses.bind(to, transition);
+        });
     }
 
     void wakeNext(String route, String bizId) {
         connection.run("wake next", Transactor.Mode.TRANSACTION, session -> {
-            try (ResultSet rows = session.prepare(TaskOrderingSql.NEXT)
-                    .add(IdColumns.column(bizId))
-                    .add(route)
-                    .query()) {
-                return rows.next()
-                        ? session.prepare(TaskOrderingSql.WAKE)
-                                .add(rows.getLong(1))
-                                .update()
-                        : 0;
-            }
+            Optional<TaskId> next = session.prepare(TaskOrderingSql.NEXT, IdColumns.column(bizId), route)
+                    .first(row -> row.taskId("id"));
+            return next.isPresent() ? session.update(TaskOrderingSql.WAKE, next.get()) : 0;
         });
     }
 

@@ -1,5 +1,6 @@
 package tallygate.gateway.mysql.task;
 
+import java.util.Collections;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
@@ -37,17 +38,17 @@ public final class WorkSql {
             CLAIM.substring(0, CLAIM.indexOf("  FROM")).stripTrailing() + """
                 , status
                   FROM async_task
-                 WHERE id = ? AND status IN (0, 1)
+                 WHERE id = ? AND status IN ({task.pending}, {task.processing})
                    FOR UPDATE
                 """;
 
     static final String TAKE_OVER = """
         UPDATE async_task
-           SET status = 1, lease_epoch = lease_epoch + 1, lease_owner = ?, wait_reason = 0,
+           SET status = {task.processing}, lease_epoch = lease_epoch + 1, lease_owner = ?, wait_reason = {wait.none},
                next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, updated_at = UTC_TIMESTAMP(3),
-               link_due = IF(payment_flags & %d <> 0, UTC_TIMESTAMP(3), link_due)
+               link_due = IF(payment_flags & {flag.awaits_booking} <> 0, UTC_TIMESTAMP(3), link_due)
          WHERE id = ? AND status = ? AND lease_epoch = ?
-        """.formatted(Flag.AWAITS_BOOKING.bit());
+        """;
 
     /** Whether an operator has reopened, held or edited the task. */
     static final String CHANGED_BY_OPERATOR = """
@@ -60,7 +61,7 @@ public final class WorkSql {
     /** Leaves tasks to the ledger. The outcome of an attempt whose lease has expired is unknown. */
     static final MultiRowSql TO_BOOKING = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
-           SET last_outcome = IF(status = 1, 2, last_outcome), status = 0, lane = %d, lease_owner = 0, wait_reason = 0,
+           SET last_outcome = IF(status = {task.processing}, {outcome.unknown}, last_outcome), status = {task.pending}, lane = %d, lease_owner = 0, wait_reason = {wait.none},
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
          WHERE status = ? AND id IN ((…))
         """.formatted(LaneIds.BOOKING), "?");
@@ -73,15 +74,15 @@ public final class WorkSql {
     /** Parks a task that cannot be decrypted, without using an attempt. */
     static final String PARK_UNREADABLE = """
         UPDATE async_task
-           SET status = 0, lease_owner = 0, wait_reason = 0, last_error = ?,
+           SET status = {task.pending}, lease_owner = 0, wait_reason = {wait.none}, last_error = ?,
                next_retry_time = UTC_TIMESTAMP(3) + INTERVAL 60 SECOND, updated_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND status = ?
         """;
 
     public static final MultiRowSql LEASE = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
-           SET status = 1, lease_epoch = lease_epoch + 1, attempts = attempts + 1, crashes = crashes + ?,
-               lease_owner = ?, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, wait_reason = 0,
+           SET status = {task.processing}, lease_epoch = lease_epoch + 1, attempts = attempts + 1, crashes = crashes + ?,
+               lease_owner = ?, next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, wait_reason = {wait.none},
                signalled = 0, updated_at = UTC_TIMESTAMP(3)
          WHERE status = ? AND id IN ((…))
         """, "?");
@@ -89,7 +90,7 @@ public final class WorkSql {
     static final String UNASSIGNED = """
         SELECT id, route
           FROM async_task
-         WHERE status = 0 AND lane = 0
+         WHERE status = {task.pending} AND lane = 0
          ORDER BY next_retry_time, id
          LIMIT 200
            FOR UPDATE SKIP LOCKED
@@ -98,7 +99,7 @@ public final class WorkSql {
     static final String ASSIGN_LANE = """
         UPDATE async_task
            SET lane = ?
-         WHERE id = ? AND status = 0 AND lane = 0
+         WHERE id = ? AND status = {task.pending} AND lane = 0
         """;
 
     static final String EFFECT_KEY = """
@@ -110,9 +111,9 @@ public final class WorkSql {
     /** The dummy pair is needed because MariaDB scans the whole table for a one-pair list. */
     public static final MultiRowSql DONE = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
-           SET status = 2, lease_owner = 0, crashes = 0, last_outcome = 0, next_retry_time = UTC_TIMESTAMP(3),
+           SET status = {task.success}, lease_owner = 0, crashes = 0, last_outcome = {outcome.none}, next_retry_time = UTC_TIMESTAMP(3),
                updated_at = UTC_TIMESTAMP(3)
-         WHERE status = 1 AND (id, lease_epoch) IN ((…), (0, 0))
+         WHERE status = {task.processing} AND (id, lease_epoch) IN ((…), (0, 0))
         """, "(?, ?)");
 
     /** All transitions except success, with per-row values. */
@@ -128,14 +129,14 @@ public final class WorkSql {
                    t.attempts = t.attempts - m.unstarted,
                    t.crashes = t.crashes * m.keeps_crashes,
                    t.next_retry_time = UTC_TIMESTAMP(3)
-                       + INTERVAL IF(m.wait_reason = 1 AND t.signalled = 1, 0, m.delay) MICROSECOND,
+                       + INTERVAL IF(m.wait_reason = {wait.early} AND t.signalled = 1, 0, m.delay) MICROSECOND,
                    t.lease_owner = 0,
-                   t.wait_reason = IF(m.wait_reason = 1 AND t.signalled = 1, 0, m.wait_reason),
+                   t.wait_reason = IF(m.wait_reason = {wait.early} AND t.signalled = 1, 0, m.wait_reason),
                    t.last_outcome = IF(m.outcome < 0, t.last_outcome, m.outcome),
                    t.last_error = COALESCE(m.error, t.last_error),
                    t.status_url = IF(m.unstarted = 1, t.status_url, m.status_url),
                    t.updated_at = UTC_TIMESTAMP(3)
-             WHERE t.status = 1 AND t.lease_epoch = m.epoch
+             WHERE t.status = {task.processing} AND t.lease_epoch = m.epoch
             """,
             "SELECT CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED),"
                 + " CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS CHAR(512)),"
@@ -145,7 +146,7 @@ public final class WorkSql {
     public static final MultiRowSql RENEW = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
            SET next_retry_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, updated_at = UTC_TIMESTAMP(3)
-         WHERE status = 1 AND (id, lease_epoch) IN ((…), (0, 0))
+         WHERE status = {task.processing} AND (id, lease_epoch) IN ((…), (0, 0))
         """, "(?, ?)");
 
     static final MultiRowSql STATES = MultiRowSql.of("""
@@ -173,6 +174,6 @@ public final class WorkSql {
               LIMIT %d)\
             """.formatted(PEEK_LIMIT);
         return "SELECT -1 AS lane, UTC_TIMESTAMP(3) AS since\nUNION ALL\n"
-                + String.join("\nUNION ALL\n", java.util.Collections.nCopies(lanes, one));
+                + String.join("\nUNION ALL\n", Collections.nCopies(lanes, one));
     }
 }

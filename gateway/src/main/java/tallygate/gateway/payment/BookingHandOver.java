@@ -1,0 +1,36 @@
+package tallygate.gateway.payment;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import tallygate.gateway.task.HandOver;
+import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.NewTask;
+
+/** Passes the events of payments from intake to the ledger, and all other tasks to the worker. */
+public record BookingHandOver(HandOver worker, Consumer<List<NewTask>> ledger) implements HandOver {
+    @Override
+    public boolean booksPayments() {
+        return true;
+    }
+
+    @Override
+    public void book(List<NewTask> tasks) {
+        ledger.accept(tasks);
+    }
+
+    @Override
+    public boolean reserve(String route) {
+        return worker.reserve(route);
+    }
+
+    @Override
+    public void release(String route) {
+        worker.release(route);
+    }
+
+    @Override
+    public void give(List<LeasedTask> tasks, Duration heldFor) {
+        worker.give(tasks, heldFor);
+    }
+}
