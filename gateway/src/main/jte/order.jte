@@ -83,8 +83,8 @@
 <dl class="facts in">
 <dt>${context.text("common.endpoint")}</dt><dd><a href="/endpoints/${order.endpointAddress()}"><bdi>${context.truncate(order.task().endpoint(), 64)}</bdi></a> <span class="faint">${context.truncate(order.task().provider(), 64)}</span></dd>
 <dt>${context.text("common.route")}</dt><dd><a href="/lanes"><bdi>${context.truncate(order.task().route(), 64)}</bdi></a></dd>
-<dt>${context.text("order.event-id")}</dt><dd><code>${context.truncate(order.task().eventId(), 300)}</code> <button type="button" class="copy" data-copy="${order.copied(order.task().eventId())}" aria-label="${context.text("order.copy-event-id")}"></button></dd>
-<dt>${context.text("order.transaction-id")}</dt><dd>@if(order.task().providerTxnId().isEmpty())–@else<code>${context.truncate(order.task().providerTxnId(), 300)}</code> <button type="button" class="copy" data-copy="${order.copied(order.task().providerTxnId())}" aria-label="${context.text("order.copy-transaction-id")}"></button>@endif</dd>
+<dt>${context.text("order.event-id")}</dt><dd><code>${context.truncate(order.task().eventId(), 300)}</code> <button type="button" class="copy" data-copy="${order.task().eventId()}" aria-label="${context.text("order.copy-event-id")}"></button></dd>
+<dt>${context.text("order.transaction-id")}</dt><dd>@if(order.task().providerTxnId().isEmpty())–@else<code>${context.truncate(order.task().providerTxnId(), 300)}</code> <button type="button" class="copy" data-copy="${order.task().providerTxnId()}" aria-label="${context.text("order.copy-transaction-id")}"></button>@endif</dd>
 <dt>${context.text("common.received")}</dt><dd><time datetime="${order.task().createdAt().toString()}">${context.time(order.task().createdAt())}</time>, <span class="faint">${context.ago(order.task().createdAt())}</span></dd>
 <dt>${context.text("common.attempts")}</dt><dd>${order.task().attempts()} </dd>
 @if(order.task().effectKey().isPresent())<dt>${context.text("order.effect")}</dt><dd><code>${context.truncate(order.task().effectKey().get(), 200)}</code></dd>@endif

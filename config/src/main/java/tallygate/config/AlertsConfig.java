@@ -63,11 +63,6 @@ public record AlertsConfig(
         channels = List.copyOf(channels);
     }
 
-    /** No channel: alerts go to the log. */
-    public static AlertsConfig standard() {
-        return Section.defaults(GROUP, AlertsConfig::from);
-    }
-
     static AlertsConfig from(Section section) {
         return new AlertsConfig(
                 section.list("channels", AlertChannelConfig::from),

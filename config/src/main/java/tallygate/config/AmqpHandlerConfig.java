@@ -3,7 +3,6 @@ package tallygate.config;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
@@ -61,21 +60,18 @@ public record AmqpHandlerConfig(
             .or("5s");
 
     static final Group GROUP = Group.of(
-            "amqp",
-            Words.of("amqp-handler.section"),
-            Stream.concat(
-                            Stream.of(
-                                    KIND,
-                                    URL,
-                                    MANAGEMENT_URL,
-                                    EXCHANGE,
-                                    QUEUE,
-                                    RETRY_DELAY,
-                                    DECLARE,
-                                    QUEUE_TYPE,
-                                    CONFIRM_WAIT),
-                            DoneWhenConfig.KEYS.stream())
-                    .toArray(Key<?>[]::new));
+                    "amqp",
+                    Words.of("amqp-handler.section"),
+                    KIND,
+                    URL,
+                    MANAGEMENT_URL,
+                    EXCHANGE,
+                    QUEUE,
+                    RETRY_DELAY,
+                    DECLARE,
+                    QUEUE_TYPE,
+                    CONFIRM_WAIT)
+            .plus(DoneWhenConfig.KEYS);
 
     @Override
     public Duration longestCall() {

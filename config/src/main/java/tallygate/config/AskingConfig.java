@@ -34,11 +34,6 @@ public record AskingConfig(List<Duration> first, Duration then, Duration until) 
         }
     }
 
-    /** The defaults. */
-    public static AskingConfig standard() {
-        return Section.defaults(GROUP, AskingConfig::from);
-    }
-
     static AskingConfig from(Section section) {
         return new AskingConfig(section.value(FIRST), section.value(THEN), section.value(UNTIL));
     }

@@ -48,7 +48,7 @@ final class BackoffReader {
     /** The backoff for one outcome, without jitter or deadline. */
     static final Group OUTCOME_GROUP = Group.of(
                     "retry.on-*", Words.of("backoff-reader.outcome-group.section"), SCHEDULE)
-            .with(BRANCHES.toArray(Group.Branch[]::new))
+            .with(BRANCHES)
             .hint("jitter", "move jitter up one level, next to on-refused and on-unknown");
 
     private BackoffReader() {}

@@ -20,7 +20,7 @@ public record BizTypeConfig(Optional<Duration> scan, RetryConfig retry, EarlyCon
 
     static Optional<BizTypeConfig> from(String type, Section section, RetryConfig ofRoute, EarlyConfig earlyOfRoute) {
         if (type.length() > TYPE_MAX) {
-            section.reading().problems().add(section.path(), section.origin(), "a biz-type has at most 32 characters");
+            section.problem("a biz-type has at most 32 characters");
         }
         if (!section.isWritten("retry") && !section.isWritten("early") && !section.isWritten("scan")) {
             section.problem("retry", "is missing; a biz-type needs retry, early or scan");

@@ -7,7 +7,6 @@ import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
 import tallygate.config.key.Words;
-import tallygate.config.value.DurationText;
 
 /**
  * A route's circuit breaker.
@@ -50,14 +49,7 @@ public record BreakerConfig(
             "breaker", Words.of("breaker.section"), CALLS, PERCENT, WINDOW, OPEN, OPEN_MOST, PROBES, RAMP, DEADLINE);
 
     public BreakerConfig {
-        new Rules()
-                .must(
-                        open.compareTo(openMost) <= 0,
-                        "open (" + DurationText.format(open) + ") must not be above open-most ("
-                                + DurationText.format(openMost) + ")",
-                        "open",
-                        "open-most")
-                .hold();
+        new Rules().atMost("open", open, "open-most", openMost).hold();
     }
 
     /** The defaults. */

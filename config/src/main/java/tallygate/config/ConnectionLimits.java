@@ -51,11 +51,6 @@ public record ConnectionLimits(
         }
     }
 
-    /** The defaults. */
-    public static ConnectionLimits standard() {
-        return LimitsConfig.standard().connections();
-    }
-
     static ConnectionLimits from(Section section) {
         return new ConnectionLimits(
                 section.value(CONNECTIONS),

@@ -10,8 +10,6 @@ import tallygate.config.value.Secret;
 
 /** A provider-specific endpoint setting. Never printed. */
 public sealed interface Credential {
-    /** The location of its key. */
-    Origin origin();
 
     /** A single string. */
     record Text(Secret secret, String path, Origin origin) implements Credential {

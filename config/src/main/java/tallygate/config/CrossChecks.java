@@ -24,8 +24,7 @@ record CrossChecks(Section root, ServerConfig server) {
 
     void validate(List<EndpointConfig> endpoints, Map<String, RouteConfig> routes, WorkConfig work, DedupConfig dedup) {
         checkLease(work);
-        orderingConflicts(server, routes)
-                .forEach(conflict -> reportConflict(conflict.text(), conflict.path(), conflict.otherPath()));
+        orderingConflicts(server, routes).forEach(this::report);
         checkUniqueNamesAndPaths(endpoints);
         checkAccounts(endpoints);
         endpoints.forEach(endpoint -> checkRoute(endpoint, root.namesBelow("routes")));
@@ -40,51 +39,39 @@ record CrossChecks(Section root, ServerConfig server) {
     }
 
     private void checkLease(WorkConfig work) {
-        leaseConflicts(server, work)
-                .forEach(conflict -> reportConflict(conflict.text(), conflict.path(), conflict.otherPath()));
+        requireAboveResponseDeadline(server, "work.lease", work.lease()).ifPresent(this::report);
     }
 
     /** An acknowledged task must be committed before a later one with the same business id may run. */
     static List<Conflict> orderingConflicts(ServerConfig server, Map<String, RouteConfig> routes) {
-        Duration answer = server.callbacks().limits().deadlines().answer();
         List<Conflict> conflicts = new ArrayList<>();
-        routes.forEach((name, route) -> route.care().order().ifPresent(order -> {
-            if (order.settle().compareTo(answer) <= 0) {
-                String path = "routes." + name + ".order.settle";
-                conflicts.add(new Conflict(
-                        path,
-                        RESPONSE_DEADLINE,
-                        path + " (" + DurationText.format(order.settle()) + ") must be above " + RESPONSE_DEADLINE
-                                + " (" + DurationText.format(answer) + ")"));
-            }
-        }));
+        routes.forEach((name, route) -> route.care()
+                .order()
+                .flatMap(order ->
+                        requireAboveResponseDeadline(server, "routes." + name + ".order.settle", order.settle()))
+                .ifPresent(conflicts::add));
         return conflicts;
+    }
+
+    private static Optional<Conflict> requireAboveResponseDeadline(ServerConfig server, String path, Duration value) {
+        Duration deadline = server.callbacks().limits().deadlines().answer();
+        String text = "%s (%s) must be above %s (%s)"
+                .formatted(path, DurationText.format(value), RESPONSE_DEADLINE, DurationText.format(deadline));
+        return value.compareTo(deadline) > 0
+                ? Optional.empty()
+                : Optional.of(new Conflict(path, RESPONSE_DEADLINE, text));
     }
 
     /** Two incompatible values. */
     record Conflict(String path, String otherPath, String text) {}
 
-    static List<Conflict> leaseConflicts(ServerConfig server, WorkConfig work) {
-        Duration answer = server.callbacks().limits().deadlines().answer();
-        String deadline = RESPONSE_DEADLINE;
-        List<Conflict> conflicts = new ArrayList<>();
-        if (work.lease().compareTo(answer) <= 0) {
-            conflicts.add(new Conflict(
-                    "work.lease",
-                    deadline,
-                    "work.lease (" + DurationText.format(work.lease()) + ") must be above " + deadline + " ("
-                            + DurationText.format(answer) + ")"));
-        }
-        return conflicts;
-    }
-
     /** Reports a conflict at the first path that is set, unless one of the values is already invalid. */
-    private void reportConflict(String text, String... paths) {
+    private void report(Conflict conflict) {
+        List<String> paths = List.of(conflict.path(), conflict.otherPath());
+        String text = conflict.text();
         Problems problems = root.reading().problems();
-        for (String path : paths) {
-            if (problems.touch(path)) {
-                return;
-            }
+        if (paths.stream().anyMatch(problems::touch)) {
+            return;
         }
         for (String path : paths) {
             Optional<Origin> origin = root.reading().settings().stream()

@@ -36,31 +36,6 @@ public record CsvConfig(
         List<String> chargebackWords,
         List<String> chargebackReversalWords,
         List<String> feeWords) {
-    /** Without words for chargebacks and fees. */
-    public CsvConfig(
-            Map<String, String> columns,
-            List<String> payWords,
-            List<String> refundWords,
-            List<String> payoutWords,
-            Unit unit,
-            String currency,
-            Charset charset,
-            String separator,
-            String timePattern) {
-        this(
-                columns,
-                payWords,
-                refundWords,
-                payoutWords,
-                unit,
-                currency,
-                charset,
-                separator,
-                timePattern,
-                List.of(),
-                List.of(),
-                List.of());
-    }
 
     /** The unit of the amount column. */
     public enum Unit {
@@ -92,18 +67,14 @@ public record CsvConfig(
             .map(CsvConfig::column)
             .toList();
 
-    private static final Key<List<String>> CHARGEBACK = words("chargeback-words");
-    private static final Key<List<String>> CHARGEBACK_REVERSAL = words("chargeback-reversal-words");
-    private static final Key<List<String>> FEE = words("fee-words");
-    private static final Key<List<String>> PAY = Key.of(
-                    "pay-words", Kinds.list(Kinds.line(100), 0, 50), Words.of("csv.pay-words"))
-            .or("[]");
-    private static final Key<List<String>> REFUND = Key.of(
-                    "refund-words", Kinds.list(Kinds.line(100), 0, 50), Words.of("csv.refund-words"))
-            .or("[]");
-    private static final Key<List<String>> PAYOUT = Key.of(
-                    "payout-words", Kinds.list(Kinds.line(100), 0, 50), Words.of("csv.payout-words"))
-            .or("[]");
+    private static final Key<List<String>> CHARGEBACK =
+            words("chargeback-words").since("0.3.0");
+    private static final Key<List<String>> CHARGEBACK_REVERSAL =
+            words("chargeback-reversal-words").since("0.3.0");
+    private static final Key<List<String>> FEE = words("fee-words").since("0.3.0");
+    private static final Key<List<String>> PAY = words("pay-words");
+    private static final Key<List<String>> REFUND = words("refund-words");
+    private static final Key<List<String>> PAYOUT = words("payout-words");
     private static final Key<Unit> UNIT =
             Key.of("unit", Kinds.choice(Unit.class), Words.of("csv.unit")).or("major");
     private static final Key<String> CURRENCY =
@@ -119,7 +90,20 @@ public record CsvConfig(
     private static final Key<String> TIME = Key.of("time-format", Kinds.line(60), Words.of("csv.time-format"))
             .orAbsent(Words.of("csv.time-format.default"));
 
-    static final Group GROUP = Group.of("statements.ACCOUNT.csv", Words.of("csv.section"), keys());
+    static final Group GROUP = Group.of("statements.ACCOUNT.csv", Words.of("csv.section"))
+            .plus(COLUMNS)
+            .plus(List.of(
+                    PAY,
+                    REFUND,
+                    CHARGEBACK,
+                    CHARGEBACK_REVERSAL,
+                    FEE,
+                    PAYOUT,
+                    UNIT,
+                    CURRENCY,
+                    CHARSET,
+                    SEPARATOR,
+                    TIME));
 
     private static Key<String> column(String name) {
         Key<String> key =
@@ -129,15 +113,7 @@ public record CsvConfig(
 
     private static Key<List<String>> words(String name) {
         return Key.of(name, Kinds.list(Kinds.line(100), 0, 50), Words.of("csv." + name))
-                .or("[]")
-                .since("0.3.0");
-    }
-
-    private static Key<?>[] keys() {
-        List<Key<?>> all = new java.util.ArrayList<>(COLUMNS);
-        all.addAll(List.of(
-                PAY, REFUND, CHARGEBACK, CHARGEBACK_REVERSAL, FEE, PAYOUT, UNIT, CURRENCY, CHARSET, SEPARATOR, TIME));
-        return all.toArray(Key<?>[]::new);
+                .or("[]");
     }
 
     public CsvConfig {

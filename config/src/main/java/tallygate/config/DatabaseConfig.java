@@ -97,19 +97,8 @@ public record DatabaseConfig(
         }
     }
 
-    /** Accepts no unsafe setting. */
-    public DatabaseConfig(
-            Location location, int poolSize, int writers, Duration connectTimeout, Duration statementTimeout) {
-        this(location, poolSize, writers, connectTimeout, statementTimeout, List.of());
-    }
-
     public boolean isEmbedded() {
         return location instanceof Location.Embedded;
-    }
-
-    /** The embedded server with the defaults. */
-    public static DatabaseConfig standard() {
-        return Section.defaults(GROUP, DatabaseConfig::from);
     }
 
     static DatabaseConfig from(Section section) {

@@ -57,11 +57,6 @@ public record Deadlines(
                 .hold();
     }
 
-    /** The defaults. */
-    public static Deadlines standard() {
-        return LimitsConfig.standard().deadlines();
-    }
-
     static Deadlines from(Section section) {
         return new Deadlines(
                 section.value(HEADER),

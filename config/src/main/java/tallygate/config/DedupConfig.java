@@ -32,11 +32,6 @@ public record DedupConfig(Size cacheBytes, Duration memory) {
         }
     }
 
-    /** The defaults. */
-    public static DedupConfig standard() {
-        return Section.defaults(GROUP, DedupConfig::from);
-    }
-
     static DedupConfig from(Section section) {
         return new DedupConfig(section.value(CACHE_BYTES), section.value(MEMORY));
     }

@@ -7,7 +7,6 @@ import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
 import tallygate.config.key.Words;
-import tallygate.config.value.DurationText;
 
 /**
  * When a task that was published to a broker succeeds.
@@ -38,12 +37,7 @@ public record DoneWhenConfig(Event event, Duration resultWait, Duration resultWi
 
     public DoneWhenConfig {
         new Rules()
-                .must(
-                        resultWait.compareTo(resultWithin) <= 0,
-                        "result-wait (" + DurationText.format(resultWait) + ") must not be above result-within ("
-                                + DurationText.format(resultWithin) + ")",
-                        "result-wait",
-                        "result-within")
+                .atMost("result-wait", resultWait, "result-within", resultWithin)
                 .hold();
     }
 

@@ -28,11 +28,6 @@ public record DrainConfig(Duration delay, Duration shutdownWait) {
         }
     }
 
-    /** The defaults. */
-    public static DrainConfig standard() {
-        return Section.defaults(GROUP, DrainConfig::from);
-    }
-
     static DrainConfig from(Section section) {
         return new DrainConfig(section.value(DELAY), section.value(WAIT));
     }

@@ -7,7 +7,6 @@ import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
 import tallygate.config.key.Words;
-import tallygate.config.value.DurationText;
 
 /**
  * Delays that use no retries, while the order does not exist or the receiver is still working.
@@ -26,14 +25,7 @@ public record EarlyConfig(Duration first, Duration most, Duration deadline) {
     static final Group GROUP = Group.of("early", Words.of("early.section"), FIRST, MOST, DEADLINE);
 
     public EarlyConfig {
-        new Rules()
-                .must(
-                        first.compareTo(most) <= 0,
-                        "first (" + DurationText.format(first) + ") must not be above most ("
-                                + DurationText.format(most) + ")",
-                        "first",
-                        "most")
-                .hold();
+        new Rules().atMost("first", first, "most", most).hold();
     }
 
     /** The defaults. */

@@ -20,13 +20,6 @@ public final class EffectiveConfig {
         return settings;
     }
 
-    /** One {@code path = value (origin)} line per setting, safe to share. */
-    public List<String> lines() {
-        return settings.stream()
-                .map(setting -> setting.path() + " = " + setting.shown() + "  (" + setting.origin() + ")")
-                .toList();
-    }
-
     /** A 64-digit hexadecimal digest for detecting drift. It ignores node-specific addresses and folders. */
     public String digest() {
         return ConfigDigest.of(settings);

@@ -62,7 +62,7 @@ public record EndpointConfig(
 
     private static final Key<Size> BODY_BYTES_MAX = Key.of(
                     "body-bytes-max", Kinds.size("1KiB", "1GiB"), Words.of("endpoint.body-bytes-max"))
-            .orAbsent("server.callbacks.limits.body-bytes-max", "server.callbacks.limits.body-bytes-max");
+            .orAbsent(Words.same("server.callbacks.limits.body-bytes-max"));
 
     static final Group GROUP = Group.of(
                     "endpoints[]",

@@ -1,13 +1,9 @@
 package tallygate.config;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tallygate.config.key.Suggestion;
 import tallygate.config.source.Origin;
 import tallygate.config.source.Paths;
 import tallygate.config.source.Problem;
@@ -42,30 +38,6 @@ public final class EndpointCredentials {
     /** Creates a problem for an invalid or missing key. */
     public Problem problem(String key, String sentence) {
         return new Problem(Paths.member(path, key), keyOrigins.getOrDefault(key, origin), sentence);
-    }
-
-    /**
-     * A problem for each key that the provider does not know.
-     *
-     * @param known the provider's keys; the endpoint's own keys count as known anyway
-     */
-    public List<Problem> unknownKeys(String provider, Collection<String> known) {
-        List<String> all = new ArrayList<>(known);
-        all.addAll(EndpointConfig.GROUP.names());
-        List<Problem> problems = new ArrayList<>();
-        for (String key : values.keySet()) {
-            if (!all.contains(key)) {
-                String advice = Suggestion.nearest(key, all)
-                        .map(near -> "did you mean " + near + "?")
-                        .orElse("known to " + provider + ": "
-                                + (known.isEmpty()
-                                        ? "no keys"
-                                        : String.join(
-                                                ", ", known.stream().sorted().toList())));
-                problems.add(problem(key, "is not a known key; " + advice));
-            }
-        }
-        return problems;
     }
 
     @Override

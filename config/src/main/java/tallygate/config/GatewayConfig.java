@@ -1,6 +1,5 @@
 package tallygate.config;
 
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -14,7 +13,6 @@ import tallygate.config.key.Kinds;
 import tallygate.config.key.Section;
 import tallygate.config.key.Words;
 import tallygate.config.source.Problems;
-import tallygate.config.value.UnfitException;
 
 /**
  * The whole configuration. Components receive only their own section.
@@ -43,9 +41,7 @@ public record GatewayConfig(
         Optional<TracingConfig> tracing,
         OutboundConfig outbound) {
     private static final Key<Path> DATA_DIR = Key.of(
-                    "data-dir",
-                    Kinds.text(GatewayConfig::folder, Path::toString, Words.of("gateway.data-dir.format"), "^.+$"),
-                    Words.of("gateway.data-dir"))
+                    "data-dir", Kinds.path(Words.of("gateway.data-dir.format")), Words.of("gateway.data-dir"))
             .or("./data")
             .atRestart()
             .ofNode();
@@ -114,13 +110,13 @@ public record GatewayConfig(
 
     /** Takes the reloadable settings from {@code next} and keeps the rest. */
     GatewayConfig withLivePartsOf(GatewayConfig next) {
-        CallbacksConfig then = next.server.callbacks();
+        CallbacksConfig reloaded = next.server.callbacks();
         var callbacks = new CallbacksConfig(
                 server.callbacks().bind(),
-                then.tls(),
-                then.proxyProtocol(),
-                then.trustedProxies(),
-                then.limits().withAnswerDeadlineOf(server.callbacks().limits()));
+                reloaded.tls(),
+                reloaded.proxyProtocol(),
+                reloaded.trustedProxies(),
+                reloaded.limits().withAnswerDeadlineOf(server.callbacks().limits()));
         return new GatewayConfig(
                 new ServerConfig(callbacks, server.management(), next.server.drain(), server.warmUp()),
                 database,
@@ -186,16 +182,5 @@ public record GatewayConfig(
                 section.one("privacy", PrivacyConfig::from),
                 section.optional("tracing", TracingConfig::from),
                 section.one("outbound", OutboundConfig::from));
-    }
-
-    private static Path folder(String text) {
-        try {
-            if (text.isBlank()) {
-                throw new UnfitException("is empty");
-            }
-            return Path.of(text);
-        } catch (InvalidPathException e) {
-            throw new UnfitException("is not a path");
-        }
     }
 }

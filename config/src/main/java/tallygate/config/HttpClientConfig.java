@@ -37,7 +37,7 @@ public record HttpClientConfig(Map<String, Secret> headers, Optional<Secret> pro
             .orAbsent(Words.of("http-client.headers.default"))
             .since("0.2.0");
     static final Key<Secret> PROXY = Key.of("proxy", BrokerUrl.kind(List.of("http")), Words.of("http-client.proxy"))
-            .orAbsent("outbound.proxy", "outbound.proxy")
+            .orAbsent(Words.same("outbound.proxy"))
             .since("0.2.0");
     private static final Key<String> USERNAME = Key.of("username", Kinds.line(255), Words.of("http-client.username"))
             .orAbsent(Words.of("http-client.username.default"))

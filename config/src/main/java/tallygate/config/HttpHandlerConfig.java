@@ -10,7 +10,6 @@ import tallygate.config.key.Kinds;
 import tallygate.config.key.Rules;
 import tallygate.config.key.Section;
 import tallygate.config.key.Words;
-import tallygate.config.value.DurationText;
 import tallygate.config.value.Secret;
 import tallygate.config.value.StatusSet;
 
@@ -98,12 +97,7 @@ public record HttpHandlerConfig(
     public HttpHandlerConfig {
         secrets = List.copyOf(secrets);
         new Rules()
-                .must(
-                        connectTimeout.compareTo(timeout) <= 0,
-                        "connect-timeout (" + DurationText.format(connectTimeout) + ") must not be above timeout ("
-                                + DurationText.format(timeout) + ")",
-                        "connect-timeout",
-                        "timeout")
+                .atMost("connect-timeout", connectTimeout, "timeout", timeout)
                 .must(
                         permanent.common(retry).isEmpty(),
                         "overlaps with retry in " + permanent.common(retry) + "; list each status only once",
@@ -126,11 +120,6 @@ public record HttpHandlerConfig(
 
     private static Duration shorter(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
-    }
-
-    /** The first secret. */
-    public Optional<Secret> secret() {
-        return secrets.stream().findFirst();
     }
 
     @Override

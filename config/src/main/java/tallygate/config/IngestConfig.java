@@ -95,16 +95,8 @@ public record IngestConfig(
 
     public IngestConfig {
         new Rules()
-                .must(
-                        batchRowsMax <= queueRows,
-                        "batch-rows-max (" + batchRowsMax + ") must not be above queue-rows (" + queueRows + ")",
-                        "batch-rows-max",
-                        "queue-rows")
-                .must(
-                        batchBytesMax.compareTo(queueBytes) <= 0,
-                        "batch-bytes-max (" + batchBytesMax + ") must not be above queue-bytes (" + queueBytes + ")",
-                        "batch-bytes-max",
-                        "queue-bytes")
+                .atMost("batch-rows-max", batchRowsMax, "queue-rows", queueRows)
+                .atMost("batch-bytes-max", batchBytesMax, "queue-bytes", queueBytes)
                 .hold();
     }
 

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
@@ -33,10 +32,8 @@ public record KafkaHandlerConfig(
             .or("10s");
 
     static final Group GROUP = Group.of(
-            "kafka",
-            Words.of("kafka-handler.section"),
-            Stream.concat(Stream.of(KIND, SERVERS, TOPIC, CLIENT, TIMEOUT), DoneWhenConfig.KEYS.stream())
-                    .toArray(Key<?>[]::new));
+                    "kafka", Words.of("kafka-handler.section"), KIND, SERVERS, TOPIC, CLIENT, TIMEOUT)
+            .plus(DoneWhenConfig.KEYS);
 
     @Override
     public Duration longestCall() {

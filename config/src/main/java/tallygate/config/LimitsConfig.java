@@ -1,22 +1,15 @@
 package tallygate.config;
 
-import java.util.ArrayList;
-import java.util.List;
 import tallygate.config.key.Group;
-import tallygate.config.key.Key;
 import tallygate.config.key.Section;
 import tallygate.config.key.Words;
 
 /** Limits of the webhook listener. A request over a limit gets an error instead of queueing. */
 public record LimitsConfig(SizeLimits sizes, ConnectionLimits connections, Deadlines deadlines) {
-    static final Group GROUP = Group.of("limits", Words.of("limits.section"), keys());
-
-    private static Key<?>[] keys() {
-        List<Key<?>> keys = new ArrayList<>(SizeLimits.KEYS);
-        keys.addAll(ConnectionLimits.KEYS);
-        keys.addAll(Deadlines.KEYS);
-        return keys.toArray(Key<?>[]::new);
-    }
+    static final Group GROUP = Group.of("limits", Words.of("limits.section"))
+            .plus(SizeLimits.KEYS)
+            .plus(ConnectionLimits.KEYS)
+            .plus(Deadlines.KEYS);
 
     /** The defaults. */
     public static LimitsConfig standard() {

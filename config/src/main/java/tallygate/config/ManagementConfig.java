@@ -31,11 +31,6 @@ public record ManagementConfig(
     static final Group GROUP = Group.of("server.management", Words.of("management.section"), BIND, APPROVALS)
             .with(Group.Branch.one("tls", TlsConfig.AT_RESTART.group()), Group.Branch.one("oidc", OidcConfig.GROUP));
 
-    /** The defaults. */
-    public static ManagementConfig standard() {
-        return Section.defaults(GROUP, ManagementConfig::from);
-    }
-
     static ManagementConfig from(Section section) {
         BindAddress bind = section.value(BIND);
         Optional<TlsConfig> tls = section.optional("tls", TlsConfig.AT_RESTART::read);

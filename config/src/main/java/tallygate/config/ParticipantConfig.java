@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
@@ -63,19 +62,16 @@ public record ParticipantConfig(
     static final Group GROUP = Group.of(
                     "sagas.participants.NAME",
                     Words.of("participant.section"),
-                    Stream.concat(
-                                    Stream.of(
-                                            KIND,
-                                            URL,
-                                            CONNECT_TIMEOUT,
-                                            SECRET,
-                                            HttpClientConfig.HEADERS,
-                                            HttpClientConfig.PROXY,
-                                            SERVERS,
-                                            TOPIC,
-                                            CLIENT_PROPERTIES),
-                                    ParticipantQueueConfig.KEYS.stream())
-                            .toArray(Key<?>[]::new))
+                    KIND,
+                    URL,
+                    CONNECT_TIMEOUT,
+                    SECRET,
+                    HttpClientConfig.HEADERS,
+                    HttpClientConfig.PROXY,
+                    SERVERS,
+                    TOPIC,
+                    CLIENT_PROPERTIES)
+            .plus(ParticipantQueueConfig.KEYS)
             .with(HttpClientConfig.AUTH, HttpClientConfig.TLS);
 
     public ParticipantConfig {

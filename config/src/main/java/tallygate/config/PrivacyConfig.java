@@ -1,6 +1,5 @@
 package tallygate.config;
 
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashSet;
@@ -65,10 +64,8 @@ public record PrivacyConfig(List<PayloadKey> keys, Optional<Path> auditHeads) {
     }
 
     private static final Key<Path> AUDIT_HEADS = Key.of(
-                    "audit-heads",
-                    Kinds.text(PrivacyConfig::file, Path::toString, Words.of("privacy.audit-heads.format"), "^.+$"),
-                    Words.of("privacy.audit-heads"))
-            .orAbsent("DATA-DIR/audit-heads.jsonl", "DATA-DIR/audit-heads.jsonl")
+                    "audit-heads", Kinds.path(Words.of("privacy.audit-heads.format")), Words.of("privacy.audit-heads"))
+            .orAbsent(Words.same("DATA-DIR/audit-heads.jsonl"))
             .atRestart()
             .ofNode();
 
@@ -77,11 +74,6 @@ public record PrivacyConfig(List<PayloadKey> keys, Optional<Path> auditHeads) {
 
     public PrivacyConfig {
         keys = List.copyOf(keys);
-    }
-
-    /** No encryption, with audit digests in the data directory. */
-    public static PrivacyConfig standard() {
-        return Section.defaults(GROUP, PrivacyConfig::from);
     }
 
     static PrivacyConfig from(Section section) {
@@ -93,16 +85,5 @@ public record PrivacyConfig(List<PayloadKey> keys, Optional<Path> auditHeads) {
             }
         }
         return new PrivacyConfig(keys, section.optional(AUDIT_HEADS));
-    }
-
-    private static Path file(String text) {
-        try {
-            if (text.isBlank()) {
-                throw new UnfitException("is empty");
-            }
-            return Path.of(text);
-        } catch (InvalidPathException e) {
-            throw new UnfitException("is not a path");
-        }
     }
 }

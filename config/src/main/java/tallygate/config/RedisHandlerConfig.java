@@ -3,7 +3,6 @@ package tallygate.config;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
@@ -23,11 +22,8 @@ public record RedisHandlerConfig(Secret url, String queue, Duration timeout, Don
                     "timeout", Kinds.duration("100ms", "1m"), Words.of("redis-handler.timeout"))
             .or("2s");
 
-    static final Group GROUP = Group.of(
-            "redis",
-            Words.of("redis-handler.section"),
-            Stream.concat(Stream.of(KIND, URL, QUEUE, TIMEOUT), DoneWhenConfig.KEYS.stream())
-                    .toArray(Key<?>[]::new));
+    static final Group GROUP = Group.of("redis", Words.of("redis-handler.section"), KIND, URL, QUEUE, TIMEOUT)
+            .plus(DoneWhenConfig.KEYS);
 
     @Override
     public Duration longestCall() {

@@ -60,10 +60,6 @@ public record ReloadPlan(List<Change> live, List<Change> restart) {
         return new ReloadPlan(live, restart);
     }
 
-    public boolean isEmpty() {
-        return live.isEmpty() && restart.isEmpty();
-    }
-
     private static Map<String, Setting> byPath(List<Setting> settings) {
         return settings.stream()
                 .collect(Collectors.toMap(Setting::path, Function.identity(), (first, _) -> first, TreeMap::new));

@@ -43,11 +43,6 @@ public record RetentionConfig(Duration payloads, Duration statements, int chunkR
         }
     }
 
-    /** The defaults. */
-    public static RetentionConfig standard() {
-        return Section.defaults(GROUP, RetentionConfig::from);
-    }
-
     static RetentionConfig from(Section section) {
         return new RetentionConfig(
                 section.value(PAYLOADS), section.value(STATEMENTS), section.value(CHUNK_ROWS), section.value(PAUSE));

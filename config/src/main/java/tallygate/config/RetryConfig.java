@@ -1,7 +1,6 @@
 package tallygate.config;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.config.key.Group;
@@ -51,21 +50,12 @@ public record RetryConfig(
             .orAbsent(Words.of("retry.deadline.default"));
 
     static final Group GROUP = Group.of("retry", Words.of("retry.section"), SCHEDULE, JITTER, RETRY_AFTER_MAX, DEADLINE)
-            .with(branches())
+            .with(BackoffReader.BRANCHES)
+            .with(
+                    Group.Branch.one("on-refused", BackoffReader.OUTCOME_GROUP),
+                    Group.Branch.one("on-unknown", BackoffReader.OUTCOME_GROUP))
             .hint("attempts", "write fixed: { delay, retries } or exponential: { first, factor, cap, retries }")
             .hint("retries", "write fixed: { delay, retries } or exponential: { first, factor, cap, retries }");
-
-    private static Group.Branch[] branches() {
-        List<Group.Branch> branches = new ArrayList<>(BackoffReader.BRANCHES);
-        branches.add(Group.Branch.one("on-refused", BackoffReader.OUTCOME_GROUP));
-        branches.add(Group.Branch.one("on-unknown", BackoffReader.OUTCOME_GROUP));
-        return branches.toArray(Group.Branch[]::new);
-    }
-
-    /** The defaults. */
-    public static RetryConfig standard() {
-        return Section.defaults(GROUP, RetryConfig::from);
-    }
 
     static RetryConfig from(Section section) {
         return new RetryConfig(
@@ -93,15 +83,6 @@ public record RetryConfig(
             total = total.plus(longest(delays, retry));
         }
         return total;
-    }
-
-    /** The minimum delay with jitter. */
-    public Duration shortest(Backoff delays, int retry) {
-        return switch (jitter) {
-            case Jitter.Share(int percent) ->
-                delays.delay(retry).multipliedBy(100L - percent).dividedBy(100);
-            case Jitter.Extra(Duration least, Duration _) -> delays.delay(retry).plus(least);
-        };
     }
 
     /** The maximum delay with jitter. */

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
@@ -88,27 +87,25 @@ public record RouteConfig(
                     "routes.NAME.biz-types.TYPE", Words.of("route.biz-type.section"), BizTypeConfig.SCAN)
             .with(Group.Branch.one("retry", RetryConfig.GROUP), Group.Branch.one("early", EarlyConfig.GROUP));
 
-    static final Group GROUP = Group.of("routes.NAME", Words.of("route.section"), keys())
-            .with(branches())
+    static final Group GROUP = Group.of(
+                    "routes.NAME",
+                    Words.of("route.section"),
+                    CONCURRENCY,
+                    WAITING,
+                    RUN_MAX,
+                    EFFECTS,
+                    EVENTS,
+                    SELECT,
+                    SELECT_WAIT,
+                    ORDER_WAIT)
+            .plus(CareConfig.KEYS)
+            .with(
+                    HandlerConfig.branch(),
+                    Group.Branch.one("retry", RetryConfig.GROUP),
+                    Group.Branch.one("early", EarlyConfig.GROUP),
+                    Group.Branch.map("biz-types", BIZ_TYPE))
+            .with(CareConfig.BRANCHES)
             .hint("deadline", "write retry: { deadline: … } or early: { deadline: … }");
-
-    private static Key<?>[] keys() {
-        return Stream.concat(
-                        Stream.of(CONCURRENCY, WAITING, RUN_MAX, EFFECTS, EVENTS, SELECT, SELECT_WAIT, ORDER_WAIT),
-                        CareConfig.KEYS.stream())
-                .toArray(Key<?>[]::new);
-    }
-
-    private static Group.Branch[] branches() {
-        return Stream.concat(
-                        Stream.of(
-                                HandlerConfig.branch(),
-                                Group.Branch.one("retry", RetryConfig.GROUP),
-                                Group.Branch.one("early", EarlyConfig.GROUP),
-                                Group.Branch.map("biz-types", BIZ_TYPE)),
-                        CareConfig.BRANCHES.stream())
-                .toArray(Group.Branch[]::new);
-    }
 
     public RouteConfig {
         events = List.copyOf(events);
@@ -134,13 +131,8 @@ public record RouteConfig(
 
     static Optional<RouteConfig> from(String name, Section section) {
         if (!Paths.NAME.matcher(name).matches()) {
-            section.reading()
-                    .problems()
-                    .add(
-                            section.path(),
-                            section.origin(),
-                            "is not a valid route name; allowed: "
-                                    + Kinds.name().allowed().english());
+            section.problem("is not a valid route name; allowed: "
+                    + Kinds.name().allowed().english());
         }
         Optional<HandlerConfig> handler = HandlerConfig.from(section);
         int concurrency = section.value(CONCURRENCY);

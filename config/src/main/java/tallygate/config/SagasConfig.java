@@ -70,34 +70,29 @@ public record SagasConfig(
                 .forEach(participant -> section.problem(
                         "definitions",
                         "saga " + name + " calls " + participant + ", which is not in sagas.participants")));
-        definitions.forEach((name, saga) -> saga.steps().stream()
-                .filter(step -> step.ways().status().isPresent())
-                .filter(step -> usesBroker(participants, step.ways().participant()))
-                .forEach(step -> section.problem(
-                        "definitions",
-                        "saga " + name + ", step " + step.name()
-                                + " sets status, which broker participants do not support: unanswered"
-                                + " requests are resent")));
-        definitions.forEach((name, saga) -> {
-            for (SagaStepConfig step : saga.steps()) {
-                ParticipantConfig participant = participants.get(step.ways().participant());
-                if (step.ways().status().isPresent()
-                        && participant != null
-                        && participant.kind() == ParticipantConfig.Kind.LOCAL) {
-                    section.warning(
-                            "definitions",
-                            "saga " + name + ", step " + step.name() + ": status has no effect on a local step");
-                }
-            }
-        });
+        definitions.values().forEach(saga -> checkStatusQueries(section, saga, participants));
         return new SagasConfig(concurrency, patrolAt, participants, definitions);
     }
 
-    private static boolean usesBroker(Map<String, ParticipantConfig> participants, String name) {
-        ParticipantConfig participant = participants.get(name);
-        return participant != null
-                && (participant.kind() == ParticipantConfig.Kind.AMQP
-                        || participant.kind() == ParticipantConfig.Kind.KAFKA);
+    private static void checkStatusQueries(
+            Section section, SagaConfig saga, Map<String, ParticipantConfig> participants) {
+        for (SagaStepConfig step : saga.steps()) {
+            ParticipantConfig participant = participants.get(step.ways().participant());
+            if (step.ways().status().isEmpty() || participant == null) {
+                continue;
+            }
+            String where = "saga " + saga.name() + ", step " + step.name();
+            switch (participant.kind()) {
+                case AMQP, KAFKA ->
+                    section.problem(
+                            "definitions",
+                            where
+                                    + " sets status, which broker participants do not support: unanswered requests are"
+                                    + " resent");
+                case LOCAL -> section.warning("definitions", where + ": status has no effect on a local step");
+                case HTTP -> {}
+            }
+        }
     }
 
     /** Checks that routes refer only to defined sagas. */

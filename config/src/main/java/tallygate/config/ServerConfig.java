@@ -28,11 +28,6 @@ public record ServerConfig(
                     Group.Branch.one("management", ManagementConfig.GROUP),
                     Group.Branch.one("drain", DrainConfig.GROUP));
 
-    /** The defaults. */
-    public static ServerConfig standard() {
-        return Section.defaults(GROUP, ServerConfig::from);
-    }
-
     static ServerConfig from(Section section) {
         var server = new ServerConfig(
                 section.one("callbacks", CallbacksConfig::from),

@@ -47,18 +47,8 @@ public record SizeLimits(
 
     public SizeLimits {
         new Rules()
-                .must(
-                        lineBytesMax.compareTo(headerBytesMax) <= 0,
-                        "line-bytes-max (" + lineBytesMax + ") must not be above header-bytes-max (" + headerBytesMax
-                                + ")",
-                        "line-bytes-max",
-                        "header-bytes-max")
-                .must(
-                        bodyBytesMax.compareTo(bodyBytesInFlightMax) <= 0,
-                        "body-bytes-max (" + bodyBytesMax + ") must not be above body-bytes-in-flight-max ("
-                                + bodyBytesInFlightMax + ")",
-                        "body-bytes-max",
-                        "body-bytes-in-flight-max")
+                .atMost("line-bytes-max", lineBytesMax, "header-bytes-max", headerBytesMax)
+                .atMost("body-bytes-max", bodyBytesMax, "body-bytes-in-flight-max", bodyBytesInFlightMax)
                 .hold();
     }
 

@@ -39,44 +39,9 @@ public record StatementConfig(
         Fees fees,
         Optional<CsvConfig> csv,
         Reading reading) {
-    /** With the default {@link Reading}. */
-    public StatementConfig(
-            String account,
-            String format,
-            List<String> merchants,
-            Optional<ZoneId> zone,
-            Optional<Integer> poolBills,
-            String orderPrefix,
-            Recover recover,
-            int recoverMax,
-            Optional<Path> folder,
-            Fetch fetch,
-            int discrepanciesMax,
-            Fees fees,
-            Optional<CsvConfig> csv) {
-        this(
-                account,
-                format,
-                merchants,
-                zone,
-                poolBills,
-                orderPrefix,
-                recover,
-                recoverMax,
-                folder,
-                fetch,
-                discrepanciesMax,
-                fees,
-                csv,
-                new Reading("auto", "auto", List.of()));
-    }
 
     /** How to interpret ambiguous values. */
-    public record Reading(String dateOrder, String decimalSeparator, List<String> nonPaymentKinds, String currency) {
-        public Reading(String dateOrder, String decimalSeparator, List<String> nonPaymentKinds) {
-            this(dateOrder, decimalSeparator, nonPaymentKinds, "");
-        }
-    }
+    public record Reading(String dateOrder, String decimalSeparator, List<String> nonPaymentKinds, String currency) {}
 
     /** Whether to recover a transaction that has no webhook. */
     public enum Recover {

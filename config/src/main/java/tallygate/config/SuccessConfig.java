@@ -21,11 +21,6 @@ public record SuccessConfig(StatusSet status, Optional<String> body) {
 
     static final Group GROUP = Group.of("success-when", Words.of("success.section"), STATUS, BODY);
 
-    /** Any 2xx. */
-    public static SuccessConfig standard() {
-        return Section.defaults(GROUP, SuccessConfig::from);
-    }
-
     static SuccessConfig from(Section section) {
         StatusSet status = section.value(STATUS);
         if (status.isEmpty()) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.config.key.Section;
 import tallygate.config.value.BindAddress;
 import tallygate.config.value.Jitter;
 
@@ -84,7 +85,9 @@ class ContractExampleTest {
                                         pem -> assertThat(pem.secret().reveal()).endsWith("-----END PUBLIC KEY-----")));
         RouteConfig orders = config.routeOf(stripe);
         assertThat(orders.retry().jitter()).isEqualTo(new Jitter.Share(20));
-        assertThat(orders.retry().backoff()).isEqualTo(RetryConfig.standard().backoff());
+        assertThat(orders.retry().backoff())
+                .isEqualTo(
+                        Section.defaults(RetryConfig.GROUP, RetryConfig::from).backoff());
         assertThat(orders.handler()).isInstanceOfSatisfying(HttpHandlerConfig.class, http -> {
             assertThat(http.url()).hasToString("http://orders.internal/payment-events");
             assertThat(http.timeout()).isEqualTo(Duration.ofSeconds(5));

@@ -50,7 +50,7 @@ class DigestTest {
     void comparesUrlQueriesWithoutPrintingThem() {
         Loading.Loaded one = Yaml.loaded(handler("http://orders.internal/events?key=sesame"), Map.of());
         Loading.Loaded other = Yaml.loaded(handler("http://orders.internal/events?key=barley"), Map.of());
-        assertThat(one.effective().lines())
+        assertThat(Yaml.lines(one))
                 .anyMatch(line -> line.contains("url = http://orders.internal/events?…"))
                 .noneMatch(line -> line.contains("sesame"));
         assertThat(one.effective().digest()).isNotEqualTo(other.effective().digest());

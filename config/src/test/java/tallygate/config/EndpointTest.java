@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.config.source.Problem;
 
 class EndpointTest {
     private static final String ROUTES = "routes: { r: { handler: { kind: log } } }\n";
@@ -175,27 +174,6 @@ class EndpointTest {
                 .isEqualTo("endpoints.a.api-v3-key (line 3): is missing");
         assertThat(credentials.problem("provider", "is not known").toString())
                 .isEqualTo("endpoints.a.provider (line 4): is not known");
-    }
-
-    @Test
-    void suggestsCorrectionsForUnknownProviderKeys() {
-        EndpointCredentials credentials =
-                Yaml.config(ROUTES + """
-                    endpoints:
-                      - name: a
-                        provider: stripe
-                        route: r
-                        secret: x
-                        acount: y
-                        zzz: z
-                        secrets: [s]
-                    """).endpoints().getFirst().credentials();
-        assertThat(credentials.unknownKeys("stripe", List.of("secrets", "merchant-id")))
-                .extracting(Problem::toString)
-                .containsExactly(
-                        "endpoints.a.secret (line 6): is not a known key; did you mean secrets?",
-                        "endpoints.a.acount (line 7): is not a known key; did you mean account?",
-                        "endpoints.a.zzz (line 8): is not a known key; known to stripe: merchant-id, secrets");
     }
 
     @Test

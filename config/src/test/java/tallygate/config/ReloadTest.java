@@ -23,7 +23,7 @@ class ReloadTest {
     void anEqualFileChangesNothing() {
         ReloadPlan plan =
                 ready(RUNNING, "# a comment moves every line\n\n" + RUNNING).plan();
-        assertThat(plan.isEmpty()).isTrue();
+        assertThat(plan).isEqualTo(new ReloadPlan(List.of(), List.of()));
     }
 
     @Test
@@ -37,7 +37,7 @@ class ReloadTest {
               - { name: gone, provider: stripe, route: r, secrets: [x] }
               - { name: a, provider: stripe, route: r, secrets: [s3cret-one], merchant-id: m }
             """;
-        assertThat(ready(RUNNING, swapped).plan().isEmpty()).isTrue();
+        assertThat(ready(RUNNING, swapped).plan()).isEqualTo(new ReloadPlan(List.of(), List.of()));
     }
 
     @Test
@@ -96,7 +96,7 @@ class ReloadTest {
         assertThat(now.dedup().memory()).hasDays(400);
         assertThat(((HttpHandlerConfig) now.routeOf(now.endpoints().getFirst()).handler()).url())
                 .hasToString("http://b/");
-        assertThat(ready.running().effective().lines())
+        assertThat(Yaml.lines(ready.running()))
                 .contains("server.callbacks.bind = 127.0.0.1:1  (line 2)", "work.lease = 30s  (default)");
 
         // A second reload lists only the changes that still need a restart.
@@ -147,7 +147,7 @@ class ReloadTest {
         Loading.Loaded same = Yaml.loaded(yaml, Map.of("X", "old"));
         Loading.Loaded after = Yaml.loaded(yaml, Map.of("X", "new"));
 
-        assertThat(before.effective().planTo(same.effective()).isEmpty()).isTrue();
+        assertThat(before.effective().planTo(same.effective())).isEqualTo(new ReloadPlan(List.of(), List.of()));
         assertThat(before.effective().planTo(after.effective()).live())
                 .extracting(Object::toString)
                 .containsExactly("endpoints.gone.secrets[0]: changed (not shown)");

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.config.key.Section;
+import tallygate.config.value.Jitter;
 
 /** Checks the examples on the retry policy pages against the code. */
 class RetryPagesTest {
@@ -66,7 +68,7 @@ class RetryPagesTest {
 
     @Test
     void theFirstExampleIsTheDefault() throws IOException {
-        assertThat(examples("en").getFirst().retry()).isEqualTo(RetryConfig.standard());
+        assertThat(examples("en").getFirst().retry()).isEqualTo(Section.defaults(RetryConfig.GROUP, RetryConfig::from));
     }
 
     private static String rows(RetryConfig retry, String language) {
@@ -74,7 +76,12 @@ class RetryPagesTest {
         var rows = new StringBuilder();
         Duration total = Duration.ZERO;
         for (int n = 0; n < retry.backoff().retriesMax(); n++) {
-            Duration shortest = retry.shortest(retry.backoff(), n);
+            Duration shortest = switch (retry.jitter()) {
+                case Jitter.Share(int percent) ->
+                    retry.backoff().delay(n).multipliedBy(100L - percent).dividedBy(100);
+                case Jitter.Extra(Duration least, Duration _) ->
+                    retry.backoff().delay(n).plus(least);
+            };
             Duration longest = retry.longest(retry.backoff(), n);
             total = total.plus(longest);
             List<String> cells = List.of(

@@ -167,7 +167,6 @@ class RouteTest {
         assertThat(http.secrets())
                 .extracting(Secret::reveal)
                 .containsExactly("whsec_c2VjcmV0c2VjcmV0c2VjcmV0", "whsec_AAAAAAAAAAAAAAAAAAAAAAAA");
-        assertThat(http.secret()).contains(http.secrets().getFirst());
         assertThat(http.url()).hasToString("https://orders/x?shop=1");
         assertThat(http.permanent()).hasToString("[410, 500-599]");
         assertThat(http.success().body()).contains("success");

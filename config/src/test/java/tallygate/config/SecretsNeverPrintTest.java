@@ -38,7 +38,7 @@ class SecretsNeverPrintTest {
         assertThat(loaded.config().database().location().toString()).contains("***");
         assertThat(loaded.toString()
                         + loaded.config()
-                        + loaded.effective().lines()
+                        + Yaml.lines(loaded)
                         + loaded.effective().settings()
                         + loaded.effective().digest())
                 .doesNotContain(CANARY)
@@ -120,7 +120,7 @@ class SecretsNeverPrintTest {
         }
         Loading loading = GatewayConfig.parse(String.join("\n", lines), Path.of("/nowhere"), environment());
         String shown = switch (loading) {
-            case Loading.Loaded loaded -> loaded.effective().lines() + loaded.toString();
+            case Loading.Loaded loaded -> Yaml.lines(loaded) + loaded.toString();
             case Loading.Broken broken -> broken.toString();
         };
         assertThat(shown)

@@ -40,4 +40,11 @@ final class Yaml {
     static List<String> warnings(String yaml) {
         return loaded(yaml).warnings().stream().map(Problem::toString).toList();
     }
+
+    /** One {@code path = value (origin)} line per effective setting. */
+    static List<String> lines(Loading.Loaded loaded) {
+        return loaded.effective().settings().stream()
+                .map(setting -> setting.path() + " = " + setting.shown() + "  (" + setting.origin() + ")")
+                .toList();
+    }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The schema of a section: its keys and subsections.
@@ -20,16 +21,29 @@ public record Group(
         hints = Map.copyOf(hints);
     }
 
-    public static Group of(String name, String english, String chinese, Key<?>... keys) {
-        return of(name, new Words(english, chinese), keys);
-    }
-
     public static Group of(String name, Words description, Key<?>... keys) {
         return new Group(name, description, List.of(keys), List.of(), Map.of(), false);
     }
 
+    /** Adds keys that another section shares. */
+    public Group plus(List<? extends Key<?>> more) {
+        return new Group(
+                name, words, Stream.<Key<?>>concat(keys.stream(), more.stream()).toList(), branches, hints, isOpen);
+    }
+
+    /** Adds subsections. */
     public Group with(Branch... more) {
-        return new Group(name, words, keys, List.of(more), hints, isOpen);
+        return with(List.of(more));
+    }
+
+    public Group with(List<Branch> more) {
+        return new Group(
+                name,
+                words,
+                keys,
+                Stream.concat(branches.stream(), more.stream()).toList(),
+                hints,
+                isOpen);
     }
 
     public Group hint(String key, String text) {

@@ -23,10 +23,6 @@ public record Key<T>(
     }
 
     /** Creates a required, reloadable key. */
-    public static <T> Key<T> of(String name, Kind<T> kind, String english, String chinese) {
-        return of(name, kind, new Words(english, chinese));
-    }
-
     public static <T> Key<T> of(String name, Kind<T> kind, Words description) {
         return new Key<>(name, kind, new Fallback.Required(), Reload.LIVE, false, description, "0.1.0");
     }
@@ -37,10 +33,6 @@ public record Key<T>(
     }
 
     /** Makes the key optional, with a description of what applies without it. */
-    public Key<T> orAbsent(String english, String chinese) {
-        return orAbsent(new Words(english, chinese));
-    }
-
     public Key<T> orAbsent(Words note) {
         return new Key<>(name, kind, new Fallback.Absent(note), reload, isOfNode, words, since);
     }

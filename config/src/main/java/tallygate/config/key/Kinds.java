@@ -2,6 +2,7 @@ package tallygate.config.key;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,32 +25,32 @@ import tallygate.config.value.UnfitException;
 public final class Kinds {
     private Kinds() {}
 
-    public static Kind<Duration> duration(String least, String most) {
-        Duration min = DurationText.parse(least);
-        Duration max = DurationText.parse(most);
+    public static Kind<Duration> duration(String lower, String upper) {
+        Duration min = DurationText.parse(lower);
+        Duration max = DurationText.parse(upper);
         return TextKind.of(
                 text -> within(DurationText.parse(text), min, max),
                 DurationText::format,
-                Words.of("kinds.duration.format", least, most),
+                Words.of("kinds.duration.format", lower, upper),
                 pattern("^[0-9]{1,12} ?(ms|s|m|h|d)$"));
     }
 
-    public static Kind<Size> size(String least, String most) {
-        Size min = Size.parse(least);
-        Size max = Size.parse(most);
+    public static Kind<Size> size(String lower, String upper) {
+        Size min = Size.parse(lower);
+        Size max = Size.parse(upper);
         return TextKind.of(
                 text -> within(Size.parse(text), min, max),
                 Size::toString,
-                Words.of("kinds.size.format", least, most),
+                Words.of("kinds.size.format", lower, upper),
                 pattern("^[0-9]{1,12} ?(B|KiB|MiB|GiB)$"));
     }
 
-    public static Kind<Integer> integer(int least, int most) {
+    public static Kind<Integer> integer(int lower, int upper) {
         return TextKind.of(
-                text -> within(wholeNumber(text), least, most),
+                text -> within(wholeNumber(text), lower, upper),
                 String::valueOf,
-                Words.of("kinds.integer.format", least, most),
-                Map.of("type", "integer", "minimum", least, "maximum", most));
+                Words.of("kinds.integer.format", lower, upper),
+                Map.of("type", "integer", "minimum", lower, "maximum", upper));
     }
 
     private static int wholeNumber(String text) {
@@ -59,11 +60,11 @@ public final class Kinds {
         return Integer.parseInt(text);
     }
 
-    private static <T extends Comparable<T>> T within(T value, T least, T most) {
-        if (value.compareTo(least) < 0) {
+    private static <T extends Comparable<T>> T within(T value, T lower, T upper) {
+        if (value.compareTo(lower) < 0) {
             throw new UnfitException("is too small");
         }
-        if (value.compareTo(most) > 0) {
+        if (value.compareTo(upper) > 0) {
             throw new UnfitException("is too large");
         }
         return value;
@@ -88,22 +89,8 @@ public final class Kinds {
     /** A constant of an enum, written in lower case with hyphens. */
     public static <E extends Enum<E>> Kind<E> choice(Class<E> type) {
         List<E> constants = List.of(type.getEnumConstants());
-        Kind<String> byName = choice(constants.stream().map(Kinds::written).toList());
-        return TextKind.of(
-                text -> constants.stream()
-                        .filter(constant -> written(constant).equals(text))
-                        .findFirst()
-                        .orElseThrow(() -> new UnfitException(
-                                "is not known",
-                                Suggestion.nearest(
-                                                text,
-                                                constants.stream()
-                                                        .map(Kinds::written)
-                                                        .toList())
-                                        .orElse(""))),
-                Kinds::written,
-                byName.allowed(),
-                byName.schema());
+        List<String> names = constants.stream().map(Kinds::written).toList();
+        return new MappedKind<>(choice(names), name -> constants.get(names.indexOf(name)), Kinds::written);
     }
 
     private static String written(Enum<?> constant) {
@@ -215,6 +202,22 @@ public final class Kinds {
                         Words.of("kinds.pem-file.format", blockType),
                         "^.+$"),
                 text -> text.contains("-----BEGIN") ? "-----BEGIN …" : text);
+    }
+
+    /** A path that is not blank. */
+    public static Kind<Path> path(Words allowed) {
+        return text(Kinds::parsePath, Path::toString, allowed, "^.+$");
+    }
+
+    private static Path parsePath(String text) {
+        if (text.isBlank()) {
+            throw new UnfitException("is empty");
+        }
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException e) {
+            throw new UnfitException("is not a path");
+        }
     }
 
     /** Applies a mask to a type's values before they are printed. */

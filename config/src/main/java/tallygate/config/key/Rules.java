@@ -1,7 +1,9 @@
 package tallygate.config.key;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import tallygate.config.value.DurationText;
 
 /** Checks constraints between a record's values and reports all violations together. */
 public final class Rules {
@@ -18,7 +20,20 @@ public final class Rules {
         return this;
     }
 
-    /** @throws IllegalArgumentException when a rule is broken */
+    /** Requires that one key's value does not exceed another's. */
+    public <T extends Comparable<T>> Rules atMost(String key, T value, String limitKey, T limit) {
+        return must(
+                value.compareTo(limit) <= 0,
+                "%s (%s) must not be above %s (%s)".formatted(key, text(value), limitKey, text(limit)),
+                key,
+                limitKey);
+    }
+
+    private static String text(Object value) {
+        return value instanceof Duration duration ? DurationText.format(duration) : value.toString();
+    }
+
+    /** @throws IllegalArgumentException if a rule is violated */
     public void hold() {
         if (!broken.isEmpty()) {
             throw new BrokenRulesException(broken);

@@ -193,6 +193,11 @@ public final class Section {
         reading.problems().add(at(name), originOf(name), text);
     }
 
+    /** Reports what is wrong with this section as a whole. */
+    public void problem(String text) {
+        reading.problems().add(path, origin(), text);
+    }
+
     /** Reports a valid setting that is probably unintended or risky. */
     public void warning(String name, String text) {
         reading.warnings().add(at(name), originOf(name), text);

@@ -10,9 +10,6 @@ import tallygate.config.value.Secret;
  * @param exact for comparing configurations; never displayed
  */
 public record Setting(String path, String shown, Secret exact, Origin origin, Reload reload, boolean isOfNode) {
-    public boolean isSecret() {
-        return shown.equals("***");
-    }
 
     /** False if any part is masked. */
     public boolean isShownWhole() {

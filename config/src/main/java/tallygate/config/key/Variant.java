@@ -29,9 +29,7 @@ record Variant(Section parent, Group.Branch branch) {
                     .add(path + "." + discriminator, mapping.origin(), "is missing; allowed: " + kinds(readers));
             return Optional.empty();
         }
-        Key<String> key = Key.of(
-                discriminator, Kinds.choice(readers.keySet().stream().sorted().toList()), "", "");
-        Optional<String> name = key.kind()
+        Optional<String> name = Kinds.choice(readers.keySet().stream().sorted().toList())
                 .read(
                         member.value(),
                         path + "." + discriminator,

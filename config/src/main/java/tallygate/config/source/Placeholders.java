@@ -113,7 +113,7 @@ public final class Placeholders {
             try {
                 result.append(valueOf(text.substring(open.end(), close)));
             } catch (UnavailableException e) {
-                problems.add(path, scalar.origin(), e.reason());
+                problems.add(path, scalar.origin(), String.valueOf(e.getMessage()));
                 isBroken = true;
             }
             at = close + 1;
@@ -201,15 +201,8 @@ public final class Placeholders {
     private static final class UnavailableException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final String reason;
-
         UnavailableException(String reason) {
             super(reason);
-            this.reason = reason;
-        }
-
-        String reason() {
-            return reason;
         }
     }
 }

@@ -54,17 +54,17 @@ final class TreeBuilder {
     private record Sized(Node node, long nodeCount) {}
 
     Node document() {
-        Event event = next();
+        Event event = events.next();
         while (event instanceof StreamStartEvent || event instanceof DocumentStartEvent) {
-            event = next();
+            event = events.next();
         }
         if (event instanceof StreamEndEvent) {
             throw invalid("", event, "the file is empty; set at least one key");
         }
         Sized root = node("", event, 0);
-        event = next();
+        event = events.next();
         while (event instanceof DocumentEndEvent) {
-            event = next();
+            event = events.next();
         }
         if (!(event instanceof StreamEndEvent)) {
             throw invalid("", event, "a second document begins here; a configuration is one document");
@@ -87,9 +87,7 @@ final class TreeBuilder {
             case CollectionStartEvent start -> sequence(path, start, depth);
             default -> throw invalid(path, event, "is not a value");
         };
-        if (built.nodeCount() > MAX_NODES) {
-            throw invalid(path, event, "has more than " + MAX_NODES + " nodes after alias expansion");
-        }
+
         if (event instanceof NodeEvent anchored) {
             anchored.getAnchor().ifPresent(anchor -> anchors.put(anchor, built));
         }
@@ -107,7 +105,7 @@ final class TreeBuilder {
     private Sized sequence(String path, Event start, int depth) {
         List<Node> items = new ArrayList<>();
         long nodeCount = 1;
-        for (Event event = next(); !(event instanceof SequenceEndEvent); event = next()) {
+        for (Event event = events.next(); !(event instanceof SequenceEndEvent); event = events.next()) {
             String place = path + "[" + items.size() + "]";
             Sized item = node(place, event, depth + 1);
             problems.move(place, Paths.item(path, items.size(), item.node()));
@@ -120,12 +118,12 @@ final class TreeBuilder {
     private Sized mapping(String path, Event start, int depth) {
         Map<String, Node.Member> members = new LinkedHashMap<>();
         long nodeCount = 1;
-        for (Event event = next(); !(event instanceof MappingEndEvent); event = next()) {
+        for (Event event = events.next(); !(event instanceof MappingEndEvent); event = events.next()) {
             if (!(event instanceof ScalarEvent key)) {
                 throw invalid(path, event, "a key must be a string");
             }
             String below = Paths.member(path, key.getValue());
-            Sized value = node(below, next(), depth + 1);
+            Sized value = node(below, events.next(), depth + 1);
             nodeCount = bounded(path, start, nodeCount + value.nodeCount());
             var first = members.putIfAbsent(key.getValue(), new Node.Member(line(key), value.node()));
             if (first != null) {
@@ -149,10 +147,6 @@ final class TreeBuilder {
             case CollectionStartEvent start -> start.getTag();
             default -> Optional.empty();
         };
-    }
-
-    private Event next() {
-        return events.next();
     }
 
     private static InvalidDocumentException invalid(String path, Event event, String text) {

@@ -13,14 +13,6 @@ public record Size(long bytes) implements Comparable<Size> {
         }
     }
 
-    public static Size ofKiB(long kibibytes) {
-        return new Size(Math.multiplyExact(kibibytes, 1024L));
-    }
-
-    public static Size ofMiB(long mebibytes) {
-        return ofKiB(Math.multiplyExact(mebibytes, 1024L));
-    }
-
     /** @throws UnfitException when the text is not a size */
     public static Size parse(String text) {
         Matcher matcher = TEXT.matcher(text.strip());

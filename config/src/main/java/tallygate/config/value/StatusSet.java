@@ -18,14 +18,6 @@ public final class StatusSet {
         this.statuses = statuses;
     }
 
-    public static StatusSet of(int... statuses) {
-        var bits = new BitSet();
-        for (int status : statuses) {
-            bits.set(status);
-        }
-        return new StatusSet(bits);
-    }
-
     /** @throws UnfitException when the text names no statuses */
     public static StatusSet parse(String text) {
         var bits = new BitSet();

@@ -168,8 +168,8 @@ class ValuesTest {
         assertThat(set).hasToString("[200-204, 409, 500-599]");
         assertThat(List.of(200, 204, 409, 500, 599)).allMatch(set::contains);
         assertThat(List.of(-1, 0, 199, 205, 408, 410, 499, 600)).noneMatch(set::contains);
-        assertThat(set.common(StatusSet.of(204, 205))).isEqualTo(StatusSet.of(204));
-        assertThat(StatusSet.of().isEmpty()).isTrue();
+        assertThat(set.common(StatusSet.parse("204-205"))).isEqualTo(StatusSet.parse("204"));
+        assertThat(StatusSet.union(List.of()).isEmpty()).isTrue();
     }
 
     @ParameterizedTest

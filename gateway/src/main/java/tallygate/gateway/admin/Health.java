@@ -1,8 +1,9 @@
 package tallygate.gateway.admin;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import tallygate.gateway.json.PlainJson;
 
 /**
  * The node's liveness and readiness.
@@ -17,24 +18,8 @@ public record Health(boolean live, boolean ready, Map<String, String> parts) {
     }
 
     String json() {
-        String inside = new TreeMap<>(parts)
-                .entrySet().stream()
-                        .map(e -> "\"" + escaped(e.getKey()) + "\":\"" + escaped(e.getValue()) + "\"")
-                        .collect(Collectors.joining(","));
-        return "{\"live\":" + live + ",\"ready\":" + ready + ",\"parts\":{" + inside + "}}\n";
-    }
-
-    private static String escaped(String text) {
-        StringBuilder out = new StringBuilder(text.length());
-        for (char c : text.toCharArray()) {
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (c < ' ') {
-                out.append(String.format("\\u%04x", (int) c));
-            } else {
-                out.append(c);
-            }
-        }
-        return out.toString();
+        ObjectNode json = PlainJson.MAPPER.createObjectNode().put("live", live).put("ready", ready);
+        new TreeMap<>(parts).forEach(json.putObject("parts")::put);
+        return json + "\n";
     }
 }

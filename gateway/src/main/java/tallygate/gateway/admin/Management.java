@@ -1,12 +1,11 @@
 package tallygate.gateway.admin;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.identity.Secrets;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -15,8 +14,6 @@ import tallygate.signature.RawRequest;
  * management token. Clients that accept OpenMetrics get it, because only that format has exemplars. May block.
  */
 public final class Management {
-    private static final Set<String> READ = Set.of("/livez", "/readyz", "/metrics");
-    private static final String RELOAD = "/api/v1/reload";
     /** The classic Prometheus text format, which is the default. */
     private static final String TEXT_METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -25,7 +22,7 @@ public final class Management {
     private final Supplier<Health> health;
     private final UnaryOperator<String> metrics;
     private final Supplier<Reload> reload;
-    private final byte[] token;
+    private final String token;
 
     public sealed interface Reload {
         record Applied(List<String> changes) implements Reload {
@@ -50,47 +47,31 @@ public final class Management {
         this.health = health;
         this.metrics = metrics;
         this.reload = reload;
-        this.token = token.getBytes(StandardCharsets.UTF_8);
+        this.token = token;
     }
 
-    public HttpReply handle(RawRequest request) {
-        String path = request.path();
-        if (READ.contains(path)) {
-            return request.method().equals("GET") || request.method().equals("HEAD")
-                    ? read(path, request)
-                    : notAllowed("GET, HEAD");
-        }
-        if (path.equals(RELOAD)) {
-            return request.method().equals("POST") ? reload(request) : notAllowed("POST");
-        }
-        return problem(404, "no such page: " + (path.length() > 100 ? path.substring(0, 100) : path));
+    public HttpReply liveness() {
+        return health(health.get().live());
     }
 
-    private HttpReply read(String path, RawRequest request) {
-        return switch (path) {
-            case "/livez" -> health(health.get().live());
-            case "/readyz" -> health(health.get().ready());
-            default -> {
-                String type = acceptsOpenMetrics(request) ? OPEN_METRICS : TEXT_METRICS;
-                yield text(200, type, metrics.apply(type));
-            }
-        };
+    public HttpReply readiness() {
+        return health(health.get().ready());
     }
 
-    private static boolean acceptsOpenMetrics(RawRequest request) {
-        return request.headerValues("Accept").stream()
+    public HttpReply metrics(RawRequest request) {
+        boolean acceptsOpenMetrics = request.headerValues("Accept").stream()
                 .anyMatch(accept -> accept.contains("application/openmetrics-text"));
+        String type = acceptsOpenMetrics ? OPEN_METRICS : TEXT_METRICS;
+        return text(200, type, metrics.apply(type));
     }
 
     private HttpReply health(boolean good) {
         return text(good ? 200 : 503, "application/json", health.get().json());
     }
 
-    private HttpReply reload(RawRequest request) {
+    public HttpReply reload(RawRequest request) {
         List<String> given = request.headerValues("Authorization");
-        byte[] offered = (given.size() == 1 ? given.getFirst() : "").getBytes(StandardCharsets.UTF_8);
-        byte[] wanted = ("Bearer " + new String(token, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
-        if (!MessageDigest.isEqual(offered, wanted)) {
+        if (given.size() != 1 || !Secrets.same(given.getFirst(), "Bearer " + token)) {
             return problem(401, "needs Authorization: Bearer with the token in DATA-DIR/management-token");
         }
         return switch (reload.get()) {
@@ -102,10 +83,6 @@ public final class Management {
 
     private static String lines(String first, List<String> rest) {
         return rest.isEmpty() ? first : first + "\n" + String.join("\n", rest);
-    }
-
-    private static HttpReply notAllowed(String allowed) {
-        return new HttpReply(405, List.of(new Header("Allow", allowed)), "", new byte[0]);
     }
 
     private static HttpReply problem(int status, String text) {

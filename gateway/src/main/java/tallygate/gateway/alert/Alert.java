@@ -34,4 +34,13 @@ public record Alert(String kind, String subject, Severity severity, String summa
     public Map<String, String> orderedFacts() {
         return new TreeMap<>(facts);
     }
+
+    String key() {
+        return key(kind, subject);
+    }
+
+    /** Identifies an alert across updates and nodes. */
+    static String key(String kind, String subject) {
+        return kind + '\n' + subject;
+    }
 }

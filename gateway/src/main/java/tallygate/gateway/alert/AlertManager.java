@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
 
 /**
  * Tracks active alerts and sends each channel grouped, rate-limited notifications, reminders and resolutions. Failed
@@ -26,17 +27,9 @@ public final class AlertManager implements Alerts {
     private final Alerts log;
     private final LongSupplier nanos;
     private final MeterRegistry meters;
-    private final Map<Key, Open> open = new LinkedHashMap<>();
-    private volatile List<ChannelNotifier> lines = List.of();
+    private final Map<String, ActiveAlert> open = new LinkedHashMap<>();
+    private volatile List<ChannelNotifier> notifiers = List.of();
     private volatile Optional<ClusterAlertCoordinator> shared = Optional.empty();
-
-    private record Key(String kind, String subject) {
-        static Key of(Alert alert) {
-            return new Key(alert.kind(), alert.subject());
-        }
-    }
-
-    private record Open(Alert alert, long sinceNanos) {}
 
     /** @param log also receives every alert, immediately */
     public AlertManager(Alerts log, LongSupplier nanos, MeterRegistry meters) {
@@ -53,7 +46,7 @@ public final class AlertManager implements Alerts {
 
     /** Replaces the channels. New channels receive the active alerts. */
     public void channels(List<AlertChannel> channels, AlertIntervals intervals) {
-        lines = channels.stream()
+        notifiers = channels.stream()
                 .map(channel -> new ChannelNotifier(channel, intervals, meters))
                 .toList();
     }
@@ -67,11 +60,11 @@ public final class AlertManager implements Alerts {
     public void raise(Alert alert) {
         log.raise(alert);
         synchronized (open) {
-            Open before = open.get(Key.of(alert));
+            ActiveAlert before = open.get(alert.key());
             if (before != null
                     || open.size() < OPEN_MAX
                     || openOfKind(alert.kind()).count() < RESERVED_PER_KIND) {
-                open.put(Key.of(alert), new Open(alert, before == null ? nanos.getAsLong() : before.sinceNanos()));
+                open.put(alert.key(), new ActiveAlert(alert, before == null ? nanos.getAsLong() : before.sinceNanos()));
             }
         }
     }
@@ -80,7 +73,7 @@ public final class AlertManager implements Alerts {
     public void resolve(String kind, String subject) {
         log.resolve(kind, subject);
         synchronized (open) {
-            open.remove(new Key(kind, subject));
+            open.remove(Alert.key(kind, subject));
         }
     }
 
@@ -109,41 +102,23 @@ public final class AlertManager implements Alerts {
     /** The active alerts, oldest first. */
     public List<Alert> open() {
         synchronized (open) {
-            return open.values().stream().map(Open::alert).toList();
+            return open.values().stream().map(ActiveAlert::alert).toList();
         }
     }
 
     /** Sends due notifications. Call about once a second. */
     public void round() throws InterruptedException {
-        Map<String, ChannelNotifier.ActiveAlert> own = new LinkedHashMap<>();
+        Map<String, ActiveAlert> own;
         synchronized (open) {
-            open.forEach((key, alert) -> own.put(
-                    key.kind() + '\n' + key.subject(),
-                    new ChannelNotifier.ActiveAlert(alert.alert(), alert.sinceNanos())));
+            own = new LinkedHashMap<>(open);
         }
         Optional<ClusterAlertCoordinator> coordinator = shared;
         if (coordinator.isPresent()) {
-            coordinator.get().round(own, lines);
+            coordinator.get().round(own, notifiers);
             return;
         }
-        for (ChannelNotifier notifier : lines) {
+        for (ChannelNotifier notifier : notifiers) {
             notifier.round(own, _ -> true, nanos.getAsLong());
         }
-    }
-
-    /** Sends a test alert to one channel. */
-    public AlertChannel.SendResult test(String channel) throws InterruptedException {
-        for (ChannelNotifier notifier : lines) {
-            if (notifier.channel().name().equals(channel)) {
-                var trial = new Alert(
-                        "test",
-                        channel,
-                        Alert.Severity.NOTICE,
-                        "This is a test: Tallygate alerts arrive here.",
-                        Map.of());
-                return notifier.channel().send(new AlertMessage(List.of(trial), List.of(), 0));
-            }
-        }
-        return new AlertChannel.SendResult.Failed("there is no channel " + channel);
     }
 }

@@ -6,8 +6,8 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.search.Search;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -72,61 +72,49 @@ public final class AlertRules {
     }
 
     private void failedTasks(long now) {
-        Map<String, double[]> byRoute = new HashMap<>();
-        for (Counter counter : counters("tallygate.work")) {
-            String outcome = String.valueOf(counter.getId().getTag("outcome"));
-            String route = String.valueOf(counter.getId().getTag("route"));
-            double[] sums = byRoute.computeIfAbsent(route, _ -> new double[2]);
-            if (outcome.equals("failed")) {
-                sums[0] += increase(counter.getId(), counter.count(), now);
-            } else if (outcome.equals("done")) {
-                sums[1] += increase(counter.getId(), counter.count(), now);
-            }
-        }
-        byRoute.forEach((route, sums) -> {
-            double ended = sums[0] + sums[1];
-            double percent = ended == 0 ? 0 : 100 * sums[0] / ended;
+        Map<String, Double> done = increases(meters.find("tallygate.work").tag("outcome", "done"), "route", now);
+        Map<String, Double> failedByRoute =
+                increases(meters.find("tallygate.work").tag("outcome", "failed"), "route", now);
+        done.keySet().forEach(route -> failedByRoute.putIfAbsent(route, 0.0));
+        failedByRoute.forEach((route, failed) -> {
+            double ended = failed + done.getOrDefault(route, 0.0);
+            double percent = ended == 0 ? 0 : 100 * failed / ended;
             update(
-                    percent > limits.failedPercent() && sums[0] >= FAILED_MIN,
+                    percent > limits.failedPercent() && failed >= FAILED_MIN,
                     new Alert(
                             "failed-task-ratio",
                             route,
                             Severity.CRITICAL,
                             "%.0f of %.0f tasks finished in the last ten minutes failed (%.1f %%, limit %d %%). Check the receiver's responses."
-                                    .formatted(sums[0], ended, percent, limits.failedPercent()),
+                                    .formatted(failed, ended, percent, limits.failedPercent()),
                             Map.of("route", route)));
         });
     }
 
     private void delays(long now) {
-        for (Meter meter : meters.find("tallygate.work.delay").meters()) {
-            if (meter instanceof Timer timer) {
-                String route = String.valueOf(timer.getId().getTag("route"));
-                double count = increase(timer.getId().withTag(Tag.of("of", "count")), (double) timer.count(), now);
-                double seconds = increase(
-                        timer.getId().withTag(Tag.of("of", "seconds")),
-                        timer.totalTime(TimeUnit.MILLISECONDS) / 1000,
-                        now);
-                double mean = count == 0 ? 0 : seconds / count;
-                update(
-                        mean > limits.delay().toMillis() / 1000.0,
-                        new Alert(
-                                "work-delay",
-                                route,
-                                Severity.WARNING,
-                                "Mean delivery latency was %.1f s over the last ten minutes (limit %d s). The receiver is slow or the backlog is growing."
-                                        .formatted(mean, limits.delay().toSeconds()),
-                                Map.of("route", route)));
-            }
+        for (Timer timer : meters.find("tallygate.work.delay").timers()) {
+            String route = String.valueOf(timer.getId().getTag("route"));
+            double count = increase(timer.getId().withTag(Tag.of("of", "count")), (double) timer.count(), now);
+            double seconds = increase(
+                    timer.getId().withTag(Tag.of("of", "seconds")), timer.totalTime(TimeUnit.MILLISECONDS) / 1000, now);
+            double mean = count == 0 ? 0 : seconds / count;
+            update(
+                    mean > limits.delay().toMillis() / 1000.0,
+                    new Alert(
+                            "work-delay",
+                            route,
+                            Severity.WARNING,
+                            "Mean delivery latency was %.1f s over the last ten minutes (limit %d s). The receiver is slow or the backlog is growing."
+                                    .formatted(mean, limits.delay().toSeconds()),
+                            Map.of("route", route)));
         }
     }
 
     private void backlog() {
         Set<String> seen = new HashSet<>();
-        for (Meter meter : meters.find("tallygate.queue.oldest").meters()) {
-            if (meter instanceof Gauge gauge
-                    && seen.add(String.valueOf(gauge.getId().getTag("route")))) {
-                String route = String.valueOf(gauge.getId().getTag("route"));
+        for (Gauge gauge : meters.find("tallygate.queue.oldest").gauges()) {
+            String route = String.valueOf(gauge.getId().getTag("route"));
+            if (seen.add(route)) {
                 update(
                         gauge.value() > limits.backlogAge().toMillis() / 1000.0,
                         new Alert(
@@ -143,40 +131,29 @@ public final class AlertRules {
     }
 
     private void alertOnAny(String name, String kind, String label, long now) {
-        Map<String, Double> bySubject = new HashMap<>();
-        for (Counter counter : counters(name)) {
-            String subject =
-                    label.isEmpty() ? node : String.valueOf(counter.getId().getTag(label));
-            bySubject.merge(subject, increase(counter.getId(), counter.count(), now), Double::sum);
-        }
-        bySubject.forEach((subject, count) -> update(
-                count > 0,
-                new Alert(
-                        kind,
-                        subject,
-                        Severity.WARNING,
-                        "Occurrences in the last ten minutes: %.0f. Investigate each one.".formatted(count),
-                        Map.of())));
+        increases(meters.find(name), label, now)
+                .forEach((subject, count) -> update(
+                        count > 0,
+                        new Alert(
+                                kind,
+                                subject,
+                                Severity.WARNING,
+                                "Occurrences in the last ten minutes: %.0f. Investigate each one.".formatted(count),
+                                Map.of())));
     }
 
     private void skew() {
-        for (Meter meter : meters.find("tallygate.clock.skew.seconds").meters()) {
-            if (meter instanceof Gauge gauge) {
-                update(
-                        Math.abs(gauge.value()) > SKEW_SECONDS_MAX,
-                        new Alert(
-                                "clock-skew",
-                                node,
-                                Severity.WARNING,
-                                "This node's clock differs from the database's by %.1f s, which affects signature timestamp checks. Check NTP."
-                                        .formatted(gauge.value()),
-                                Map.of()));
-            }
+        for (Gauge gauge : meters.find("tallygate.clock.skew.seconds").gauges()) {
+            update(
+                    Math.abs(gauge.value()) > SKEW_SECONDS_MAX,
+                    new Alert(
+                            "clock-skew",
+                            node,
+                            Severity.WARNING,
+                            "This node's clock differs from the database's by %.1f s, which affects signature timestamp checks. Check NTP."
+                                    .formatted(gauge.value()),
+                            Map.of()));
         }
-    }
-
-    private Collection<Counter> counters(String name) {
-        return meters.find(name).counters();
     }
 
     private void update(boolean isActive, Alert alert) {
@@ -185,6 +162,17 @@ public final class AlertRules {
         } else {
             alerts.resolve(alert.kind(), alert.subject());
         }
+    }
+
+    /** The increase of these counters within the window, by the value of a label, or for this node if the label is empty. */
+    private Map<String, Double> increases(Search counters, String label, long now) {
+        Map<String, Double> bySubject = new HashMap<>();
+        for (Counter counter : counters.counters()) {
+            String subject =
+                    label.isEmpty() ? node : String.valueOf(counter.getId().getTag(label));
+            bySubject.merge(subject, increase(counter.getId(), counter.count(), now), Double::sum);
+        }
+        return bySubject;
     }
 
     /** A counter's increase within the window. */

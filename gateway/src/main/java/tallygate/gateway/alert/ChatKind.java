@@ -9,16 +9,14 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import tallygate.gateway.json.PlainJson;
+import tallygate.signature.Hmac;
 
 /**
  * Chat services with webhook bots. Formats follow Slack's "Sending messages using incoming webhooks" and the bot guides
@@ -37,7 +35,7 @@ public enum ChatKind {
         }
 
         @Override
-        boolean isAccepted(int status, byte[] answer) {
+        boolean isAccepted(int status, byte[] response) {
             return status == 200;
         }
     },
@@ -50,19 +48,19 @@ public enum ChatKind {
         }
 
         @Override
-        URI url(URI robot, String secret, Instant now) {
+        URI url(URI webhook, String secret, Instant now) {
             if (secret.isEmpty()) {
-                return robot;
+                return webhook;
             }
             String time = Long.toString(now.toEpochMilli());
-            String sign = base64(hmac(secret, time + "\n" + secret));
+            String sign = sign(secret, time + "\n" + secret);
             String more = "timestamp=" + time + "&sign=" + URLEncoder.encode(sign, StandardCharsets.UTF_8);
-            return URI.create(robot + (robot.getRawQuery() == null ? "?" : "&") + more);
+            return URI.create(webhook + (webhook.getRawQuery() == null ? "?" : "&") + more);
         }
 
         @Override
-        boolean isAccepted(int status, byte[] answer) {
-            return isZero(status, answer, "errcode");
+        boolean isAccepted(int status, byte[] response) {
+            return isZero(status, response, "errcode");
         }
     },
     FEISHU {
@@ -73,14 +71,14 @@ public enum ChatKind {
             if (!secret.isEmpty()) {
                 String time = Long.toString(now.getEpochSecond());
                 // Feishu uses the string to sign as the HMAC key, over an empty message.
-                body.put("timestamp", time).put("sign", base64(hmac(time + "\n" + secret, "")));
+                body.put("timestamp", time).put("sign", sign(time + "\n" + secret, ""));
             }
             return body;
         }
 
         @Override
-        boolean isAccepted(int status, byte[] answer) {
-            return isZero(status, answer, "code") || isZero(status, answer, "StatusCode");
+        boolean isAccepted(int status, byte[] response) {
+            return isZero(status, response, "code") || isZero(status, response, "StatusCode");
         }
     },
     WECOM {
@@ -97,8 +95,8 @@ public enum ChatKind {
         }
 
         @Override
-        boolean isAccepted(int status, byte[] answer) {
-            return isZero(status, answer, "errcode");
+        boolean isAccepted(int status, byte[] response) {
+            return isZero(status, response, "errcode");
         }
     };
 
@@ -107,10 +105,10 @@ public enum ChatKind {
 
     abstract ObjectNode body(String title, String text, String secret, Instant now);
 
-    abstract boolean isAccepted(int status, byte[] answer);
+    abstract boolean isAccepted(int status, byte[] response);
 
-    URI url(URI robot, String secret, Instant now) {
-        return robot;
+    URI url(URI webhook, String secret, Instant now) {
+        return webhook;
     }
 
     /**
@@ -164,26 +162,19 @@ public enum ChatKind {
         return PlainJson.MAPPER.createObjectNode();
     }
 
-    private static boolean isZero(int status, byte[] answer, String field) {
+    private static boolean isZero(int status, byte[] response, String field) {
         try {
-            JsonNode code = PlainJson.MAPPER.readTree(answer).path(field);
+            JsonNode code = PlainJson.MAPPER.readTree(response).path(field);
             return status == 200 && code.isIntegralNumber() && code.longValue() == 0;
         } catch (IOException _) {
             return false;
         }
     }
 
-    private static byte[] hmac(String key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has HmacSHA256", e);
-        }
-    }
-
-    private static String base64(byte[] bytes) {
-        return Base64.getEncoder().encodeToString(bytes);
+    private static String sign(String key, String text) {
+        return Base64.getEncoder()
+                .encodeToString(Hmac.Hash.SHA256
+                        .keyed(key.getBytes(StandardCharsets.UTF_8))
+                        .of(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -11,6 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
+import tallygate.gateway.alert.ChannelNotifier.SentAlert;
+import tallygate.gateway.alert.ChannelNotifier.SentBatch;
 
 /**
  * Coordinates notifications between nodes. All nodes publish their alerts and track what was sent; the leader reports
@@ -31,19 +34,18 @@ final class ClusterAlertCoordinator {
     private final Set<String> seenWhileSettling = new HashSet<>();
     private long settlingSinceNanos;
     private volatile Optional<AlertLedger.ClusterState> cluster = Optional.empty();
-    private Map<String, ChannelNotifier.ActiveAlert> clusterAlerts = Map.of();
+    private Map<String, ActiveAlert> clusterAlerts = Map.of();
     private long exchangedNanos;
     private boolean hasExchanged;
 
-    private record Unwritten(String channel, ChannelNotifier.SentBatch batch) {}
+    private record Unwritten(String channel, SentBatch batch) {}
 
     ClusterAlertCoordinator(AlertLedger ledger, LongSupplier nanos) {
         this.ledger = ledger;
         this.nanos = nanos;
     }
 
-    void round(Map<String, ChannelNotifier.ActiveAlert> own, List<ChannelNotifier> notifiers)
-            throws InterruptedException {
+    void round(Map<String, ActiveAlert> own, List<ChannelNotifier> notifiers) throws InterruptedException {
         long now = nanos.getAsLong();
         if (!hasExchanged) {
             recordEarlierMessages(notifiers);
@@ -68,7 +70,7 @@ final class ClusterAlertCoordinator {
         }
         for (ChannelNotifier notifier : notifiers) {
             // Until the other nodes have reported, a missing alert does not prove that its cause is gone.
-            ChannelNotifier.SentBatch batch = notifier.round(
+            SentBatch batch = notifier.round(
                     isAlone ? own : clusterAlerts,
                     key -> !isAlone && (isSettled || seenWhileSettling.contains(key)),
                     now);
@@ -89,55 +91,46 @@ final class ClusterAlertCoordinator {
     /** What was sent before the database was first available must be resolved later, too. */
     private void recordEarlierMessages(List<ChannelNotifier> notifiers) {
         for (ChannelNotifier notifier : notifiers) {
-            Map<String, ChannelNotifier.SentAlert> sent = notifier.sent();
+            Map<String, SentAlert> sent = notifier.sent();
             seenWhileSettling.addAll(sent.keySet());
             if (!sent.isEmpty()) {
                 unwritten.add(new Unwritten(
                         notifier.channel().name(),
-                        new ChannelNotifier.SentBatch(
-                                sent.values().stream()
-                                        .map(ChannelNotifier.SentAlert::alert)
-                                        .toList(),
-                                List.of())));
+                        new SentBatch(
+                                sent.values().stream().map(SentAlert::alert).toList(), List.of())));
             }
         }
     }
 
-    private void exchange(Map<String, ChannelNotifier.ActiveAlert> own, List<ChannelNotifier> notifiers, long now) {
+    private void exchange(Map<String, ActiveAlert> own, List<ChannelNotifier> notifiers, long now) {
         write();
         cluster = unwritten.isEmpty()
                 ? ledger.exchange(own.values().stream()
-                        .map(held -> new AlertLedger.Aged(held.alert(), Duration.ofNanos(now - held.sinceNanos())))
+                        .map(active ->
+                                new AlertLedger.Aged(active.alert(), Duration.ofNanos(now - active.sinceNanos())))
                         .toList())
                 : Optional.empty();
         cluster.ifPresent(found -> {
-            Map<String, ChannelNotifier.ActiveAlert> held = new LinkedHashMap<>();
+            Map<String, ActiveAlert> active = new LinkedHashMap<>();
             found.active()
-                    .forEach(aged -> held.put(
-                            key(aged),
-                            new ChannelNotifier.ActiveAlert(
-                                    aged.alert(), now - aged.age().toNanos())));
-            clusterAlerts = held;
+                    .forEach(aged -> active.put(
+                            aged.alert().key(),
+                            new ActiveAlert(aged.alert(), now - aged.age().toNanos())));
+            clusterAlerts = active;
             notifiers.forEach(notifier ->
                     notifier.sentAlerts(sentTo(found, notifier.channel().name(), now)));
         });
     }
 
-    private static Map<String, ChannelNotifier.SentAlert> sentTo(
-            AlertLedger.ClusterState cluster, String channel, long now) {
-        Map<String, ChannelNotifier.SentAlert> alerts = new HashMap<>();
+    private static Map<String, SentAlert> sentTo(AlertLedger.ClusterState cluster, String channel, long now) {
+        Map<String, SentAlert> alerts = new HashMap<>();
         cluster.sent().stream()
                 .filter(sent -> sent.channel().equals(channel))
                 .map(AlertLedger.Sent::alert)
                 .forEach(aged -> alerts.put(
-                        key(aged),
-                        new ChannelNotifier.SentAlert(
-                                aged.alert(), now - aged.age().toNanos())));
+                        aged.alert().key(),
+                        new SentAlert(aged.alert(), now - aged.age().toNanos())));
         return alerts;
-    }
-
-    private static String key(AlertLedger.Aged aged) {
-        return aged.alert().kind() + '\n' + aged.alert().subject();
     }
 
     private void write() {

@@ -1,6 +1,5 @@
 package tallygate.gateway.alert;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
@@ -125,10 +124,6 @@ public final class HttpAlertChannel implements AlertChannel {
     }
 
     private static byte[] bytes(ObjectNode body) {
-        try {
-            return PlainJson.MAPPER.writeValueAsString(body).getBytes(StandardCharsets.UTF_8);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialise the alert", e);
-        }
+        return body.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -13,7 +13,7 @@ public final class LoggedAlerts implements Alerts {
 
     @Override
     public void raise(Alert alert) {
-        if (!open.add(alert.kind() + '\n' + alert.subject())) {
+        if (!open.add(alert.key())) {
             return;
         }
         String line = "alert={} subject={} {} {}";
@@ -26,7 +26,7 @@ public final class LoggedAlerts implements Alerts {
 
     @Override
     public void resolve(String kind, String subject) {
-        if (open.remove(kind + '\n' + subject)) {
+        if (open.remove(Alert.key(kind, subject))) {
             log.info("alert={} subject={} resolved", kind, subject);
         }
     }

@@ -121,9 +121,8 @@ public final class MailAlertChannel implements AlertChannel {
         String login = server.group("login");
         if (login == null) {
             if (!settings.isTls()) {
-                // Opportunistic TLS (RFC 7435): the alternative is plain text, so a relay's self-signed certificate
-                // must
-                // not stop alerts.
+                // Opportunistic TLS (RFC 7435): the alternative is plain text, so a relay's self-signed
+                // certificate must not stop alerts.
                 properties.setProperty(prefix + "starttls.enable", "true");
                 properties.setProperty(prefix + "ssl.trust", "*");
                 properties.setProperty(prefix + "ssl.checkserveridentity", "false");
@@ -136,21 +135,12 @@ public final class MailAlertChannel implements AlertChannel {
             properties.setProperty(prefix + "starttls.enable", "true");
         }
         String[] parts = login.split(":", 2);
-        return Session.getInstance(properties, new Login(parts[0], parts.length > 1 ? parts[1] : ""));
-    }
-
-    private static final class Login extends Authenticator {
-        private final String user;
-        private final String password;
-
-        private Login(String user, String password) {
-            this.user = user;
-            this.password = password;
-        }
-
-        @Override
-        protected PasswordAuthentication getPasswordAuthentication() {
-            return new PasswordAuthentication(user, password);
-        }
+        var credentials = new PasswordAuthentication(parts[0], parts.length > 1 ? parts[1] : "");
+        return Session.getInstance(properties, new Authenticator() {
+            @Override
+            protected PasswordAuthentication getPasswordAuthentication() {
+                return credentials;
+            }
+        });
     }
 }

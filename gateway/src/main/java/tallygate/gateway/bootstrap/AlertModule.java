@@ -7,6 +7,7 @@ import tallygate.callback.outbound.Outbound;
 import tallygate.config.AlertChannelConfig;
 import tallygate.config.AlertsConfig;
 import tallygate.config.text.Language;
+import tallygate.config.value.Secret;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertChannel;
 import tallygate.gateway.alert.AlertIntervals;
@@ -96,7 +97,7 @@ final class AlertModule implements AutoCloseable {
                     channel.name(), minSeverity, url, channel.from().orElseThrow(), channel.to());
             return new MailAlertChannel(channelSettings, text, runtime.clock());
         }
-        String secret = channel.secret().map(held -> held.reveal()).orElse("");
+        String secret = channel.secret().map(Secret::reveal).orElse("");
         return new HttpAlertChannel(
                 new HttpAlertChannel.Settings(channel.name(), minSeverity, url, secret),
                 chat(channel.kind()),

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import tallygate.callback.provider.CertificateSource;
-import tallygate.callback.provider.QueryTools;
 import tallygate.config.EndpointConfig;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.confirm.CertificateRefresher;
@@ -25,9 +24,8 @@ final class CertificateModule {
 
     /** @param rebind called when an endpoint's certificates have changed */
     CertificateModule(Path dataDir, RuntimeContext runtime, Runnable rebind) {
-        QueryTools tools = new QueryTools(runtime.outbound(), runtime.clock(), runtime.random());
-        refresher =
-                new CertificateRefresher(dataDir.resolve(FOLDER), tools, runtime.alerts(), runtime.meters(), rebind);
+        refresher = new CertificateRefresher(
+                dataDir.resolve(FOLDER), runtime.queryTools(), runtime.alerts(), runtime.meters(), rebind);
         job = new JobScheduler(runtime.meters(), runtime.nanos())
                 .definePaced("certificates", Duration.ofSeconds(5), () -> {
                     refresher.awaitAndFetch();

@@ -6,9 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import tallygate.callback.outbound.Outbound;
 import tallygate.callback.provider.ProviderDefinition;
-import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.Backoff;
 import tallygate.config.EndpointConfig;
@@ -50,11 +48,10 @@ final class ConfirmationModule {
     private final ConfirmationHandler handler;
 
     ConfirmationModule(CallbackIntake intake, RuntimeContext runtime) {
-        Outbound outbound = runtime.outbound();
         handler = new ConfirmationHandler(
                 intake::endpoint,
                 intake.confirmedEventWriter(),
-                new QueryTools(outbound, runtime.clock(), runtime.random()),
+                runtime.queryTools(),
                 runtime.alerts(),
                 runtime.meters());
     }

@@ -143,14 +143,15 @@ public final class EmbeddedDatabase implements AutoCloseable {
                 failures = 0;
             } catch (RuntimeException e) {
                 failures++;
-                if (isClosing || !isPausedAfter(failures, e)) {
+                if (isClosing || !pauseBeforeRetry(failures, e)) {
                     return;
                 }
             }
         }
     }
 
-    private boolean isPausedAfter(int failures, RuntimeException cause) {
+    /** @return false if interrupted */
+    private boolean pauseBeforeRetry(int failures, RuntimeException cause) {
         long pause = Math.min(RESTART_PAUSE_MILLIS_MAX, 200L << Math.min(failures, 10));
         log.atError()
                 .setCause(cause)

@@ -10,6 +10,10 @@ public record ServerAddress(int port, String database, String user, String passw
         return "127.0.0.1";
     }
 
+    public String jdbcUrl() {
+        return "jdbc:mysql://" + host() + ":" + port + "/" + database;
+    }
+
     @Override
     public String toString() {
         return user + "@" + host() + ":" + port + "/" + database;

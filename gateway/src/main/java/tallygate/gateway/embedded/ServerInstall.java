@@ -36,17 +36,17 @@ final class ServerInstall {
             return;
         }
         progress.at(Progress.Step.INSTALL, 0);
-        Path half = settings.home().resolve("installing");
+        Path partial = settings.home().resolve("installing");
         Path log = settings.home().resolve("install.log");
         try {
-            Trees.delete(half);
+            Trees.delete(partial);
             Files.createDirectories(settings.home());
             Files.createDirectory(
-                    half, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            run(program, half, settings.temporary(), log);
-            Files.move(half, settings.serverData(), StandardCopyOption.ATOMIC_MOVE);
+                    partial, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            run(program, partial, settings.temporary(), log);
+            Files.move(partial, settings.serverData(), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new EmbeddedException("The embedded database's folder " + half + " cannot be created: " + e, e);
+            throw new EmbeddedException("The embedded database's folder " + partial + " cannot be created: " + e, e);
         }
         progress.at(Progress.Step.INSTALL, 100);
     }

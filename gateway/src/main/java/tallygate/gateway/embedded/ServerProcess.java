@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * server cleanly when its stdin closes, even after kill -9 of the gateway, and exits when the server does.
  */
 final class ServerProcess {
-    /** Started as {@code sh -c KEEPER keeper mariadbd …}. */
+    /** Started as {@code sh -c WATCHDOG keeper mariadbd …}. */
     private static final String WATCHDOG = """
         exec 3<&0 </dev/null
         "$@" 3<&- &

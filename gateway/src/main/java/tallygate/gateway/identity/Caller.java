@@ -20,8 +20,8 @@ public sealed interface Caller {
     default boolean may(Permission permission) {
         return switch (this) {
             case Anonymous() -> false;
-            case SessionUser person -> person.user().role().may(permission);
-            case ApiClient program -> program.permissions().contains(permission);
+            case SessionUser sessionUser -> sessionUser.user().role().may(permission);
+            case ApiClient client -> client.permissions().contains(permission);
         };
     }
 
@@ -29,8 +29,8 @@ public sealed interface Caller {
     default String name() {
         return switch (this) {
             case Anonymous() -> "nobody";
-            case SessionUser person -> person.user().name();
-            case ApiClient program -> program.name();
+            case SessionUser sessionUser -> sessionUser.user().name();
+            case ApiClient client -> client.name();
         };
     }
 }

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
@@ -45,7 +46,7 @@ public final class Passwords {
         if (length < LENGTH_MIN || length > LENGTH_MAX) {
             return Optional.of("password.length");
         }
-        if (password.toLowerCase(java.util.Locale.ROOT).contains(userName)) {
+        if (password.toLowerCase(Locale.ROOT).contains(userName)) {
             return Optional.of("password.name");
         }
         return password.codePoints().distinct().count() < 5 ? Optional.of("password.plain") : Optional.empty();

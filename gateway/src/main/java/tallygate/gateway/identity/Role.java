@@ -1,5 +1,6 @@
 package tallygate.gateway.identity;
 
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,8 +36,6 @@ public enum Role {
 
     /** Empty for an unknown name. */
     public static Optional<Role> of(String word) {
-        return java.util.Arrays.stream(values())
-                .filter(role -> role.word().equals(word))
-                .findFirst();
+        return Arrays.stream(values()).filter(role -> role.word().equals(word)).findFirst();
     }
 }

@@ -1,15 +1,12 @@
 package tallygate.gateway.identity;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import tallygate.signature.HashAlgorithm;
+import tallygate.signature.Hmac;
 
 /** Generates random secrets, their stored digests and the CSRF tokens derived from them. */
 public final class Secrets {
@@ -36,15 +33,14 @@ public final class Secrets {
 
     /** The session's CSRF token, which cannot be derived without the cookie. */
     public static String formToken(String cookie) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(cookie.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-            return TEXT.encodeToString(mac.doFinal("form".getBytes(StandardCharsets.UTF_8)));
-        } catch (InvalidKeyException e) {
-            throw new IllegalArgumentException("an empty cookie has no form token", e);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks HmacSHA256", e);
-        }
+        return derive(cookie, "form");
+    }
+
+    /** Derives a value for one purpose from a secret, as base64url HMAC-SHA256. */
+    public static String derive(String secret, String purpose) {
+        return TEXT.encodeToString(Hmac.Hash.SHA256
+                .keyed(secret.getBytes(StandardCharsets.UTF_8))
+                .of(purpose.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** In constant time. */

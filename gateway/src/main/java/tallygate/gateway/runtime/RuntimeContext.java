@@ -38,12 +38,6 @@ public record RuntimeContext(
         this(clock, nanos, random, meters, new LoggedAlerts(), Spans.NONE, ClientOptions.DEFAULT);
     }
 
-    /** Without traces. */
-    public RuntimeContext(
-            Clock clock, LongSupplier nanos, RandomGenerator random, MeterRegistry meters, Alerts alerts) {
-        this(clock, nanos, random, meters, alerts, Spans.NONE, ClientOptions.DEFAULT);
-    }
-
     public HandlerTools tools(LateResults late, ResultTokens tokens, Optional<TracingConfig> tracing) {
         return new HandlerTools(
                 clock,

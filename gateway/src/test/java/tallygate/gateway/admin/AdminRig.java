@@ -1,6 +1,7 @@
 package tallygate.gateway.admin;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -195,7 +196,7 @@ public final class AdminRig implements AutoCloseable {
                 List.of(headers),
                 body.getBytes(StandardCharsets.UTF_8),
                 "127.0.0.1");
-        return switch (dispatcher.dispatch(request)) {
+        return switch (dispatcher.handle(request, InputStream.nullInputStream())) {
             case AdminResponse.Whole(HttpReply http) -> http;
             case AdminResponse.Chunked pieces -> {
                 StringBuilder all = new StringBuilder();

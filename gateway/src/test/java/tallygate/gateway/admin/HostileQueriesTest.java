@@ -138,7 +138,7 @@ class HostileQueriesTest {
         try (WebServer web = WebServer.start(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         Optional.empty(),
-                        rig.dispatcher()::dispatch);
+                        rig.dispatcher());
                 HttpClient client = HttpClient.newHttpClient()) {
             List<String> targets = new ArrayList<>(targets("1").stream()
                     .map(target -> target.replaceAll("\\?.*", ""))

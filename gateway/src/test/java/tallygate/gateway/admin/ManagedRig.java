@@ -1,5 +1,6 @@
 package tallygate.gateway.admin;
 
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -11,10 +12,10 @@ import tallygate.gateway.identity.Role;
 /** A management listener on a real database, for HTTP clients. */
 public final class ManagedRig implements AutoCloseable {
     private final AdminRig rig = new AdminRig();
-    private final WebServer web =
-            WebServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), request -> {
+    private final WebServer web = WebServer.start(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), (request, _) -> {
                 rig.advanceClock(Duration.ofMillis(60)); // refills the rate limit
-                return rig.dispatcher().dispatch(request);
+                return rig.dispatcher().handle(request, InputStream.nullInputStream());
             });
 
     public String url() {

@@ -24,15 +24,15 @@ class ManagementTest {
 
     @Test
     void aNodeThatDrainsIsAliveButNotReady() {
-        assertThat(get("/livez").status()).isEqualTo(200);
-        assertThat(get("/readyz").status()).isEqualTo(503);
-        assertThat(body(get("/readyz")))
+        assertThat(management.liveness().status()).isEqualTo(200);
+        assertThat(management.readiness().status()).isEqualTo(503);
+        assertThat(body(management.readiness()))
                 .isEqualTo("{\"live\":true,\"ready\":false,\"parts\":{\"database\":\"\\\"away\\\" since 3 s\"}}\n");
     }
 
     @Test
     void metricsAreServedAsPrometheusText() {
-        HttpReply reply = get("/metrics");
+        HttpReply reply = management.metrics(request("GET", "/metrics", List.of()));
         assertThat(reply.contentType()).startsWith("text/plain; version=0.0.4");
         assertThat(body(reply)).isEqualTo("tallygate_x 1\n");
     }
@@ -41,7 +41,7 @@ class ManagementTest {
     @Test
     void servesOpenMetricsWhenAccepted() {
         String accept = "application/openmetrics-text;version=1.0.0;q=0.6,text/plain;version=0.0.4;q=0.3,*/*;q=0.2";
-        HttpReply reply = management.handle(request("GET", "/metrics", List.of(new Header("Accept", accept))));
+        HttpReply reply = management.metrics(request("GET", "/metrics", List.of(new Header("Accept", accept))));
         assertThat(reply.contentType()).isEqualTo("application/openmetrics-text; version=1.0.0; charset=utf-8");
         assertThat(body(reply)).endsWith("# EOF\n");
     }
@@ -59,19 +59,8 @@ class ManagementTest {
         assertThat(reloads).isEqualTo(1);
     }
 
-    @Test
-    void namesUnknownMethodsAndPaths() {
-        assertThat(post("/livez", List.of()).status()).isEqualTo(405);
-        assertThat(get("/api/v1/reload").headers()).contains(new Header("Allow", "POST"));
-        assertThat(get("/nothing").status()).isEqualTo(404);
-    }
-
-    private HttpReply get(String target) {
-        return management.handle(request("GET", target, List.of()));
-    }
-
     private HttpReply post(String target, List<Header> headers) {
-        return management.handle(request("POST", target, headers));
+        return management.reload(request("POST", target, headers));
     }
 
     private static RawRequest request(String method, String target, List<Header> headers) {

@@ -156,13 +156,6 @@ class AlertManagerTest {
     }
 
     @Test
-    void sendsATestImmediately() throws Exception {
-        assertThat(alertManager.test("ops")).isInstanceOf(AlertChannel.SendResult.Delivered.class);
-        assertThat(channel.messages).hasSize(1);
-        assertThat(alertManager.test("nobody")).isInstanceOf(AlertChannel.SendResult.Failed.class);
-    }
-
-    @Test
     void aFloodOfOneKindDoesNotHideACriticalAlert() throws Exception {
         for (int i = 0; i < 1_001; i++) {
             alertManager.raise(alert("endpoint-" + i, Alert.Severity.NOTICE));

@@ -61,7 +61,7 @@ public final class RefusingEndpoint implements BoundProvider, AutoCloseable {
                 new DeferredHandOver(),
                 () -> Optional.of(new NodeIdentity(ids, 7)),
                 CertificateRequests.NONE,
-                new RuntimeContext(clock, System::nanoTime, new SplittableRandom(1), meters, alerts),
+                new RuntimeContext(clock, System::nanoTime, new SplittableRandom(1), meters).with(alerts),
                 IngestLimits.standard(),
                 RejectionLimits.standard(),
                 new EndpointTable(all));

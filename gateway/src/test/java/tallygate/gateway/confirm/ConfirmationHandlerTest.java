@@ -112,7 +112,7 @@ class ConfirmationHandlerTest {
                 nobody,
                 () -> Optional.of(new NodeIdentity(new TaskIds(1, 0, clock), 7)),
                 CertificateRequests.NONE,
-                new RuntimeContext(clock, System::nanoTime, new SplittableRandom(1), meters, recordingAlerts),
+                new RuntimeContext(clock, System::nanoTime, new SplittableRandom(1), meters).with(recordingAlerts),
                 IngestLimits.standard(),
                 RejectionLimits.standard(),
                 new EndpointTable(List.of()));

@@ -68,7 +68,7 @@ public final class IntakeRig {
                 workers,
                 () -> identity,
                 CertificateRequests.NONE,
-                new RuntimeContext(clock, clock, new SplittableRandom(1), meters, alerts),
+                new RuntimeContext(clock, clock, new SplittableRandom(1), meters).with(alerts),
                 setup.limits,
                 RejectionLimits.standard(),
                 new EndpointTable(List.of(endpoint("shop"))));

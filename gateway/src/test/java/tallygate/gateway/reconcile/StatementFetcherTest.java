@@ -86,11 +86,11 @@ class StatementFetcherTest {
 
     private RuntimeContext related() {
         return new RuntimeContext(
-                Clock.fixed(now, ZoneOffset.UTC),
-                System::nanoTime,
-                new SplittableRandom(1),
-                new SimpleMeterRegistry(),
-                new Alerts() {
+                        Clock.fixed(now, ZoneOffset.UTC),
+                        System::nanoTime,
+                        new SplittableRandom(1),
+                        new SimpleMeterRegistry())
+                .with(new Alerts() {
                     @Override
                     public void raise(Alert alert) {
                         alerts.add(alert.kind() + " " + alert.facts());

@@ -42,8 +42,8 @@ class SagaFlowTest {
     private SampleOrder sample = start(database);
     private SagaModule sagas = new SagaModule(
             stores,
-            new RuntimeContext(
-                    Clock.systemUTC(), System::nanoTime, new Random(1), new SimpleMeterRegistry(), new LoggedAlerts()));
+            new RuntimeContext(Clock.systemUTC(), System::nanoTime, new Random(1), new SimpleMeterRegistry())
+                    .with(new LoggedAlerts()));
     private final SagaStarter starter = new SagaStarter(stores.sagas(), stores.definitions());
     private int orders;
 

@@ -97,12 +97,8 @@ abstract class SagaQueueRig {
         assertThat(loading).as("%s", loading).isInstanceOf(Loading.Loaded.class);
         SagaModule node = new SagaModule(
                 stores,
-                new RuntimeContext(
-                        Clock.systemUTC(),
-                        System::nanoTime,
-                        new Random(number),
-                        new SimpleMeterRegistry(),
-                        new LoggedAlerts()));
+                new RuntimeContext(Clock.systemUTC(), System::nanoTime, new Random(number), new SimpleMeterRegistry())
+                        .with(new LoggedAlerts()));
         node.open(((Loading.Loaded) loading).config(), number);
         nodes.add(node);
     }

@@ -50,7 +50,7 @@ final class WorkerRig {
     }
 
     WorkerRig(Alerts alerts) {
-        runtime = new RuntimeContext(Clock.systemUTC(), System::nanoTime, new Random(1), meters, alerts);
+        runtime = new RuntimeContext(Clock.systemUTC(), System::nanoTime, new Random(1), meters).with(alerts);
     }
 
     static WorkRoute route(String name, Handler handler, WorkRoute.Limits limits) {

@@ -50,8 +50,8 @@ public final class AccountAuthenticator implements Authenticator {
                     isBearer ? byToken(value.substring(BEARER.length()).strip()) : new Caller.Anonymous(), "");
         }
         String cookie = Cookies.session(request).orElse("");
-        Optional<Caller.SessionUser> person = cookie.isEmpty() ? Optional.empty() : bySession(cookie);
-        return person.<Authentication>map(known -> new Authentication(known, cookie))
+        Optional<Caller.SessionUser> user = cookie.isEmpty() ? Optional.empty() : bySession(cookie);
+        return user.<Authentication>map(known -> new Authentication(known, cookie))
                 .orElseGet(() -> new Authentication(new Caller.Anonymous(), ""));
     }
 
@@ -59,7 +59,7 @@ public final class AccountAuthenticator implements Authenticator {
     public boolean isStillAuthenticated(RawRequest request, Caller caller) {
         return switch (caller) {
             case Caller.Anonymous() -> false;
-            case Caller.ApiClient program -> authenticate(request).caller().equals(program);
+            case Caller.ApiClient client -> authenticate(request).caller().equals(client);
             case Caller.SessionUser before ->
                 known(Cookies.session(request).orElse(""))
                         .filter(now -> now.user().id() == before.user().id()
@@ -74,18 +74,19 @@ public final class AccountAuthenticator implements Authenticator {
         }
         Optional<AccessToken> known =
                 tokens.token(Secrets.digest(token)).filter(found -> found.isValid(clock.instant()));
-        known.ifPresent(good -> tokens.used(good.id()));
-        return known.<Caller>map(good -> new Caller.ApiClient(AccessToken.CALLER + good.name(), good.permissions()))
+        known.ifPresent(valid -> tokens.used(valid.id()));
+        return known.<Caller>map(valid -> new Caller.ApiClient(AccessToken.CALLER + valid.name(), valid.permissions()))
                 .orElseGet(Caller.Anonymous::new);
     }
 
     private Optional<Caller.SessionUser> bySession(String cookie) {
         Instant now = clock.instant();
-        Optional<Caller.SessionUser> person = known(cookie);
-        person.map(Caller.SessionUser::session)
-                .filter(session -> session.seenAt().plus(times.noteEvery()).isBefore(now))
+        Optional<Caller.SessionUser> user = known(cookie);
+        user.map(Caller.SessionUser::session)
+                .filter(session ->
+                        session.seenAt().plus(times.activityInterval()).isBefore(now))
                 .ifPresent(session -> store.seen(session.key(), now));
-        return person;
+        return user;
     }
 
     private Optional<Caller.SessionUser> known(String cookie) {
@@ -105,17 +106,17 @@ public final class AccountAuthenticator implements Authenticator {
         return switch (caller) {
             case Caller.Anonymous() -> false;
             case Caller.ApiClient _ -> true;
-            case Caller.SessionUser person ->
-                clock.instant().isBefore(person.session().confirmedAt().plus(times.confirmed()));
+            case Caller.SessionUser user ->
+                clock.instant().isBefore(user.session().confirmedAt().plus(times.confirmed()));
         };
     }
 
     @Override
     public Optional<String> requiredRedirect(Caller caller, String path) {
-        boolean isFirst =
-                caller instanceof Caller.SessionUser person && person.user().mustChange();
+        boolean mustChange =
+                caller instanceof Caller.SessionUser user && user.user().mustChange();
         boolean isAllowedBeforeChange =
                 path.equals("/password") || path.equals("/logout") || path.startsWith("/assets/");
-        return isFirst && !isAllowedBeforeChange ? Optional.of("/password") : Optional.empty();
+        return mustChange && !isAllowedBeforeChange ? Optional.of("/password") : Optional.empty();
     }
 }

@@ -16,7 +16,6 @@ import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.identity.Session;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.User;
-import tallygate.gateway.operations.LocalizedText;
 
 /** Manages users and API tokens. Passwords and tokens are stored only as hashes. */
 public final class AccountService {
@@ -41,11 +40,10 @@ public final class AccountService {
         String password = passwords.oneTime();
         try {
             if (!store.add(new IdentityStore.NewUser(name, role, passwords.hash(password), true), actor)) {
-                throw ProblemException.conflict(LocalizedText.of("error.name-taken", name));
+                throw ProblemException.conflict("error.name-taken", name);
             }
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(
-                    "name", LocalizedText.of("error.invalid-name", String.valueOf(e.getMessage())));
+            throw ProblemException.badRequest("name", "error.invalid-name", String.valueOf(e.getMessage()));
         }
         return password;
     }
@@ -58,7 +56,7 @@ public final class AccountService {
     public String reset(String name, Actor actor) {
         User user = find(name);
         if (user.isExternal()) {
-            throw ProblemException.forbidden(LocalizedText.of("error.sso-user", name));
+            throw ProblemException.forbidden("error.sso-user", name);
         }
         String password = passwords.oneTime();
         store.password(user.id(), passwords.hash(password), true, actor);
@@ -69,14 +67,14 @@ public final class AccountService {
 
     public void disable(String name, boolean isDisabled, Actor actor, String reason) {
         if (isDisabled && name.equals(actor.name())) {
-            throw ProblemException.forbidden(LocalizedText.of("error.disable-self"));
+            throw ProblemException.forbidden("error.disable-self");
         }
         store.disabled(find(name).id(), isDisabled, actor, reason);
     }
 
     public void role(String name, Role role, Actor actor, String reason) {
         if (name.equals(actor.name())) {
-            throw ProblemException.forbidden(LocalizedText.of("error.own-role"));
+            throw ProblemException.forbidden("error.own-role");
         }
         store.role(find(name).id(), role, actor, reason);
     }
@@ -92,13 +90,13 @@ public final class AccountService {
         boolean isTheirs =
                 store.session(key).filter(session -> session.userId() == user).isPresent();
         if (!isTheirs || !store.end(key, actor, "ended by " + actor.name())) {
-            throw ProblemException.notFound(LocalizedText.of("error.no-session"));
+            throw ProblemException.notFound("error.no-session");
         }
     }
 
     /** @throws ProblemException 404 */
     public User find(String name) {
-        return store.user(name).orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-user", name)));
+        return store.user(name).orElseThrow(() -> ProblemException.notFound("error.no-user", name));
     }
 
     public List<AccessToken> tokens() {
@@ -113,17 +111,16 @@ public final class AccountService {
      */
     public String addToken(String name, List<String> permissions, String days, Actor actor) {
         if (permissions.isEmpty() || !name.matches("[A-Za-z0-9._-]{1,48}")) {
-            throw ProblemException.badRequest("token", LocalizedText.of("error.invalid-token"));
+            throw ProblemException.badRequest("token", "error.invalid-token");
         }
         if (!days.matches("([1-9]\\d{0,3})?")) {
-            throw ProblemException.badRequest("days", LocalizedText.of("error.not-a-number", days));
+            throw ProblemException.badRequest("days", "error.not-a-number", days);
         }
         Set<Permission> granted;
         try {
             granted = permissions.stream().map(Permission::of).collect(Collectors.toSet());
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(
-                    "permission", LocalizedText.of("error.invalid-name", String.valueOf(e.getMessage())));
+            throw ProblemException.badRequest("permission", "error.invalid-name", String.valueOf(e.getMessage()));
         }
         Optional<Duration> life =
                 days.isEmpty() ? Optional.empty() : Optional.of(Duration.ofDays(Long.parseLong(days)));
@@ -134,7 +131,7 @@ public final class AccountService {
 
     public void revoke(long token, Actor actor) {
         if (!tokens.revoke(token, actor, "")) {
-            throw ProblemException.conflict(LocalizedText.of("error.no-token", token));
+            throw ProblemException.conflict("error.no-token", token);
         }
     }
 }

@@ -43,12 +43,12 @@ public final class OidcLoginService {
         /**
          * Signed in, or confirmed.
          *
-         * @param cookie the session's new one
+         * @param cookie the new session cookie
          */
         record SignedIn(String cookie, String returnTo) implements Result {}
 
         /**
-         * Not let in.
+         * The login was rejected.
          *
          * @param check the failed check, shown in the log and on the page
          */
@@ -72,11 +72,10 @@ public final class OidcLoginService {
     public Result completeLogin(
             OidcSignIn.AuthorizationResponse response, String sessionCookie, Session.Device device) {
         try {
-            OidcSignIn.CompletedLogin arrival = oidc.complete(response);
-            Result entry = arrival.sessionKey().isEmpty()
-                    ? signIn(arrival, device)
-                    : confirm(arrival, Secrets.digest(sessionCookie), device);
-            return entry;
+            OidcSignIn.CompletedLogin login = oidc.complete(response);
+            return login.sessionKey().isEmpty()
+                    ? signIn(login, device)
+                    : confirm(login, Secrets.digest(sessionCookie), device);
         } catch (OidcRejection e) {
             return rejected(e.check(), String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
@@ -85,35 +84,37 @@ public final class OidcLoginService {
         }
     }
 
-    private Result signIn(OidcSignIn.CompletedLogin arrival, Session.Device device) {
-        VerifiedIdentity person = arrival.person();
-        Optional<User> user = attempts.admit(person, new Actor(person.name(), device.origin()));
+    private Result signIn(OidcSignIn.CompletedLogin login, Session.Device device) {
+        VerifiedIdentity identity = login.identity();
+        Optional<User> user = attempts.admit(identity, new Actor(identity.name(), device.origin()));
         if (user.isEmpty()) {
-            return rejected("name-taken", "another user is called " + person.name() + "; rename or remove one of them");
+            return rejected(
+                    "name-taken", "another user is called " + identity.name() + "; rename or remove one of them");
         }
         if (user.get().isDisabled()) {
             return rejected("disabled", user.get().name() + " is disabled here");
         }
         Instant now = clock.instant();
-        Instant proved = person.authenticatedAt().filter(at -> at.isBefore(now)).orElse(Instant.EPOCH);
-        return new Result.SignedIn(signIn.openSession(user.get(), device, proved), arrival.returnTo());
+        Instant authenticatedAt =
+                identity.authenticatedAt().filter(at -> at.isBefore(now)).orElse(Instant.EPOCH);
+        return new Result.SignedIn(signIn.openSession(user.get(), device, authenticatedAt), login.returnTo());
     }
 
-    private Result confirm(OidcSignIn.CompletedLogin arrival, String sessionKey, Session.Device device) {
+    private Result confirm(OidcSignIn.CompletedLogin login, String sessionKey, Session.Device device) {
         Optional<Session> session = store.session(sessionKey)
-                .filter(found -> found.key().equals(arrival.sessionKey()))
+                .filter(found -> found.key().equals(login.sessionKey()))
                 .filter(found -> clock.instant().isBefore(found.endsAt()));
         Optional<User> user = session.flatMap(found -> store.user(found.userId()))
                 .filter(found -> !found.isDisabled())
                 .filter(found -> found.subject()
                         .equals(Optional.of(new User.Subject(
-                                arrival.person().issuer(), arrival.person().subject()))));
+                                login.identity().issuer(), login.identity().subject()))));
         if (session.isEmpty() || user.isEmpty()) {
             return rejected("session", "the confirmation came from another user or session");
         }
         Actor actor = new Actor(user.get().name(), device.origin());
         return signIn.renewSession(session.get(), actor, "provider-confirmed")
-                .<Result>map(cookie -> new Result.SignedIn(cookie, arrival.returnTo()))
+                .<Result>map(cookie -> new Result.SignedIn(cookie, login.returnTo()))
                 .orElseGet(() -> rejected("session", "the session has ended"));
     }
 

@@ -102,7 +102,7 @@ public final class PasswordLoginService {
         store.signedIn(user.id(), new Actor(user.name(), device.origin()));
         String cookie = secrets.next();
         store.open(new Session(
-                Secrets.digest(cookie), user.id(), now, now, authenticatedAt, now.plus(times.whole()), device));
+                Secrets.digest(cookie), user.id(), now, now, authenticatedAt, now.plus(times.lifetime()), device));
         return cookie;
     }
 

@@ -6,11 +6,11 @@ import java.time.Duration;
  * Session timeouts.
  *
  * @param idle without a request
- * @param whole the absolute lifetime
+ * @param lifetime the absolute lifetime
  * @param confirmed how long a password confirmation allows sensitive actions
- * @param noteEvery how often the last activity is stored
+ * @param activityInterval how often the last activity is stored
  */
-public record SessionTimes(Duration idle, Duration whole, Duration confirmed, Duration noteEvery) {
+public record SessionTimes(Duration idle, Duration lifetime, Duration confirmed, Duration activityInterval) {
     /** 30 minutes idle and 12 hours absolute, following OWASP ASVS. A confirmation lasts 5 minutes. */
     public static SessionTimes standard() {
         return new SessionTimes(

@@ -7,14 +7,12 @@ import tallygate.gateway.admin.account.AccountService;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.AccessToken;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.Session;
 import tallygate.gateway.identity.User;
-import tallygate.gateway.operations.LocalizedText;
 
 /** Users and tokens. */
 public final class AccountsApi {
@@ -106,11 +104,7 @@ public final class AccountsApi {
                                 "users.get",
                                 call -> AdminResponse.ok(UserView.of(accounts.find(call.path("name")))))
                         .responseType(UserView.class),
-                AdminRoute.get(
-                                "/api/v1/users/{name}/sessions",
-                                Permission.USERS,
-                                "sessions.list",
-                                call -> sessions(call))
+                AdminRoute.get("/api/v1/users/{name}/sessions", Permission.USERS, "sessions.list", this::sessions)
                         .lists(SessionView.class),
                 AdminRoute.post(
                         "/api/v1/users/{name}/sessions/{key}/end", Permission.USERS, "sessions.end", this::endSession),
@@ -125,25 +119,23 @@ public final class AccountsApi {
     }
 
     private AdminResponse users() {
-        return AdminResponse.ok(
-                new Page<>(accounts.users().stream().map(UserView::of).toList(), Optional.empty()));
+        return AdminResponse.list(accounts.users().stream().map(UserView::of).toList());
     }
 
     private AdminResponse add(AdminRequest call) {
-        NewUser wanted = call.body(NewUser.class);
-        String secret = accounts.add(text("name", wanted.name()), roleOf(wanted.role()), call.actor());
-        return AdminResponse.json(201, new Once(wanted.name(), secret));
+        NewUser request = call.body(NewUser.class);
+        String secret = accounts.add(text("name", request.name()), roleOf(request.role()), call.actor());
+        return AdminResponse.json(201, new Once(request.name(), secret));
     }
 
     private static Role roleOf(String word) {
-        return Role.of(text("role", word))
-                .orElseThrow(() -> ProblemException.badRequest("role", LocalizedText.of("error.invalid-role")));
+        return Role.of(text("role", word)).orElseThrow(() -> ProblemException.badRequest("role", "error.invalid-role"));
     }
 
     private static String text(String name, String value) {
         return Optional.ofNullable(value)
                 .filter(given -> !given.isBlank())
-                .orElseThrow(() -> ProblemException.badRequest(name, LocalizedText.of("error.required")));
+                .orElseThrow(() -> ProblemException.badRequest(name, "error.required"));
     }
 
     private AdminResponse reset(AdminRequest call) {
@@ -151,8 +143,8 @@ public final class AccountsApi {
     }
 
     private AdminResponse role(AdminRequest call) {
-        NewRole wanted = call.body(NewRole.class);
-        accounts.role(call.path("name"), roleOf(wanted.role()), call.actor(), text("reason", wanted.reason()));
+        NewRole request = call.body(NewRole.class);
+        accounts.role(call.path("name"), roleOf(request.role()), call.actor(), text("reason", request.reason()));
         return AdminResponse.none();
     }
 
@@ -162,11 +154,9 @@ public final class AccountsApi {
     }
 
     private AdminResponse sessions(AdminRequest call) {
-        return AdminResponse.ok(new Page<>(
-                accounts.sessions(call.path("name")).stream()
-                        .map(SessionView::of)
-                        .toList(),
-                Optional.empty()));
+        return AdminResponse.list(accounts.sessions(call.path("name")).stream()
+                .map(SessionView::of)
+                .toList());
     }
 
     private AdminResponse endSession(AdminRequest call) {
@@ -175,16 +165,15 @@ public final class AccountsApi {
     }
 
     private AdminResponse tokens() {
-        return AdminResponse.ok(
-                new Page<>(accounts.tokens().stream().map(TokenView::of).toList(), Optional.empty()));
+        return AdminResponse.list(accounts.tokens().stream().map(TokenView::of).toList());
     }
 
     private AdminResponse addToken(AdminRequest call) {
-        NewToken wanted = call.body(NewToken.class);
-        List<String> permissions = Optional.ofNullable(wanted.permissions()).orElse(List.of());
+        NewToken request = call.body(NewToken.class);
+        List<String> permissions = Optional.ofNullable(request.permissions()).orElse(List.of());
         String secret = accounts.addToken(
-                text("name", wanted.name()), permissions, wanted.days().orElse(""), call.actor());
-        return AdminResponse.json(201, new Once(wanted.name(), secret));
+                text("name", request.name()), permissions, request.days().orElse(""), call.actor());
+        return AdminResponse.json(201, new Once(request.name(), secret));
     }
 
     private AdminResponse revoke(AdminRequest call) {

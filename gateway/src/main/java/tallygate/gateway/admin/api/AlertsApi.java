@@ -7,11 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertLedger;
 import tallygate.gateway.alert.Runbooks;
@@ -38,11 +36,7 @@ public final class AlertsApi {
             String runbook) {}
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get(
-                        "/api/v1/alerts",
-                        Permission.READ,
-                        "alerts.list",
-                        _ -> AdminResponse.ok(new Page<>(list(), Optional.empty())))
+        return List.of(AdminRoute.get("/api/v1/alerts", Permission.READ, "alerts.list", _ -> AdminResponse.list(list()))
                 .lists(AlertView.class));
     }
 

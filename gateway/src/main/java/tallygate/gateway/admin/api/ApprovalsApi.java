@@ -7,13 +7,11 @@ import java.util.Optional;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 
 /** Approval requests. A token may request and decline but not approve, or users could approve their own requests. */
 public final class ApprovalsApi {
@@ -68,20 +66,20 @@ public final class ApprovalsApi {
     }
 
     private AdminResponse list() {
-        return AdminResponse.ok(
-                new Page<>(approvals.list(200).stream().map(ApprovalView::of).toList(), Optional.empty()));
+        return AdminResponse.list(
+                approvals.list(200).stream().map(ApprovalView::of).toList());
     }
 
     private AdminResponse show(AdminRequest call) {
         return approvals
                 .find(call.id("id"))
                 .map(found -> AdminResponse.ok(ApprovalView.of(found)))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-approval")));
+                .orElseThrow(() -> ProblemException.notFound("error.no-approval"));
     }
 
     private AdminResponse approve(AdminRequest call) {
         if (!(call.caller() instanceof Caller.SessionUser)) {
-            throw ProblemException.forbidden(LocalizedText.of("error.token-approval"));
+            throw ProblemException.forbidden("error.token-approval");
         }
         requireApprovalPermission(call, approvals);
         return decide(call, true);
@@ -89,12 +87,11 @@ public final class ApprovalsApi {
 
     /** @throws ProblemException 403 if the approver lacks the permission that the request needed */
     public static void requireApprovalPermission(AdminRequest call, ApprovalStore approvals) {
-        Approval approval = approvals
-                .find(call.id("id"))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-approval")));
+        Approval approval =
+                approvals.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-approval"));
         if (!call.caller().may(approval.needs())) {
-            throw ProblemException.forbidden(LocalizedText.of(
-                    "error.approval-permission", approval.needs().word()));
+            throw ProblemException.forbidden(
+                    "error.approval-permission", approval.needs().word());
         }
     }
 
@@ -105,10 +102,10 @@ public final class ApprovalsApi {
                 call.actor(),
                 call.body(Note.class).note().orElse(""))) {
             case DONE, REFUSED -> AdminResponse.none();
-            case OVERTAKEN -> throw ProblemException.conflict(LocalizedText.of("error.approval-outdated"));
-            case CLOSED -> throw ProblemException.conflict(LocalizedText.of("error.approval-closed"));
-            case SAME_PERSON -> throw ProblemException.forbidden(LocalizedText.of("error.own-request"));
-            case MISSING -> throw ProblemException.notFound(LocalizedText.of("error.no-approval"));
+            case OVERTAKEN -> throw ProblemException.conflict("error.approval-outdated");
+            case CLOSED -> throw ProblemException.conflict("error.approval-closed");
+            case SAME_PERSON -> throw ProblemException.forbidden("error.own-request");
+            case MISSING -> throw ProblemException.notFound("error.no-approval");
         };
     }
 }

@@ -11,7 +11,6 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.AuditChainStore;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.AdminStore;
 
 /** The audit log. */
@@ -82,7 +81,7 @@ public final class AuditApi {
 
     private AdminResponse compare(AdminRequest call) {
         List<Head> given = Optional.ofNullable(call.body(Heads.class).heads())
-                .orElseThrow(() -> ProblemException.badRequest("heads", LocalizedText.of("error.required")));
+                .orElseThrow(() -> ProblemException.badRequest("heads", "error.required"));
         List<AuditChainStore.Head> heads = given.stream()
                 .map(head -> new AuditChainStore.Head(head.chainSeq(), head.rowHash()))
                 .toList();
@@ -103,17 +102,9 @@ public final class AuditApi {
 
     private AdminResponse list(AdminRequest call) {
         int limit = call.limit();
-        List<AuditView> found = store.auditLog(before(call), limit + 1).stream()
+        List<AuditView> found = store.auditLog(call.beforeId(), limit + 1).stream()
                 .map(AuditView::of)
                 .toList();
         return AdminResponse.ok(Page.of(found, limit, AuditView::id));
-    }
-
-    private static long before(AdminRequest call) {
-        try {
-            return call.query("after").map(Long::parseLong).orElse(Long.MAX_VALUE);
-        } catch (NumberFormatException e) {
-            throw ProblemException.badRequest("after", LocalizedText.of("error.invalid-cursor"));
-        }
     }
 }

@@ -225,13 +225,12 @@ public final class BooksApi {
         if (sheets.isEmpty()) {
             throw ProblemException.badRequest(
                     "sheet",
-                    LocalizedText.of(
-                            "error.one-of",
-                            all.stream().map(Spreadsheets.Sheet::code).collect(Collectors.joining(", "))));
+                    "error.one-of",
+                    all.stream().map(Spreadsheets.Sheet::code).collect(Collectors.joining(", ")));
         }
         String format = call.query("format").orElse("xlsx");
         if (!List.of("xlsx", "csv").contains(format)) {
-            throw ProblemException.badRequest("format", LocalizedText.of("error.one-of", "xlsx, csv"));
+            throw ProblemException.badRequest("format", "error.one-of", "xlsx, csv");
         }
         auditLog.audit(
                 call.actor(),
@@ -255,7 +254,7 @@ public final class BooksApi {
                 .filter(payout ->
                         currency.map(payout.currency()::equalsIgnoreCase).orElse(true))
                 .findFirst()
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-payout")));
+                .orElseThrow(() -> ProblemException.notFound("error.no-payout"));
     }
 
     /** Stores the amount and reconciles the payout's day, which opens or resolves its discrepancy. */
@@ -263,7 +262,7 @@ public final class BooksApi {
         Payout payout = payout(call, currency);
         int decimals = Amounts.decimals(payout.currency());
         if (!amount.strip().matches("-?\\d{1,14}" + (decimals == 0 ? "" : "(\\.\\d{1," + decimals + "})?"))) {
-            throw ProblemException.badRequest("amount", LocalizedText.of("error.invalid-amount", decimals));
+            throw ProblemException.badRequest("amount", "error.invalid-amount", decimals);
         }
         reports.enterBankAmount(
                 account(call), payout, Amounts.minor(new BigDecimal(amount.strip()), payout.currency()), call.actor());
@@ -274,18 +273,16 @@ public final class BooksApi {
 
     /** @return the id of the approval request */
     public long requestDelivery(AdminRequest call, Optional<Integer> version, String reason) {
-        DiscrepancyRow row = discrepancies
-                .find(call.id("id"))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-discrepancy")));
+        DiscrepancyRow row =
+                discrepancies.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-discrepancy"));
         if (version.isEmpty() || reason.isBlank()) {
-            throw ProblemException.badRequest(
-                    version.isEmpty() ? "version" : "reason", LocalizedText.of("error.required"));
+            throw ProblemException.badRequest(version.isEmpty() ? "version" : "reason", "error.required");
         }
         DiscrepancyFinding finding = row.finding();
         if (row.version() != version.get()
                 || row.status() == DiscrepancyStatus.RESOLVED
                 || finding.delivery() != DiscrepancyFinding.Delivery.AVAILABLE) {
-            throw ProblemException.conflict(LocalizedText.of("error.not-deliverable", row.id()));
+            throw ProblemException.conflict("error.not-deliverable", row.id());
         }
         long minor = finding.theirsMinor().orElse(0);
         return approvals.requestDelivery(

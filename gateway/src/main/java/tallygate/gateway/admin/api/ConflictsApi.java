@@ -11,7 +11,6 @@ import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ConflictRow;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 
 /** Lists and resolves duplicates whose payload differs from the stored event. */
@@ -81,12 +80,11 @@ public final class ConflictsApi {
         int limit = call.limit();
         String state = call.query("state").orElse("all");
         if (!state.equals("open") && !state.equals("all")) {
-            throw ProblemException.badRequest("state", LocalizedText.of("error.invalid-state", state));
+            throw ProblemException.badRequest("state", "error.invalid-state", state);
         }
-        List<ConflictView> found =
-                operations.conflicts(state.equals("open"), DiscrepanciesApi.before(call), limit + 1).stream()
-                        .map(ConflictView::of)
-                        .toList();
+        List<ConflictView> found = operations.conflicts(state.equals("open"), call.beforeId(), limit + 1).stream()
+                .map(ConflictView::of)
+                .toList();
         return AdminResponse.ok(Page.of(found, limit, ConflictView::id));
     }
 
@@ -94,14 +92,14 @@ public final class ConflictsApi {
         return operations
                 .conflict(call.id("id"))
                 .map(ConflictView::of)
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-conflict", call.path("id"))));
+                .orElseThrow(() -> ProblemException.notFound("error.no-conflict", call.path("id")));
     }
 
     private AdminResponse resolve(AdminRequest call) {
         String reason = TasksApi.reason(call);
         find(call); // 404 if it does not exist
         if (!operations.resolveConflict(call.id("id"), call.actor(), reason)) {
-            throw ProblemException.conflict(LocalizedText.of("error.conflict-resolved"));
+            throw ProblemException.conflict("error.conflict-resolved");
         }
         return AdminResponse.ok(find(call));
     }

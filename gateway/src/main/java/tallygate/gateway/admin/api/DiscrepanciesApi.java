@@ -22,7 +22,6 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 
@@ -108,15 +107,15 @@ public final class DiscrepanciesApi {
             String digest,
             Instant madeAt,
             @JsonRawValue String certificate) {
-        static CertificateView of(StoredCertificate kept) {
+        static CertificateView of(StoredCertificate stored) {
             return new CertificateView(
-                    kept.endpoint(),
-                    kept.source(),
-                    kept.day().toString(),
-                    kept.isComplete(),
-                    kept.digest(),
-                    kept.madeAt(),
-                    kept.body());
+                    stored.endpoint(),
+                    stored.source(),
+                    stored.day().toString(),
+                    stored.isComplete(),
+                    stored.digest(),
+                    stored.madeAt(),
+                    stored.body());
         }
     }
 
@@ -158,7 +157,7 @@ public final class DiscrepanciesApi {
     private AdminResponse list(AdminRequest call) {
         int limit = call.limit();
         List<DiscrepancyView> found =
-                store.list(query(call, statuses(call.queries("status"))).page(before(call), limit + 1)).stream()
+                store.list(query(call, statuses(call.queries("status"))).page(call.beforeId(), limit + 1)).stream()
                         .map(row -> DiscrepancyView.of(row, StatementsApi.language(call)))
                         .toList();
         return AdminResponse.ok(Page.of(found, limit, DiscrepancyView::id));
@@ -183,32 +182,21 @@ public final class DiscrepanciesApi {
             try {
                 statuses.add(DiscrepancyStatus.valueOf(word.toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException e) {
-                throw ProblemException.badRequest(
-                        "status", LocalizedText.of("error.one-of", "open, in_work, resolved"));
+                throw ProblemException.badRequest("status", "error.one-of", "open, in_work, resolved");
             }
         }
         return statuses;
     }
 
-    static long before(AdminRequest call) {
-        try {
-            return call.query("after").map(Long::parseLong).orElse(Long.MAX_VALUE);
-        } catch (NumberFormatException e) {
-            throw ProblemException.badRequest("after", LocalizedText.of("error.invalid-cursor"));
-        }
-    }
-
     private AdminResponse show(AdminRequest call) {
         return AdminResponse.ok(DiscrepancyView.of(
-                store.find(call.id("id"))
-                        .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-discrepancy"))),
+                store.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-discrepancy")),
                 StatementsApi.language(call)));
     }
 
     private DiscrepancyRow transition(AdminRequest call, String verb) {
         Step step = call.body(Step.class);
-        int version = step.version()
-                .orElseThrow(() -> ProblemException.badRequest("version", LocalizedText.of("error.required")));
+        int version = step.version().orElseThrow(() -> ProblemException.badRequest("version", "error.required"));
         String reason = step.reason().orElse("").strip();
         DiscrepancyMove move = switch (verb) {
             case "assign" ->
@@ -220,15 +208,14 @@ public final class DiscrepanciesApi {
         return switch (store.move(call.id("id"), version, move, call.actor())) {
             case DiscrepancyStore.Moved.Made(DiscrepancyRow after) -> after;
             case DiscrepancyStore.Moved.Stale(DiscrepancyRow now) ->
-                throw ProblemException.conflict(LocalizedText.of("error.discrepancy-state", now.id(), now.stateLine()));
-            case DiscrepancyStore.Moved.Missing() ->
-                throw ProblemException.notFound(LocalizedText.of("error.no-discrepancy"));
+                throw ProblemException.conflict("error.discrepancy-state", now.id(), now.stateLine());
+            case DiscrepancyStore.Moved.Missing() -> throw ProblemException.notFound("error.no-discrepancy");
         };
     }
 
     private static String text(String name, String text, int max) {
         if (text.isBlank() || text.length() > max) {
-            throw ProblemException.badRequest(name, LocalizedText.of("error.length", max, text.length()));
+            throw ProblemException.badRequest(name, "error.length", max, text.length());
         }
         return text;
     }
@@ -243,14 +230,14 @@ public final class DiscrepanciesApi {
                 .stream()
                 .map(CertificateView::of)
                 .toList();
-        return AdminResponse.ok(new Page<>(found, Optional.empty()));
+        return AdminResponse.list(found);
     }
 
     private static LocalDate day(String text) {
         try {
             return LocalDate.parse(text);
         } catch (DateTimeException e) {
-            throw ProblemException.badRequest("day", LocalizedText.of("error.invalid-day", text));
+            throw ProblemException.badRequest("day", "error.invalid-day", text);
         }
     }
 }

@@ -11,7 +11,6 @@ import tallygate.callback.provider.CallbackMaker;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
@@ -130,8 +129,8 @@ public final class EndpointsApi {
     }
 
     private AdminResponse list() {
-        return AdminResponse.ok(new Page<>(
-                endpointService.endpoints().stream().map(EndpointView::of).toList(), Optional.empty()));
+        return AdminResponse.list(
+                endpointService.endpoints().stream().map(EndpointView::of).toList());
     }
 
     private AdminResponse show(AdminRequest call) {
@@ -144,7 +143,7 @@ public final class EndpointsApi {
     }
 
     private static ProblemException missing(String name) {
-        return ProblemException.notFound(LocalizedText.of("error.no-endpoint", name));
+        return ProblemException.notFound("error.no-endpoint", name);
     }
 
     private AdminResponse test(AdminRequest call) {
@@ -163,7 +162,7 @@ public final class EndpointsApi {
                 case EndpointService.Tried.CannotSign() ->
                     throw new ProblemException(422, "cannot-sign", LocalizedText.of("error.cannot-sign", endpoint));
                 case EndpointService.Tried.CannotSpoil() ->
-                    throw ProblemException.badRequest("spoil", LocalizedText.of("error.undetectable-tampering"));
+                    throw ProblemException.badRequest("spoil", "error.undetectable-tampering");
                 case EndpointService.Tried.NoAnswer() ->
                     throw new ProblemException(504, "no-answer", LocalizedText.of("error.no-answer"));
             };
@@ -171,8 +170,7 @@ public final class EndpointsApi {
             Thread.currentThread().interrupt();
             throw new ProblemException(503, "stopping", LocalizedText.of("error.stopping"));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(
-                    "type", LocalizedText.of("error.unknown-event-type", String.valueOf(e.getMessage())));
+            throw ProblemException.badRequest("type", "error.unknown-event-type", String.valueOf(e.getMessage()));
         }
     }
 
@@ -182,10 +180,9 @@ public final class EndpointsApi {
                 .findFirst()
                 .orElseThrow(() -> ProblemException.badRequest(
                         "spoil",
-                        LocalizedText.of(
-                                "error.one-of",
-                                Stream.of(CallbackMaker.Spoil.values())
-                                        .map(spoil -> spoil.name().toLowerCase(Locale.ROOT))
-                                        .collect(Collectors.joining(", ")))));
+                        "error.one-of",
+                        Stream.of(CallbackMaker.Spoil.values())
+                                .map(spoil -> spoil.name().toLowerCase(Locale.ROOT))
+                                .collect(Collectors.joining(", "))));
     }
 }

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
@@ -137,64 +136,45 @@ public final class JobsApi {
                         .body(Begin.class)
                         .responseType(JobView.class)
                         .requiringConfirmation(),
-                AdminRoute.post(
-                                "/api/v1/jobs/{id}/pause",
-                                Permission.OPERATE,
-                                "jobs.pause",
-                                call -> respondToTransition(call, BulkJob.State.PAUSED))
-                        .responseType(JobView.class),
-                AdminRoute.post(
-                                "/api/v1/jobs/{id}/resume",
-                                Permission.OPERATE,
-                                "jobs.resume",
-                                call -> respondToTransition(call, BulkJob.State.RUNS))
-                        .responseType(JobView.class),
-                AdminRoute.post(
-                                "/api/v1/jobs/{id}/stop",
-                                Permission.OPERATE,
-                                "jobs.stop",
-                                call -> respondToTransition(call, BulkJob.State.STOPPED))
-                        .responseType(JobView.class));
+                transitionRoute("pause", "jobs.pause", BulkJob.State.PAUSED),
+                transitionRoute("resume", "jobs.resume", BulkJob.State.RUNS),
+                transitionRoute("stop", "jobs.stop", BulkJob.State.STOPPED));
     }
 
     private AdminResponse causes() {
-        return AdminResponse.ok(new Page<>(
-                FailureGroups.of(plans.failed().tasks()).stream()
-                        .map(CauseView::of)
-                        .toList(),
-                Optional.empty()));
+        return AdminResponse.list(FailureGroups.of(plans.failed().tasks()).stream()
+                .map(CauseView::of)
+                .toList());
     }
 
     private AdminResponse jobs() {
-        return AdminResponse.ok(new Page<>(
-                bulk.list(200).stream()
-                        .map(job -> JobView.of(job, OptionalLong.empty()))
-                        .toList(),
-                Optional.empty()));
+        return AdminResponse.list(bulk.list(200).stream()
+                .map(job -> JobView.of(job, OptionalLong.empty()))
+                .toList());
     }
 
     private AdminResponse plan(AdminRequest call) {
-        NewJob wanted = call.body(NewJob.class);
+        NewJob selection = call.body(NewJob.class);
         TaskSearch.Filter filter = new TaskSearch.Filter(
-                Optional.empty(), wanted.route(), wanted.endpoint(), wanted.provider(), wanted.error());
-        TaskSearch.Span span = ReceivedRange.of(Optional.empty(), wanted.from(), wanted.to(), Instant.EPOCH);
+                Optional.empty(), selection.route(), selection.endpoint(), selection.provider(), selection.error());
+        TaskSearch.Span span = ReceivedRange.of(Optional.empty(), selection.from(), selection.to(), Instant.EPOCH);
         boolean hasFilter = !filter.equals(TaskSearch.Filter.ANY) || !span.equals(TaskSearch.Span.EVER);
         long job;
-        if (wanted.cause().isPresent()) {
-            job = requirePlanned(plans.ofCause(wanted.cause().get(), call.actor()));
-        } else if (wanted.tasks().isPresent()) {
-            job = ofTasks(wanted.tasks().get(), call.actor());
-        } else if (hasFilter || wanted.all().orElse(false)) {
+        if (selection.cause().isPresent()) {
+            job = requirePlanned(plans.ofCause(selection.cause().get(), call.actor()));
+        } else if (selection.tasks().isPresent()) {
+            job = ofTasks(selection.tasks().get(), call.actor());
+        } else if (hasFilter || selection.all().orElse(false)) {
             job = requirePlanned(plans.ofFilter(filter, span, call.actor()));
         } else {
-            throw ProblemException.badRequest("all", LocalizedText.of("error.no-selection"));
+            throw ProblemException.badRequest("all", "error.no-selection");
         }
         return AdminResponse.json(201, JobView.of(find(job), OptionalLong.empty()));
     }
 
     /** @throws ProblemException 404 if no task matches */
     public static long requirePlanned(OptionalLong job) {
-        return job.orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-failed-tasks")));
+        return job.orElseThrow(() -> ProblemException.notFound("error.no-failed-tasks"));
     }
 
     /**
@@ -202,15 +182,15 @@ public final class JobsApi {
      *
      * @throws ProblemException 400 if the ids are missing, invalid or too many
      */
-    public long ofTasks(List<String> numbers, Actor actor) {
-        Set<String> wanted = new TreeSet<>(numbers);
-        if (wanted.isEmpty()
-                || wanted.size() > BulkPlans.TASKS_MAX
-                || !wanted.stream().allMatch(number -> number.matches("[1-9]\\d{0,17}"))) {
-            throw ProblemException.badRequest("tasks", LocalizedText.of("error.task-ids", BulkPlans.TASKS_MAX));
+    public long ofTasks(List<String> ids, Actor actor) {
+        Set<String> selection = new TreeSet<>(ids);
+        if (selection.isEmpty()
+                || selection.size() > BulkPlans.TASKS_MAX
+                || !selection.stream().allMatch(number -> number.matches("[1-9]\\d{0,17}"))) {
+            throw ProblemException.badRequest("tasks", "error.task-ids", BulkPlans.TASKS_MAX);
         }
         return plans.ofTasks(
-                wanted.stream()
+                selection.stream()
                         .map(number -> new TaskId(Long.parseLong(number)))
                         .collect(Collectors.toSet()),
                 actor);
@@ -218,7 +198,7 @@ public final class JobsApi {
 
     /** @throws ProblemException 404 */
     public BulkJob find(long job) {
-        return bulk.find(job).orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-job", job)));
+        return bulk.find(job).orElseThrow(() -> ProblemException.notFound("error.no-job", job));
     }
 
     private AdminResponse job(AdminRequest call) {
@@ -239,12 +219,11 @@ public final class JobsApi {
     public OptionalLong start(BulkJob job, Begin request, Actor actor) {
         if (request.count() != job.progress().total()) {
             throw ProblemException.badRequest(
-                    "count",
-                    LocalizedText.of("error.wrong-count", job.progress().total(), request.count()));
+                    "count", "error.wrong-count", job.progress().total(), request.count());
         }
         int pace = request.pace().orElse(DEFAULT_RATE);
         if (pace < 1 || pace > RATE_MAX) {
-            throw ProblemException.badRequest("pace", LocalizedText.of("error.out-of-range", RATE_MAX, pace));
+            throw ProblemException.badRequest("pace", "error.out-of-range", RATE_MAX, pace);
         }
         BulkJob.Plan plan = new BulkJob.Plan(
                 actor.name(),
@@ -271,8 +250,14 @@ public final class JobsApi {
                 && (job.resendsDelivered() || job.progress().total() > BulkStore.APPROVAL_THRESHOLD);
     }
 
-    private AdminResponse respondToTransition(AdminRequest call, BulkJob.State to) {
-        return AdminResponse.ok(JobView.of(transition(call.id("id"), to, call.actor()), OptionalLong.empty()));
+    private AdminRoute transitionRoute(String verb, String summary, BulkJob.State to) {
+        return AdminRoute.post(
+                        "/api/v1/jobs/{id}/" + verb,
+                        Permission.OPERATE,
+                        summary,
+                        call -> AdminResponse.ok(
+                                JobView.of(transition(call.id("id"), to, call.actor()), OptionalLong.empty())))
+                .responseType(JobView.class);
     }
 
     /**
@@ -293,6 +278,6 @@ public final class JobsApi {
 
     private static ProblemException notAllowed(BulkJob job) {
         return ProblemException.conflict(
-                LocalizedText.of("error.job-state", job.id(), job.state().name().toLowerCase(Locale.ROOT)));
+                "error.job-state", job.id(), job.state().name().toLowerCase(Locale.ROOT));
     }
 }

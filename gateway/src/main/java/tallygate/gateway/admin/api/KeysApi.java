@@ -17,7 +17,6 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.ingest.keys.KeyTrial;
-import tallygate.gateway.operations.LocalizedText;
 
 /** Lists endpoint keys and their usage, and tests new keys on stored traffic. Never returns key material. */
 public final class KeysApi {
@@ -123,7 +122,7 @@ public final class KeysApi {
                 .filter(k -> k.id().equals(key) || k.slot().equals(key))
                 .map(HeldKey::id)
                 .findFirst()
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-key", endpoint, key)));
+                .orElseThrow(() -> ProblemException.notFound("error.no-key", endpoint, key));
         List<SignedView> found =
                 keyService.signedBy(endpoint, id, TASKS_SCANNED).orElseThrow(() -> missing(endpoint)).stream()
                         .map(SignedView::of)
@@ -138,11 +137,9 @@ public final class KeysApi {
             case Binding.Refused(var problems) ->
                 throw ProblemException.badRequest(
                         "the configuration file",
-                        LocalizedText.of(
-                                "error.invalid-name",
-                                String.join(
-                                        "; ",
-                                        problems.stream().map(Problem::toString).toList())));
+                        "error.invalid-name",
+                        String.join(
+                                "; ", problems.stream().map(Problem::toString).toList()));
         };
     }
 
@@ -161,6 +158,6 @@ public final class KeysApi {
     }
 
     private static ProblemException missing(String endpoint) {
-        return ProblemException.notFound(LocalizedText.of("error.no-endpoint", endpoint));
+        return ProblemException.notFound("error.no-endpoint", endpoint);
     }
 }

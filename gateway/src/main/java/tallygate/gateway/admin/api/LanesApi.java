@@ -3,6 +3,7 @@ package tallygate.gateway.admin.api;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -12,7 +13,6 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.ProbeStore;
@@ -86,7 +86,7 @@ public final class LanesApi {
                     reading.running(),
                     reading.limit(),
                     reading.waiting(),
-                    reading.breaker().name().toLowerCase(java.util.Locale.ROOT),
+                    reading.breaker().name().toLowerCase(Locale.ROOT),
                     node.heartbeatAt());
         }
     }
@@ -145,7 +145,7 @@ public final class LanesApi {
         return lanes.lanes().stream()
                 .filter(lane -> lane.route().equals(route))
                 .findFirst()
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-route")));
+                .orElseThrow(() -> ProblemException.notFound("error.no-route"));
     }
 
     private AdminResponse view(String route) {
@@ -182,10 +182,10 @@ public final class LanesApi {
     private AdminResponse probe(AdminRequest call) {
         return probes.find(new TaskId(call.id("id")))
                 .map(known -> AdminResponse.ok(new ProbeView(
-                        known.cause().name().toLowerCase(java.util.Locale.ROOT),
-                        known.answer().name().toLowerCase(java.util.Locale.ROOT),
+                        known.cause().name().toLowerCase(Locale.ROOT),
+                        known.answer().name().toLowerCase(Locale.ROOT),
                         known.asked(),
                         known.detail())))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-probe")));
+                .orElseThrow(() -> ProblemException.notFound("error.no-probe"));
     }
 }

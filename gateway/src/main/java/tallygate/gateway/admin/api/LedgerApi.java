@@ -18,14 +18,12 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.payment.DailyTotals;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskId;
-import tallygate.signature.Header;
 
 /** The ledger's totals, entries and export, and an operator's corrections. */
 public final class LedgerApi {
@@ -199,7 +197,7 @@ public final class LedgerApi {
     private static LedgerStore.Cursor cursor(String text) {
         String[] parts = text.split("_", 2);
         if (parts.length != 2 || !parts[0].matches("\\d{1,14}")) {
-            throw ProblemException.badRequest("after", LocalizedText.of("ledger.invalid-cursor"));
+            throw ProblemException.badRequest("after", "ledger.invalid-cursor");
         }
         return new LedgerStore.Cursor(Instant.ofEpochMilli(Long.parseLong(parts[0])), parts[1]);
     }
@@ -214,10 +212,7 @@ public final class LedgerApi {
         String name = "ledger-" + query.from() + "-" + query.through() + (isComplete() ? "" : "-incomplete") + ".csv";
         var export = new LedgerExport(ledger, filter(query), query.zone());
         audit.audit(actor, "ledger-export", "ledger", query.address(""), "");
-        return new AdminResponse.Chunked(
-                "text/csv; charset=utf-8",
-                List.of(new Header("Content-Disposition", "attachment; filename=\"" + name + "\"")),
-                export);
+        return AdminResponse.download(name, "text/csv; charset=utf-8", export);
     }
 
     private AdminResponse assign(AdminRequest call) {
@@ -232,7 +227,7 @@ public final class LedgerApi {
     public long requestAssignment(AdminRequest call, String given, String reason) {
         String order = given.strip();
         if (order.isEmpty() || order.length() > ORDER_MAX) {
-            throw ProblemException.badRequest("orderId", LocalizedText.of("error.length", ORDER_MAX, order.length()));
+            throw ProblemException.badRequest("orderId", "error.length", ORDER_MAX, order.length());
         }
         return approvals.requestAssignment(new TaskId(call.id("id")), order, call.actor(), reason);
     }

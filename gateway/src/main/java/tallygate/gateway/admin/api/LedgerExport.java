@@ -8,7 +8,6 @@ import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -17,9 +16,9 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import tallygate.callback.provider.read.Amounts;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.task.TaskId;
 
 /** Ledger entries as CSV for spreadsheets, a page at a time. */
@@ -86,10 +85,7 @@ final class LedgerExport implements Iterator<byte[]> {
             text(entry.order()),
             text(entry.paymentId()),
             entry.kind().code(),
-            BigDecimal.valueOf(
-                            entry.amount().minor(),
-                            Amounts.isoDecimals(currency).orElse(0))
-                    .toPlainString(),
+            Amounts.major(entry.amount().minor(), currency).toPlainString(),
             text(currency),
             text(entry.effectKey()),
             entry.delivery().code(),

@@ -10,7 +10,6 @@ import java.util.function.Function;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.payment.LedgerStore;
 
 /**
@@ -32,8 +31,7 @@ public record LedgerQuery(
         LocalDate from = call.query("from").map(text -> day("from", text)).orElse(through.minusDays(29));
         long days = ChronoUnit.DAYS.between(from, through) + 1;
         if (days < 1 || days > DAYS_MAX) {
-            throw ProblemException.badRequest(
-                    "through", LocalizedText.of("ledger.invalid-period", from, through, DAYS_MAX));
+            throw ProblemException.badRequest("through", "ledger.invalid-period", from, through, DAYS_MAX);
         }
         return new LedgerQuery(
                 from,
@@ -53,14 +51,14 @@ public record LedgerQuery(
         } catch (DateTimeException _) {
             // Reported below.
         }
-        throw ProblemException.badRequest(field, LocalizedText.of("ledger.invalid-day"));
+        throw ProblemException.badRequest(field, "ledger.invalid-day");
     }
 
     private static ZoneId zone(String text) {
         try {
             return ZoneId.of(text);
         } catch (DateTimeException _) {
-            throw ProblemException.badRequest("zone", LocalizedText.of("ledger.invalid-zone"));
+            throw ProblemException.badRequest("zone", "ledger.invalid-zone");
         }
     }
 

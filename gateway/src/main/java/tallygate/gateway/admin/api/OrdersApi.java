@@ -10,6 +10,7 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
 
@@ -46,7 +47,7 @@ public final class OrdersApi {
         OrderTold request = call.body(OrderTold.class);
         String order = Optional.ofNullable(request.orderId()).orElse("");
         if (order.isBlank()) {
-            throw ProblemException.badRequest("orderId", "is missing");
+            throw ProblemException.badRequest("orderId", LocalizedText.verbatim("is missing"));
         }
         try {
             ShopOrder.State state = ShopOrder.State.valueOf(
@@ -54,9 +55,10 @@ public final class OrdersApi {
             orders.save(order, new ShopOrder(state, request.closedAt().map(Instant::parse), due(request)));
             return AdminResponse.none();
         } catch (DateTimeException e) {
-            throw ProblemException.badRequest("closedAt, payUntil", "must be a time such as 2026-03-01T10:00:00Z");
+            throw ProblemException.badRequest(
+                    "closedAt, payUntil", LocalizedText.verbatim("must be a time such as 2026-03-01T10:00:00Z"));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("status", "must be open, paid, closed or failed");
+            throw ProblemException.badRequest("status", LocalizedText.verbatim("must be open, paid, closed or failed"));
         }
     }
 
@@ -69,7 +71,8 @@ public final class OrdersApi {
         long amount = request.amountMinor().orElse(0L);
         if (amount < 1 || !currency.matches("[A-Z]{3}")) {
             throw ProblemException.badRequest(
-                    "amountMinor", "must be at least 1 and be given together with a currency such as CNY");
+                    "amountMinor",
+                    LocalizedText.verbatim("must be at least 1 and be given together with a currency such as CNY"));
         }
         return Optional.of(new ShopOrder.Due(amount, currency, until));
     }

@@ -11,7 +11,6 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.payment.OrderTotals;
 import tallygate.gateway.reconcile.Backfill;
@@ -57,7 +56,7 @@ public final class PaymentsApi {
     private AdminResponse totals(AdminRequest call) {
         String order = call.query("orderId")
                 .filter(id -> !id.isEmpty())
-                .orElseThrow(() -> ProblemException.badRequest("orderId", LocalizedText.of("error.required")));
+                .orElseThrow(() -> ProblemException.badRequest("orderId", "error.required"));
         OrderLedger.Account account = orders.of(order);
         return AdminResponse.ok(new OrderTotalsView(order, account.totals(), account.isComplete()));
     }
@@ -72,8 +71,7 @@ public final class PaymentsApi {
                     request.apply().orElse(false),
                     call.actor()));
         } catch (Backfill.InvalidRequestException e) {
-            throw ProblemException.badRequest(
-                    e.field(), LocalizedText.of("error.invalid-name", String.valueOf(e.getMessage())));
+            throw ProblemException.badRequest(e.field(), "error.invalid-name", String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ProblemException(
@@ -85,7 +83,7 @@ public final class PaymentsApi {
         try {
             return Instant.parse(text);
         } catch (DateTimeException e) {
-            throw ProblemException.badRequest(field, LocalizedText.of("error.invalid-instant"));
+            throw ProblemException.badRequest(field, "error.invalid-instant");
         }
     }
 }

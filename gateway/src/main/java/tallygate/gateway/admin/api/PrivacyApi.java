@@ -8,11 +8,9 @@ import java.util.Optional;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.task.TaskId;
@@ -83,22 +81,16 @@ public final class PrivacyApi {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.post("/api/v1/tasks/{id}/content", Permission.OPERATE, "payloads.edit", this::edit)
-                        .body(Edit.class)
-                        .responseType(TasksApi.Asked.class)
-                        .requiringConfirmation(),
-                AdminRoute.post("/api/v1/tasks/{id}/erase", Permission.OPERATE, "payloads.erase", this::erase)
-                        .body(TasksApi.Why.class)
-                        .responseType(TasksApi.Asked.class)
-                        .requiringConfirmation(),
-                AdminRoute.post(
+                approvalRoute("/api/v1/tasks/{id}/content", Permission.OPERATE, "payloads.edit", this::edit)
+                        .body(Edit.class),
+                approvalRoute("/api/v1/tasks/{id}/erase", Permission.OPERATE, "payloads.erase", this::erase)
+                        .body(TasksApi.Why.class),
+                approvalRoute(
                                 "/api/v1/endpoints/{endpoint}/keys/{key}/revoke",
                                 Permission.CONFIGURE,
                                 "keys.revoke",
                                 this::revoke)
-                        .body(Revoke.class)
-                        .responseType(TasksApi.Asked.class)
-                        .requiringConfirmation(),
+                        .body(Revoke.class),
                 AdminRoute.get("/api/v1/key-revocations", Permission.READ, "keys.revocations", _ -> revoked())
                         .lists(RevocationView.class),
                 AdminRoute.get(
@@ -107,18 +99,21 @@ public final class PrivacyApi {
                                 "encryption.status",
                                 _ -> AdminResponse.ok(encryptionStatus()))
                         .responseType(Standing.class),
-                AdminRoute.post("/api/v1/privacy/rewrap", Permission.CONFIGURE, "encryption.rewrap", this::rewrap)
-                        .body(TasksApi.Why.class)
-                        .responseType(TasksApi.Asked.class)
-                        .requiringConfirmation(),
-                AdminRoute.post(
+                approvalRoute("/api/v1/privacy/rewrap", Permission.CONFIGURE, "encryption.rewrap", this::rewrap)
+                        .body(TasksApi.Why.class),
+                approvalRoute(
                                 "/api/v1/privacy/reencrypt",
                                 Permission.CONFIGURE,
                                 "encryption.reencrypt",
                                 this::reencrypt)
-                        .body(TasksApi.Why.class)
-                        .responseType(TasksApi.Asked.class)
-                        .requiringConfirmation());
+                        .body(TasksApi.Why.class));
+    }
+
+    private static AdminRoute approvalRoute(
+            String pattern, Permission needs, String summary, AdminRoute.Action action) {
+        return AdminRoute.post(pattern, needs, summary, action)
+                .responseType(TasksApi.Asked.class)
+                .requiringConfirmation();
     }
 
     private Standing encryptionStatus() {
@@ -126,22 +121,21 @@ public final class PrivacyApi {
     }
 
     private AdminResponse revoked() {
-        return AdminResponse.ok(new Page<>(
-                revocations.list(200).stream().map(RevocationView::of).toList(), Optional.empty()));
+        return AdminResponse.list(
+                revocations.list(200).stream().map(RevocationView::of).toList());
     }
 
     private AdminResponse edit(AdminRequest call) {
-        Edit wanted = call.body(Edit.class);
-        String content = Optional.ofNullable(wanted.content()).orElse("");
+        Edit request = call.body(Edit.class);
+        String content = Optional.ofNullable(request.content()).orElse("");
         if (content.isEmpty() || content.length() > CONTENT_MAX) {
-            throw ProblemException.badRequest(
-                    "content", LocalizedText.of("error.length", CONTENT_MAX, content.length()));
+            throw ProblemException.badRequest("content", "error.length", CONTENT_MAX, content.length());
         }
         long approval = approvals.requestEdit(
                 new TaskId(call.id("id")),
                 content.getBytes(StandardCharsets.UTF_8),
                 call.actor(),
-                TasksApi.reason(wanted.reason()));
+                TasksApi.reason(request.reason()));
         return TasksApi.requested(approvals, approval);
     }
 
@@ -151,11 +145,11 @@ public final class PrivacyApi {
     }
 
     private AdminResponse revoke(AdminRequest call) {
-        Revoke wanted = call.body(Revoke.class);
-        Instant from = Optional.ofNullable(wanted.from())
-                .orElseThrow(() -> ProblemException.badRequest("from", LocalizedText.of("error.required")));
+        Revoke request = call.body(Revoke.class);
+        Instant from = Optional.ofNullable(request.from())
+                .orElseThrow(() -> ProblemException.badRequest("from", "error.required"));
         var revocation = new ApprovalStore.Revocation(call.path("endpoint"), call.path("key"), from);
-        long approval = approvals.requestRevocation(revocation, call.actor(), TasksApi.reason(wanted.reason()));
+        long approval = approvals.requestRevocation(revocation, call.actor(), TasksApi.reason(request.reason()));
         return TasksApi.requested(approvals, approval);
     }
 

@@ -10,7 +10,6 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.gateway.admin.web.ProblemException;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.TaskSearch;
 
 /** Parses the time range parameters of searches, bulk retries and replays. */
@@ -37,10 +36,10 @@ public final class ReceivedRange {
             return between(from.map(at -> from(at, ZoneId.of("UTC"))), to.map(at -> to(at, ZoneId.of("UTC"))));
         }
         if (from.isPresent() || to.isPresent()) {
-            throw ProblemException.badRequest("range", LocalizedText.of("error.range-with-times"));
+            throw ProblemException.badRequest("range", "error.range-with-times");
         }
         if (!RANGES.containsKey(range.get())) {
-            throw ProblemException.badRequest("range", LocalizedText.of("error.invalid-range", range.get()));
+            throw ProblemException.badRequest("range", "error.invalid-range", range.get());
         }
         return within(range.get(), now);
     }
@@ -53,7 +52,7 @@ public final class ReceivedRange {
     /** @throws ProblemException 400 if the range is empty */
     public static TaskSearch.Span between(Optional<Instant> from, Optional<Instant> to) {
         if (from.isPresent() && to.isPresent() && !from.get().isBefore(to.get())) {
-            throw ProblemException.badRequest("to", LocalizedText.of("error.empty-range"));
+            throw ProblemException.badRequest("to", "error.empty-range");
         }
         return new TaskSearch.Span(from, to);
     }
@@ -84,7 +83,7 @@ public final class ReceivedRange {
                     ? LocalDateTime.parse(given).atZone(zone).toInstant()
                     : OffsetDateTime.parse(given).toInstant();
         } catch (DateTimeException e) {
-            throw ProblemException.badRequest(name, LocalizedText.of("error.invalid-time"));
+            throw ProblemException.badRequest(name, "error.invalid-time");
         }
     }
 }

@@ -17,7 +17,6 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.RejectedRequest;
@@ -54,19 +53,19 @@ public final class RejectedApi {
             int bodyBytes,
             String result,
             boolean isIntact) {
-        static RejectedView of(RejectedRequest kept) {
+        static RejectedView of(RejectedRequest stored) {
             return new RejectedView(
-                    Long.toString(kept.id()),
-                    kept.rejection().endpoint(),
-                    kept.rejection().provider(),
-                    kept.rejection().reason().code(),
-                    kept.rejection().detail(),
-                    kept.rejection().arrivedAt(),
-                    kept.keepUntil(),
-                    kept.rejection().request().remoteAddress(),
-                    kept.rejection().request().body().length,
-                    kept.result(),
-                    kept.isIntact());
+                    Long.toString(stored.id()),
+                    stored.rejection().endpoint(),
+                    stored.rejection().provider(),
+                    stored.rejection().reason().code(),
+                    stored.rejection().detail(),
+                    stored.rejection().arrivedAt(),
+                    stored.keepUntil(),
+                    stored.rejection().request().remoteAddress(),
+                    stored.rejection().request().body().length,
+                    stored.result(),
+                    stored.isIntact());
         }
     }
 
@@ -129,28 +128,20 @@ public final class RejectedApi {
     private AdminResponse list(AdminRequest call) {
         int limit = call.limit();
         List<RejectedView> found =
-                keyService.rejected().list(call.query("endpoint").orElse(""), before(call), limit + 1).stream()
+                keyService.rejected().list(call.query("endpoint").orElse(""), call.beforeId(), limit + 1).stream()
                         .map(RejectedView::of)
                         .toList();
         return AdminResponse.ok(Page.of(found, limit, RejectedView::id));
     }
 
-    private static long before(AdminRequest call) {
-        try {
-            return call.query("after").map(Long::parseLong).orElse(Long.MAX_VALUE);
-        } catch (NumberFormatException e) {
-            throw ProblemException.badRequest("after", LocalizedText.of("error.invalid-cursor"));
-        }
-    }
-
     private AdminResponse explain(AdminRequest call) {
         long id = call.id("id");
-        RejectedRequest kept = keyService
+        RejectedRequest stored = keyService
                 .rejected()
                 .find(id)
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-rejected-webhook", id)));
+                .orElseThrow(() -> ProblemException.notFound("error.no-rejected-webhook", id));
         return AdminResponse.ok(new Explained(
-                RejectedView.of(kept),
+                RejectedView.of(stored),
                 keyService
                         .explain(id)
                         .map(report -> disclosed(report, id, call))
@@ -180,21 +171,21 @@ public final class RejectedApi {
             return AdminResponse.ok(
                     VerifiedView.of(id, keyService.reverification().verify(id, call.actor())));
         } catch (InterruptedException e) {
-            throw stopped();
+            throw interrupted();
         }
     }
 
     private AdminResponse verifyAll(AdminRequest call) {
-        Which which = call.body(Which.class);
-        String endpoint = Optional.ofNullable(which.endpoint()).orElse("");
+        Which selection = call.body(Which.class);
+        String endpoint = Optional.ofNullable(selection.endpoint()).orElse("");
         if (!keyService.endpoints().contains(endpoint)) {
-            throw ProblemException.badRequest("endpoint", LocalizedText.of("error.unknown-endpoint", endpoint));
+            throw ProblemException.badRequest("endpoint", "error.unknown-endpoint", endpoint);
         }
-        int limit = which.limit().orElse(LIMIT_MAX);
+        int limit = selection.limit().orElse(LIMIT_MAX);
         if (limit < 1 || limit > LIMIT_MAX) {
-            throw ProblemException.badRequest("limit", LocalizedText.of("error.out-of-range", LIMIT_MAX, limit));
+            throw ProblemException.badRequest("limit", "error.out-of-range", LIMIT_MAX, limit);
         }
-        Optional<Reason> reason = which.reason().map(RejectedApi::reason);
+        Optional<Reason> reason = selection.reason().map(RejectedApi::reason);
         try {
             Map<Long, ReverificationResult> results =
                     keyService.reverification().verifyAll(endpoint, reason, limit, call.actor());
@@ -206,7 +197,7 @@ public final class RejectedApi {
                     .count();
             return AdminResponse.ok(new VerifiedAll(views.size(), Math.toIntExact(taken), views));
         } catch (InterruptedException e) {
-            throw stopped();
+            throw interrupted();
         }
     }
 
@@ -214,11 +205,11 @@ public final class RejectedApi {
         return Arrays.stream(Reason.values())
                 .filter(reason -> reason.code().equals(code))
                 .findFirst()
-                .orElseThrow(
-                        () -> ProblemException.badRequest("reason", LocalizedText.of("error.unknown-reason", code)));
+                .orElseThrow(() -> ProblemException.badRequest("reason", "error.unknown-reason", code));
     }
 
-    private static IllegalStateException stopped() {
+    /** Restores the interrupt flag and returns the exception to throw. */
+    public static IllegalStateException interrupted() {
         Thread.currentThread().interrupt();
         return new IllegalStateException("this node is shutting down; retry on another node or later");
     }

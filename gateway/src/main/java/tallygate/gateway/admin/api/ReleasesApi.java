@@ -11,7 +11,6 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.TaskId;
@@ -62,7 +61,7 @@ public final class ReleasesApi {
         if (wanted.isEmpty()
                 || wanted.size() > TASKS_MAX
                 || !wanted.stream().allMatch(number -> number.matches("[1-9]\\d{0,17}"))) {
-            throw ProblemException.badRequest("tasks", LocalizedText.of("error.task-ids", TASKS_MAX));
+            throw ProblemException.badRequest("tasks", "error.task-ids", TASKS_MAX);
         }
         int due = 0;
         List<TaskRow> needingApproval = new ArrayList<>();
@@ -78,7 +77,7 @@ public final class ReleasesApi {
             }
         }
         if (unchanged.size() == wanted.size()) {
-            throw ProblemException.conflict(LocalizedText.of("error.none-held"));
+            throw ProblemException.conflict("error.none-held");
         }
         if (!needingApproval.isEmpty() && !approvals.isRequired()) {
             approvals.requestRelease(needingApproval, actor, reason);

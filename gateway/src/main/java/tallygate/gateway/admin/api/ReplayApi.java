@@ -12,7 +12,6 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.ReplayPlanner;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.TaskStatus;
@@ -99,18 +98,17 @@ public final class ReplayApi {
     public long plan(ReplayRequest request, ZoneId zone, Actor actor) {
         ReplayPlanner.Selection selection = select(request, zone);
         if (selection.tasks().isEmpty()) {
-            throw ProblemException.notFound(LocalizedText.of("error.nothing-to-replay"));
+            throw ProblemException.notFound("error.nothing-to-replay");
         }
         return planner.plan(selection, actor);
     }
 
     private ReplayPlanner.Selection select(ReplayRequest request, ZoneId zone) {
-        String from = request.from()
-                .orElseThrow(() -> ProblemException.badRequest("from", LocalizedText.of("error.required")));
+        String from = request.from().orElseThrow(() -> ProblemException.badRequest("from", "error.required"));
         Optional<TaskStatus> status = request.status().map(name -> switch (name) {
             case "success" -> TaskStatus.SUCCESS;
             case "failed" -> TaskStatus.FAILED;
-            default -> throw ProblemException.badRequest("status", LocalizedText.of("error.replay-status"));
+            default -> throw ProblemException.badRequest("status", "error.replay-status");
         });
         var filter = new TaskSearch.Filter(
                 status,
@@ -124,6 +122,6 @@ public final class ReplayApi {
         TaskSearch.Span span = ReceivedRange.between(
                 Optional.of(ReceivedRange.from(from, zone)), request.to().map(to -> ReceivedRange.to(to, zone)));
         return planner.select(filter, span)
-                .orElseThrow(() -> ProblemException.badRequest("from", LocalizedText.of("error.replay-too-large")));
+                .orElseThrow(() -> ProblemException.badRequest("from", "error.replay-too-large"));
     }
 }

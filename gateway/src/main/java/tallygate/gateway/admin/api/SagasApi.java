@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
@@ -13,9 +14,7 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
-import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
@@ -108,48 +107,26 @@ public final class SagasApi {
                         .responseType(Answer.class),
                 AdminRoute.get("/api/v1/sagas/{sagaId}", Permission.READ, "sagas.get", this::show)
                         .responseType(Story.class),
-                AdminRoute.post(
-                                "/api/v1/sagas/{sagaId}/compensate",
-                                Permission.OPERATE,
-                                "sagas.compensate",
-                                this::compensate)
-                        .body(Why.class)
-                        .responseType(Answer.class),
-                AdminRoute.post("/api/v1/sagas/{sagaId}/settle", Permission.OPERATE, "sagas.settle", this::settle)
-                        .body(Why.class)
-                        .responseType(Answer.class),
-                AdminRoute.post("/api/v1/sagas/{sagaId}/rerun", Permission.OPERATE, "sagas.rerun", this::rerun)
-                        .body(Why.class)
-                        .responseType(Answer.class),
-                AdminRoute.post(
-                                "/api/v1/sagas/{sagaId}/accept-rollback",
-                                Permission.OPERATE,
-                                "sagas.accept-rollback",
-                                this::acceptRollback)
-                        .body(Why.class)
-                        .responseType(Answer.class),
+                decisionRoute("/api/v1/sagas/{sagaId}/compensate", "sagas.compensate", this::compensate),
+                decisionRoute("/api/v1/sagas/{sagaId}/settle", "sagas.settle", this::settle),
+                decisionRoute("/api/v1/sagas/{sagaId}/rerun", "sagas.rerun", this::rerun),
+                decisionRoute("/api/v1/sagas/{sagaId}/accept-rollback", "sagas.accept-rollback", this::acceptRollback),
                 AdminRoute.get("/api/v1/saga-dead-letters", Permission.READ, "sagas.dead-letters", this::deadLetters)
                         .query("limit", "items, 1..200, default 50")
                         .responseType(Letters.class),
-                AdminRoute.post(
-                                "/api/v1/saga-requests/{requestId}/retry",
-                                Permission.OPERATE,
-                                "sagas.retry-request",
-                                this::retry)
-                        .body(Why.class)
-                        .responseType(Answer.class),
-                AdminRoute.post(
-                                "/api/v1/saga-requests/{requestId}/skip",
-                                Permission.OPERATE,
-                                "sagas.skip-request",
-                                this::skip)
-                        .body(Why.class)
-                        .responseType(Answer.class));
+                decisionRoute("/api/v1/saga-requests/{requestId}/retry", "sagas.retry-request", this::retry),
+                decisionRoute("/api/v1/saga-requests/{requestId}/skip", "sagas.skip-request", this::skip));
+    }
+
+    private static AdminRoute decisionRoute(String pattern, String summary, AdminRoute.Action action) {
+        return AdminRoute.post(pattern, Permission.OPERATE, summary, action)
+                .body(Why.class)
+                .responseType(Answer.class);
     }
 
     private AdminResponse list(AdminRequest call) {
         int limit = call.limit();
-        long before = call.query("after").map(SagasApi::cursor).orElse(0L);
+        long before = call.cursor().orElse(0L);
         List<View> found =
                 sagaAdmin
                         .list(call.query("status").map(SagasApi::status), call.query("bizId"), before, limit + 1)
@@ -159,26 +136,17 @@ public final class SagasApi {
         return AdminResponse.ok(Page.of(found, limit, View::number));
     }
 
-    private static long cursor(String after) {
-        try {
-            return Long.parseLong(after);
-        } catch (NumberFormatException e) {
-            throw ProblemException.badRequest("after", LocalizedText.of("error.invalid-cursor"));
-        }
-    }
-
     private static SagaStatus status(String word) {
         try {
             return SagaStatus.valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("status", LocalizedText.of("error.saga-status", word));
+            throw ProblemException.badRequest("status", "error.saga-status", word);
         }
     }
 
     private AdminResponse show(AdminRequest call) {
         SagaId id = saga(call);
-        SagaAdminStore.Row row =
-                sagaAdmin.find(id).orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-saga", id)));
+        SagaAdminStore.Row row = sagaAdmin.find(id).orElseThrow(() -> ProblemException.notFound("error.no-saga", id));
         return AdminResponse.ok(new Story(View.of(row), sagaAdmin.timeline(id)));
     }
 
@@ -186,7 +154,7 @@ public final class SagasApi {
         try {
             return new SagaId(call.path("sagaId"));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.notFound(LocalizedText.of("error.saga-not-found"));
+            throw ProblemException.notFound("error.saga-not-found");
         }
     }
 
@@ -195,7 +163,7 @@ public final class SagasApi {
         String key = text(start.key());
         String type = text(start.saga());
         if (key.isEmpty() || key.length() > 255) {
-            throw ProblemException.badRequest("key", LocalizedText.of("error.key-length", key.length()));
+            throw ProblemException.badRequest("key", "error.key-length", key.length());
         }
         try {
             JsonValue payload = payload(start);
@@ -204,19 +172,18 @@ public final class SagasApi {
                     AdminResponse.ok(new Answer(fresh.saga().id().value(), "started"));
                 case StartResult.Known(SagaId id, SagaStatus status) -> {
                     if (!sagaAdmin.wasStartedWith(id, text(start.bizId()), payload)) {
-                        throw ProblemException.conflict(LocalizedText.of("error.saga-key-reused", id));
+                        throw ProblemException.conflict("error.saga-key-reused", id);
                     }
                     yield AdminResponse.ok(new Answer(id.value(), statusName(status)));
                 }
-                case StartResult.Busy(SagaId holder) ->
-                    throw ProblemException.conflict(LocalizedText.of("error.saga-running", holder));
+                case StartResult.Busy(SagaId holder) -> throw ProblemException.conflict("error.saga-running", holder);
                 case StartResult.TaskLost _ ->
                     throw new IllegalStateException("a saga without a task cannot lose a task lease");
             };
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("saga", LocalizedText.of("error.unknown-saga", type));
+            throw ProblemException.badRequest("saga", "error.unknown-saga", type);
         } catch (UnreadableException e) {
-            throw ProblemException.badRequest("payload", LocalizedText.of("error.not-json"));
+            throw ProblemException.badRequest("payload", "error.not-json");
         }
     }
 
@@ -232,7 +199,7 @@ public final class SagasApi {
     }
 
     /** A field that the caller left out is empty. */
-    private static String text(@org.jspecify.annotations.Nullable String value) {
+    private static String text(@Nullable String value) {
         return value == null ? "" : value;
     }
 
@@ -249,10 +216,10 @@ public final class SagasApi {
 
     private AdminResponse rerun(AdminRequest call) {
         SagaId id = saga(call);
-        SagaAdminStore.ActionResult decided = sagaAdmin.rerun(id, call.actor(), reason(call));
-        return decided == SagaAdminStore.ActionResult.MADE
+        SagaAdminStore.ActionResult result = sagaAdmin.rerun(id, call.actor(), reason(call));
+        return result == SagaAdminStore.ActionResult.MADE
                 ? AdminResponse.ok(new Answer(id.rerun().value(), "started"))
-                : toResponse(id.value(), decided);
+                : toResponse(id.value(), result);
     }
 
     private AdminResponse acceptRollback(AdminRequest call) {
@@ -263,41 +230,27 @@ public final class SagasApi {
         return toResponse(saga(call).value(), sagaAdmin.settle(saga(call), call.actor(), reason(call)));
     }
 
-    /** An operator's action on one saga request. */
-    @FunctionalInterface
-    private interface Decision {
-        SagaAdminStore.ActionResult make(String requestId, Actor actor, String reason);
-    }
-
     private AdminResponse retry(AdminRequest call) {
-        return decide(call, sagaAdmin::retry);
+        String request = call.path("requestId");
+        return toResponse(request, sagaAdmin.retry(request, call.actor(), reason(call)));
     }
 
     private AdminResponse skip(AdminRequest call) {
-        return decide(call, sagaAdmin::skip);
-    }
-
-    private static AdminResponse decide(AdminRequest call, Decision decision) {
         String request = call.path("requestId");
-        return toResponse(request, decision.make(request, call.actor(), reason(call)));
+        return toResponse(request, sagaAdmin.skip(request, call.actor(), reason(call)));
     }
 
     private static String reason(AdminRequest call) {
-        String reason =
-                Optional.ofNullable(call.body(Why.class).reason()).orElse("").strip();
-        if (reason.isEmpty() || reason.length() > 1000) {
-            throw ProblemException.badRequest("reason", LocalizedText.of("error.reason-length", reason.length()));
-        }
-        return reason;
+        return TasksApi.reason(call.body(Why.class).reason());
     }
 
-    private static AdminResponse toResponse(String what, SagaAdminStore.ActionResult decided) {
-        return switch (decided) {
-            case MADE -> AdminResponse.ok(new Answer(what, "made"));
-            case ASKED -> AdminResponse.ok(new Answer(what, "asked: a second person must agree within a day"));
-            case SAME_PERSON -> throw ProblemException.conflict(LocalizedText.of("error.own-request"));
-            case STALE -> throw ProblemException.conflict(LocalizedText.of("error.wrong-status-of", what));
-            case MISSING -> throw ProblemException.notFound(LocalizedText.of("error.no-object", what));
+    private static AdminResponse toResponse(String subject, SagaAdminStore.ActionResult result) {
+        return switch (result) {
+            case MADE -> AdminResponse.ok(new Answer(subject, "made"));
+            case ASKED -> AdminResponse.ok(new Answer(subject, "asked: a second person must agree within a day"));
+            case SAME_PERSON -> throw ProblemException.conflict("error.own-request");
+            case STALE -> throw ProblemException.conflict("error.wrong-status-of", subject);
+            case MISSING -> throw ProblemException.notFound("error.no-object", subject);
         };
     }
 }

@@ -12,11 +12,9 @@ import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.FoundTasks;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.operations.TaskStatusCounts;
@@ -147,19 +145,19 @@ public final class SearchApi {
     /** @throws ProblemException 400 for an invalid cursor */
     public static String cursor(String text) {
         if (!text.matches("-?\\d{1,19}(-\\d{1,19})?")) {
-            throw ProblemException.badRequest("after", LocalizedText.of("error.invalid-cursor"));
+            throw ProblemException.badRequest("after", "error.invalid-cursor");
         }
         return text;
     }
 
     private AdminResponse timeline(AdminRequest call) {
         TaskRow task = store.find(new TaskId(call.id("id")))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-task", call.path("id"))));
+                .orElseThrow(() -> ProblemException.notFound("error.no-task", call.path("id")));
         List<TaskRow> tasks = task.bizId().isEmpty() ? List.of(task) : operations.ofOrder(task.bizId());
         List<HappeningView> all = operations.timeline(tasks, task.bizId()).stream()
                 .map(HappeningView::of)
                 .toList();
-        return AdminResponse.ok(new Page<>(all, Optional.empty()));
+        return AdminResponse.list(all);
     }
 
     /** Reads a filter from query parameters or form fields. */

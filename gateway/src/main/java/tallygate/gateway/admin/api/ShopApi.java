@@ -1,9 +1,6 @@
 package tallygate.gateway.admin.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -21,7 +18,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Problem;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.task.ArrivalStore;
 import tallygate.gateway.task.SubmittedTask;
 import tallygate.gateway.task.TaskId;
@@ -29,7 +26,6 @@ import tallygate.gateway.task.TaskSubmissionService;
 
 /** Calls made by the merchant's services: submitting tasks, reporting results and signalling new orders. */
 public final class ShopApi {
-    private static final JsonFactory JSON = new JsonFactory();
     private static final int ERROR_MAX = 500;
 
     private final TaskSubmissionService tasks;
@@ -142,13 +138,11 @@ public final class ShopApi {
 
     /** Preserves every digit of numbers. */
     static byte[] bytes(TokenBuffer payload) {
-        var out = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(out)) {
-            payload.serialize(json);
+        try {
+            return PlainJson.MAPPER.writeValueAsBytes(payload);
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory failed", e);
         }
-        return out.toByteArray();
     }
 
     private AdminResponse result(AdminRequest call) {
@@ -160,17 +154,17 @@ public final class ShopApi {
     private AdminResponse resultByToken(AdminRequest call) {
         return switch (results.take(call.request().body())) {
             case ToldResults.Told.Known(Taken taken) -> toResponse("The task", taken);
-            case ToldResults.Told.Refused() -> throw ProblemException.forbidden(LocalizedText.of("error.result-token"));
+            case ToldResults.Told.Refused() -> throw ProblemException.forbidden("error.result-token");
             case ToldResults.Told.Unreadable(String why) ->
-                throw ProblemException.badRequest("body", LocalizedText.of("error.invalid-name", why));
+                throw ProblemException.badRequest("body", "error.invalid-name", why);
         };
     }
 
     private static AdminResponse toResponse(String task, Taken taken) {
         return switch (taken) {
             case APPLIED -> AdminResponse.none();
-            case NOT_OURS -> throw ProblemException.conflict(LocalizedText.of("error.result-too-late", task));
-            case SUPERSEDED -> throw ProblemException.conflict(LocalizedText.of("error.result-superseded", task));
+            case NOT_OURS -> throw ProblemException.conflict("error.result-too-late", task);
+            case SUPERSEDED -> throw ProblemException.conflict("error.result-superseded", task);
             case AGAIN_LATER ->
                 throw new ProblemException(Problem.of(
                         503,
@@ -190,7 +184,7 @@ public final class ShopApi {
             case "failed" -> new Outcome.Permanent(error);
             case "retry" -> new Outcome.Retry(error, after);
             case "early" -> new Outcome.Park(error, after.orElse(Duration.ZERO));
-            default -> throw ProblemException.badRequest("outcome", LocalizedText.of("error.invalid-outcome"));
+            default -> throw ProblemException.badRequest("outcome", "error.invalid-outcome");
         };
     }
 
@@ -198,7 +192,7 @@ public final class ShopApi {
         Arrival arrival = call.body(Arrival.class);
         String bizId = Optional.ofNullable(arrival.bizId()).orElse("");
         if (bizId.isEmpty()) {
-            throw ProblemException.badRequest("bizId", LocalizedText.of("error.required"));
+            throw ProblemException.badRequest("bizId", "error.required");
         }
         return AdminResponse.ok(new Woken(arrivals.arrived(bizId, arrival.route())));
     }

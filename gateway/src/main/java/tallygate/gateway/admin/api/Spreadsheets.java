@@ -22,7 +22,6 @@ import java.util.zip.ZipOutputStream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import tallygate.gateway.admin.web.AdminResponse;
-import tallygate.signature.Header;
 
 /** Streams tables as an xlsx workbook or as CSV. Numbers stay numbers, and text is never read as a number or formula. */
 public final class Spreadsheets {
@@ -67,12 +66,7 @@ public final class Spreadsheets {
     }
 
     private static AdminResponse download(String name, String type, Chunks chunks) {
-        return new AdminResponse.Chunked(
-                type,
-                List.of(new Header(
-                        "Content-Disposition",
-                        "attachment; filename=\"" + name.replaceAll("[^A-Za-z0-9._-]", "_") + "\"")),
-                chunks);
+        return AdminResponse.download(name.replaceAll("[^A-Za-z0-9._-]", "_"), type, chunks);
     }
 
     private static final class Chunks implements Iterator<byte[]> {

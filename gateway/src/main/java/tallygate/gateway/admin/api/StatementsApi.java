@@ -116,7 +116,9 @@ public final class StatementsApi {
                     report.pool(),
                     report.opened(),
                     report.notOpened(),
-                    report.certificates().stream().map(one -> one.digest()).toList(),
+                    report.certificates().stream()
+                            .map(CompletenessCertificate::digest)
+                            .toList(),
                     report.certificates().stream()
                             .flatMap(one -> CompletenessCertificate.reasons(one.json()).stream())
                             .map(reason -> reason.in(language))
@@ -203,18 +205,18 @@ public final class StatementsApi {
             String state,
             String answer,
             String detail) {
-        static OpenQuestion of(InquiryStore.View seen) {
+        static OpenQuestion of(InquiryStore.View view) {
             return new OpenQuestion(
-                    seen.id(),
-                    seen.inquiry().source(),
-                    seen.inquiry().reason().code(),
-                    seen.inquiry().reference(),
-                    seen.inquiry().order(),
-                    seen.attempts(),
-                    seen.next().toString(),
-                    seen.state(),
-                    seen.answer(),
-                    seen.detail());
+                    view.id(),
+                    view.inquiry().source(),
+                    view.inquiry().reason().code(),
+                    view.inquiry().reference(),
+                    view.inquiry().order(),
+                    view.attempts(),
+                    view.next().toString(),
+                    view.state(),
+                    view.answer(),
+                    view.detail());
         }
     }
 
@@ -276,7 +278,7 @@ public final class StatementsApi {
         LocalDate from = day(first);
         LocalDate last = through.map(StatementsApi::day).orElse(from);
         if (last.isBefore(from) || new Period(from, last).isTooLong()) {
-            throw ProblemException.badRequest("through", LocalizedText.of("error.invalid-period"));
+            throw ProblemException.badRequest("through", "error.invalid-period");
         }
         return new Period(from, last);
     }
@@ -321,8 +323,7 @@ public final class StatementsApi {
         try {
             return starter.start();
         } catch (IOException e) {
-            throw ProblemException.badRequest(
-                    "body", LocalizedText.of("error.unreadable", String.valueOf(e.getMessage())));
+            throw ProblemException.badRequest("body", "error.unreadable", String.valueOf(e.getMessage()));
         } catch (RejectedExecutionException e) {
             throw new ProblemException(
                     Problem.of(503, "again-later", "Too many jobs", e.getMessage() + "; retry later."));
@@ -345,20 +346,19 @@ public final class StatementsApi {
     }
 
     public static StatementJob job(StatementService service, AdminRequest call) {
-        return service.job(call.path("job"))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-statement-job")));
+        return service.job(call.path("job")).orElseThrow(() -> ProblemException.notFound("error.no-statement-job"));
     }
 
     static ProblemException unknownAccount(String account) {
-        return ProblemException.notFound("Unknown statement account " + account
-                + ": it must be configured under statements and used by an endpoint.");
+        return ProblemException.notFound(LocalizedText.verbatim("Unknown statement account " + account
+                + ": it must be configured under statements and used by an endpoint."));
     }
 
     private AdminResponse run(AdminRequest call) {
         String account = call.path("account");
-        boolean isDry = call.body(Wish.class).dryRun().orElse(false);
+        boolean dryRun = call.body(Wish.class).dryRun().orElse(false);
         StatementJob job = start(
-                        () -> statementService.run(account, period(call.path("day"), call.query("through")), isDry))
+                        () -> statementService.run(account, period(call.path("day"), call.query("through")), dryRun))
                 .orElseThrow(() -> unknownAccount(account));
         if (flag(call, "async") || !succeedsWithin(job, RUN_WAIT, language(call))) {
             return accepted(job);
@@ -406,17 +406,13 @@ public final class StatementsApi {
                         0,
                         fetch.detail(),
                         Optional.empty())));
-        return AdminResponse.ok(new Page<>(found, Optional.empty()));
+        return AdminResponse.list(found);
     }
 
     private AdminResponse inquiries(AdminRequest call) {
         int limit = call.limit();
         List<OpenQuestion> found = inquiries
-                .list(
-                        call.query("account"),
-                        call.query("open").orElse("").equals("true"),
-                        DiscrepanciesApi.before(call),
-                        limit + 1)
+                .list(call.query("account"), call.query("open").orElse("").equals("true"), call.beforeId(), limit + 1)
                 .stream()
                 .map(OpenQuestion::of)
                 .toList();
@@ -431,8 +427,8 @@ public final class StatementsApi {
                 return day;
             }
         } catch (DateTimeException e) {
-            throw ProblemException.badRequest("day", LocalizedText.of("error.invalid-day", text));
+            throw ProblemException.badRequest("day", "error.invalid-day", text);
         }
-        throw ProblemException.badRequest("day", LocalizedText.of("error.invalid-day", text));
+        throw ProblemException.badRequest("day", "error.invalid-day", text);
     }
 }

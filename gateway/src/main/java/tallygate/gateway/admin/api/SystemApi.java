@@ -1,18 +1,17 @@
 package tallygate.gateway.admin.api;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import tallygate.gateway.admin.Management;
-import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.OpenApi;
+import tallygate.gateway.http.codec.HttpReply;
+import tallygate.signature.RawRequest;
 
 /** Health, metrics and reload, and the description of the API itself. */
 public final class SystemApi {
-    private static final Set<String> PROBES = Set.of("/livez", "/readyz", "/metrics");
 
     private final Management management;
     private final String version;
@@ -24,20 +23,20 @@ public final class SystemApi {
 
     /** @param all all routes; not called before the first request */
     public List<AdminRoute> routes(Supplier<List<AdminRoute>> all) {
-        List<AdminRoute> routes = new ArrayList<>();
-        for (String probe : PROBES) {
-            routes.add(AdminRoute.open("GET", probe, "", this::delegate));
-        }
-        routes.add(AdminRoute.open("POST", "/api/v1/reload", "system.reload", this::delegate));
-        routes.add(AdminRoute.open(
-                "GET",
-                "/api/v1/openapi.json",
-                "system.openapi",
-                _ -> AdminResponse.ok(OpenApi.document(all.get(), version))));
-        return routes;
+        return List.of(
+                open("GET", "/livez", "", _ -> management.liveness()),
+                open("GET", "/readyz", "", _ -> management.readiness()),
+                open("GET", "/metrics", "", management::metrics),
+                open("POST", "/api/v1/reload", "system.reload", management::reload),
+                AdminRoute.open(
+                        "GET",
+                        "/api/v1/openapi.json",
+                        "system.openapi",
+                        _ -> AdminResponse.ok(OpenApi.document(all.get(), version))));
     }
 
-    private AdminResponse delegate(AdminRequest call) {
-        return new AdminResponse.Whole(management.handle(call.request()));
+    private static AdminRoute open(
+            String method, String path, String summary, Function<RawRequest, HttpReply> handler) {
+        return AdminRoute.open(method, path, summary, call -> new AdminResponse.Whole(handler.apply(call.request())));
     }
 }

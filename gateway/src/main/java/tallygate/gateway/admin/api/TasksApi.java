@@ -103,8 +103,7 @@ public final class TasksApi {
                                 "/api/v1/tasks/{id}/attempts",
                                 Permission.PAYLOAD,
                                 "tasks.attempts",
-                                call -> AdminResponse.ok(
-                                        new Page<>(attempts(find(call).id(), call.actor()), Optional.empty())))
+                                call -> AdminResponse.list(attempts(find(call).id(), call.actor())))
                         .lists(AttemptView.class),
                 AdminRoute.post("/api/v1/tasks/{id}/retry", Permission.OPERATE, "tasks.retry", this::retry)
                         .body(Why.class)
@@ -130,7 +129,7 @@ public final class TasksApi {
                 call.query("endpoint"),
                 call.query("bizId"),
                 call.query("eventId"),
-                call.query("after").map(TasksApi::cursor),
+                call.cursor().map(TaskId::new),
                 span.from(),
                 span.to(),
                 limit + 1);
@@ -160,18 +159,10 @@ public final class TasksApi {
                                 ? TaskStatus.COMPENSATED
                                 : TaskStatus.valueOf(word.toUpperCase(Locale.ROOT)));
             } catch (IllegalArgumentException e) {
-                throw ProblemException.badRequest("status", LocalizedText.of("error.invalid-status", word));
+                throw ProblemException.badRequest("status", "error.invalid-status", word);
             }
         }
         return statuses;
-    }
-
-    private static TaskId cursor(String after) {
-        try {
-            return new TaskId(Long.parseLong(after));
-        } catch (NumberFormatException e) {
-            throw ProblemException.badRequest("after", LocalizedText.of("error.invalid-cursor"));
-        }
     }
 
     private AdminResponse show(AdminRequest call) {
@@ -181,7 +172,7 @@ public final class TasksApi {
 
     private TaskRow find(AdminRequest call) {
         return store.find(new TaskId(call.id("id")))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-task", call.path("id"))));
+                .orElseThrow(() -> ProblemException.notFound("error.no-task", call.path("id")));
     }
 
     private AdminResponse retry(AdminRequest call) {
@@ -221,7 +212,7 @@ public final class TasksApi {
         }
         boolean isByHand = seen.status() != TaskStatus.PROCESSING && seen.status() != TaskStatus.SUCCESS;
         if (!isByHand || !seen.status().next().contains(to)) {
-            throw ProblemException.conflict(LocalizedText.of("error.invalid-transition", seen.id(), seen.status(), to));
+            throw ProblemException.conflict("error.invalid-transition", seen.id(), seen.status(), to);
         }
         return reported(store.change(new StateChange(seen.id(), seen.status(), to, actor, reason)));
     }
@@ -249,7 +240,7 @@ public final class TasksApi {
     /** Requests approval to resend a delivered task. */
     public long requestResend(TaskRow seen, Actor actor, String reason) {
         if (seen.status() != TaskStatus.SUCCESS) {
-            throw ProblemException.conflict(LocalizedText.of("error.not-delivered", seen.id(), seen.status()));
+            throw ProblemException.conflict("error.not-delivered", seen.id(), seen.status());
         }
         return approvals.requestReopen(seen.id().toString(), TaskView.of(seen).version(), actor, reason);
     }
@@ -262,7 +253,7 @@ public final class TasksApi {
     static String reason(@Nullable String given) {
         String reason = Optional.ofNullable(given).orElse("").strip();
         if (reason.isEmpty() || reason.length() > 1000) {
-            throw ProblemException.badRequest("reason", LocalizedText.of("error.reason-length", reason.length()));
+            throw ProblemException.badRequest("reason", "error.reason-length", reason.length());
         }
         return reason;
     }
@@ -271,17 +262,17 @@ public final class TasksApi {
         return switch (changed) {
             case ChangeResult.Made(TaskRow after) -> after;
             case ChangeResult.Stale(TaskRow now) ->
-                throw ProblemException.conflict(LocalizedText.of(
+                throw ProblemException.conflict(
                         "error.task-status-changed",
                         now.id(),
-                        TaskRow.stateLine(now.status(), now.retryCount(), now.waitReason())));
+                        TaskRow.stateLine(now.status(), now.retryCount(), now.waitReason()));
             case ChangeResult.ProbePending(TaskRow now) ->
                 throw new ProblemException(409, "outcome-asked", LocalizedText.of("error.outcome-asked", now.id()));
             case ChangeResult.Emptied(TaskRow now) ->
                 throw new ProblemException(409, "content-emptied", LocalizedText.of("error.content-emptied", now.id()));
             case ChangeResult.NeedsApproval(TaskRow now) ->
                 throw new IllegalStateException("task " + now.id() + " needs approval to be released");
-            case ChangeResult.Missing() -> throw ProblemException.notFound(LocalizedText.of("error.task-gone"));
+            case ChangeResult.Missing() -> throw ProblemException.notFound("error.task-gone");
         };
     }
 }

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -26,22 +27,19 @@ public final class AlertsPage {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/alerts", Permission.READ, "", this::list));
+        return List.of(AdminRoute.get("/alerts", Permission.READ, this::list));
     }
 
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
-        Listing list = Listing.of(
-                context.text("alerts.title"),
-                context.text("alerts.lead"),
-                List.of(
-                        context.text("alerts.alert"),
-                        context.text("alerts.severity"),
-                        context.text("common.details"),
-                        context.text("alerts.runbook")),
-                alerts.list().stream().map(alert -> row(context, alert)).toList(),
-                new Listing.Empty(context.text("alerts.none"), context.text("alerts.none-hint")));
-        return views.page(call, "table", Map.of("list", list));
+        Listing list = new Listing(
+                        context,
+                        context.text("alerts.title"),
+                        context.text("alerts.lead"),
+                        alerts.list().stream().map(alert -> row(context, alert)).toList())
+                .columns("alerts.alert", "alerts.severity", "common.details", "alerts.runbook")
+                .whenEmpty("alerts.none", "alerts.none-hint");
+        return views.table(call, list);
     }
 
     private static Listing.Row row(PageContext context, AlertsApi.AlertView alert) {
@@ -52,15 +50,13 @@ public final class AlertsPage {
         return new Listing.Row(
                 alert.kind(),
                 target(alert),
-                List.of(
-                        Listing.Cell.of(context.label("alert-kind", alert.kind()), alert.subject()),
-                        new Listing.Cell(
-                                context.label("severity", alert.severity()),
-                                context.ago(alert.since()),
-                                alert.severity().equals("critical") ? "failed" : "warn",
-                                List.of()),
-                        Listing.Cell.of(alert.summary(), facts),
-                        Listing.Cell.of(alert.runbook())));
+                Cell.of(context.label("alert-kind", alert.kind()), alert.subject()),
+                Cell.withIcon(
+                        alert.severity().equals("critical") ? "failed" : "warn",
+                        context.label("severity", alert.severity()),
+                        context.ago(alert.since())),
+                Cell.of(alert.summary(), facts),
+                Cell.of(alert.runbook()));
     }
 
     private static String target(AlertsApi.AlertView alert) {

@@ -3,11 +3,12 @@ package tallygate.gateway.admin.console;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.config.text.Language;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -26,31 +27,24 @@ public final class ApiPage {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/api", Permission.READ, "", this::calls));
+        return List.of(AdminRoute.get("/api", Permission.READ, this::calls));
     }
 
     private AdminResponse calls(AdminRequest call) {
         PageContext context = views.context(call);
-        List<Listing.Row> rows = all.get().stream()
+        List<Row> rows = all.get().stream()
                 .filter(AdminRoute::isApi)
                 .sorted(Comparator.comparing(AdminRoute::pattern).thenComparing(AdminRoute::method))
                 .map(route -> row(context, route))
                 .toList();
-        Listing list = Listing.of(
-                        context.text("common.api"),
-                        context.text("api.lead"),
-                        List.of(
-                                context.text("api.operation"),
-                                context.text("common.description"),
-                                context.text("api.permission"),
-                                context.text("api.request-response")),
-                        rows,
-                        new Listing.Empty(context.text("api.no-operations"), ""))
-                .withLinks(new Listing.Link(context.text("api.openapi-document"), "/api/v1/openapi.json"));
-        return views.page(call, "table", Map.of("list", list));
+        Listing list = new Listing(context, context.text("common.api"), context.text("api.lead"), rows)
+                .columns("api.operation", "common.description", "api.permission", "api.request-response")
+                .emptyText(context.text("api.no-operations"), "")
+                .link(context.text("api.openapi-document"), "/api/v1/openapi.json");
+        return views.table(call, list);
     }
 
-    private static Listing.Row row(PageContext context, AdminRoute route) {
+    private static Row row(PageContext context, AdminRoute route) {
         String permission = route.access()
                 .needs()
                 .map(needs -> needs.name().toLowerCase(Locale.ROOT))
@@ -62,13 +56,12 @@ public final class ApiPage {
                 .collect(Collectors.joining(" "));
         String in = route.doc().body().map(Class::getSimpleName).orElse(queries);
         String out = route.doc().responseType().map(Class::getSimpleName).orElse("");
-        return new Listing.Row(
+        return new Row(
                 route.method() + " " + route.pattern(),
                 "",
-                List.of(
-                        Listing.Cell.of(route.method() + " " + route.pattern()),
-                        Listing.Cell.of(route.doc().summary(context.isChinese() ? Language.CHINESE : Language.ENGLISH)),
-                        Listing.Cell.of(permission, stepUp),
-                        Listing.Cell.of(in, out)));
+                Cell.of(route.method() + " " + route.pattern()),
+                Cell.of(route.doc().summary(context.isChinese() ? Language.CHINESE : Language.ENGLISH)),
+                Cell.of(permission, stepUp),
+                Cell.of(in, out));
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import tallygate.gateway.admin.api.ApprovalsApi;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -13,7 +14,6 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 
 /** Lists, approves and declines approval requests. */
 public final class ApprovalPages {
@@ -27,11 +27,11 @@ public final class ApprovalPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/approvals", Permission.READ, "", this::approvals),
-                AdminRoute.get("/approvals/{id}", Permission.READ, "", this::approval),
-                AdminRoute.post("/approvals/{id}/agree", Permission.OPERATE, "", call -> decide(call, true))
+                AdminRoute.get("/approvals", Permission.READ, this::approvals),
+                AdminRoute.get("/approvals/{id}", Permission.READ, this::approval),
+                AdminRoute.post("/approvals/{id}/agree", Permission.OPERATE, call -> decide(call, true))
                         .requiringConfirmation(),
-                AdminRoute.post("/approvals/{id}/refuse", Permission.OPERATE, "", call -> decide(call, false)));
+                AdminRoute.post("/approvals/{id}/refuse", Permission.OPERATE, call -> decide(call, false)));
     }
 
     private AdminResponse approvals(AdminRequest call) {
@@ -40,46 +40,38 @@ public final class ApprovalPages {
                 .map(approval -> new Listing.Row(
                         Long.toString(approval.id()),
                         "/approvals/" + approval.id(),
-                        List.of(
-                                Listing.Cell.of(title(context, approval)),
-                                Listing.Cell.of(
-                                        context.text(approval.effect()),
-                                        approval.request().reason()),
-                                Listing.Cell.of(
-                                        approval.request().by(),
-                                        context.ago(approval.request().at())),
-                                state(context, approval))))
+                        Cell.of(title(context, approval)),
+                        Cell.of(
+                                context.text(approval.effect()),
+                                approval.request().reason()),
+                        Cell.of(
+                                approval.request().by(),
+                                context.ago(approval.request().at())),
+                        state(context, approval)))
                 .toList();
-        Listing list = Listing.of(
-                context.text("common.approvals"),
-                !approvals.isRequired() ? context.text("approval.switched-off") : context.text("approval.lead"),
-                List.of(
-                        context.text("approval.action"),
-                        context.text("approval.effect"),
-                        context.text("common.requested-by"),
-                        context.text("common.status")),
-                rows,
-                new Listing.Empty(
-                        context.text("approval.no-approval-requests"),
-                        context.text("approval.resends-large-bulk-jobs")));
-        return views.page(call, "table", Map.of("list", list));
+        Listing list = new Listing(
+                        context,
+                        context.text("common.approvals"),
+                        !approvals.isRequired() ? context.text("approval.switched-off") : context.text("approval.lead"),
+                        rows)
+                .columns("approval.action", "approval.effect", "common.requested-by", "common.status")
+                .whenEmpty("approval.no-approval-requests", "approval.resends-large-bulk-jobs");
+        return views.table(call, list);
     }
 
-    private static Listing.Cell state(PageContext context, Approval approval) {
+    private static Cell state(PageContext context, Approval approval) {
         return switch (approval.state()) {
             case OPEN ->
-                Listing.Cell.withIcon(
-                        "person", context.text("approval.pending-expires", context.ago(approval.expiresAt())));
-            case DONE -> Listing.Cell.withIcon("good", context.text("approval.approved"));
-            case REFUSED -> Listing.Cell.withIcon("failed", context.text("common.declined"));
-            case OVERTAKEN -> Listing.Cell.withIcon("warn", context.text("approval.outdated-not-executed"));
+                Cell.withIcon("person", context.text("approval.pending-expires", context.ago(approval.expiresAt())));
+            case DONE -> Cell.withIcon("good", context.text("approval.approved"));
+            case REFUSED -> Cell.withIcon("failed", context.text("common.declined"));
+            case OVERTAKEN -> Cell.withIcon("warn", context.text("approval.outdated-not-executed"));
         };
     }
 
     private AdminResponse approval(AdminRequest call) {
-        Approval approval = approvals
-                .find(call.id("id"))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-approval")));
+        Approval approval =
+                approvals.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-approval"));
         PageContext context = views.context(call);
         return views.page(
                 call,
@@ -102,9 +94,9 @@ public final class ApprovalPages {
                 call.id("id"), isApproved, call.actor(), call.form("reason").orElse(""));
         return switch (outcome) {
             case DONE, REFUSED, OVERTAKEN -> AdminResponse.seeOther("/approvals/" + call.id("id"));
-            case SAME_PERSON -> throw ProblemException.forbidden(LocalizedText.of("error.own-request"));
-            case CLOSED -> throw ProblemException.conflict(LocalizedText.of("error.approval-closed"));
-            case MISSING -> throw ProblemException.notFound(LocalizedText.of("error.no-approval"));
+            case SAME_PERSON -> throw ProblemException.forbidden("error.own-request");
+            case CLOSED -> throw ProblemException.conflict("error.approval-closed");
+            case MISSING -> throw ProblemException.notFound("error.no-approval");
         };
     }
 

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.Mentions;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -47,19 +49,16 @@ public record BookListings(PageContext context, Messages text) {
         return context.money(Amounts.minor(amount, currency), currency);
     }
 
-    private Listing listing(String title, String columns, List<Listing.Row> rows, String empty) {
-        return Listing.of(
-                title,
-                "",
-                Stream.of(columns.split(" ", -1))
+    private Listing listing(String title, String columns, List<Row> rows, String empty) {
+        return new Listing(context, title, "", rows)
+                .headings(Stream.of(columns.split(" ", -1))
                         .map(column -> text.get("column." + column))
-                        .toList(),
-                rows,
-                new Listing.Empty(text.get(empty), ""));
+                        .toList())
+                .emptyText(text.get(empty), "");
     }
 
-    private static Listing.Row row(String href, String... cells) {
-        return new Listing.Row("", href, Stream.of(cells).map(Listing.Cell::of).toList());
+    private static Row row(String href, String... cells) {
+        return new Row("", href, Stream.of(cells).map(Cell::of).toList());
     }
 
     Listing months(Set<String> accounts, YearMonth current) {
@@ -87,8 +86,8 @@ public record BookListings(PageContext context, Messages text) {
                                         one.detail()))
                                 .toList(),
                         "no-rows")
-                .withNote(text.get("mention.lead"), "wait")
-                .withLinks(new Listing.Link(text.get("mention.prefix"), "/tasks?orderPrefix=" + LocalUrls.encode(id)));
+                .note(text.get("mention.lead"), "wait")
+                .link(text.get("mention.prefix"), "/tasks?orderPrefix=" + LocalUrls.encode(id));
     }
 
     Listing differences(List<DiscrepancyRow> open) {
@@ -96,20 +95,19 @@ public record BookListings(PageContext context, Messages text) {
                 text.get("sheet.discrepancies"),
                 "order day note",
                 open.stream()
-                        .map(one -> new Listing.Row(
+                        .map(one -> new Row(
                                 Long.toString(one.id()),
                                 "/discrepancies/" + one.id(),
-                                List.of(
-                                        Listing.Cell.of(
-                                                one.finding().bizId().isEmpty()
-                                                        ? context.shortened(
-                                                                one.finding().reference())
-                                                        : one.finding().bizId()),
-                                        Listing.Cell.of(one.finding()
-                                                .day()
-                                                .map(LocalDate::toString)
-                                                .orElse("–")),
-                                        Listing.Cell.of(say(one.finding().sentence())))))
+                                Cell.of(
+                                        one.finding().bizId().isEmpty()
+                                                ? context.shortened(
+                                                        one.finding().reference())
+                                                : one.finding().bizId()),
+                                Cell.of(one.finding()
+                                        .day()
+                                        .map(LocalDate::toString)
+                                        .orElse("–")),
+                                Cell.of(say(one.finding().sentence()))))
                         .toList(),
                 "no-discrepancies");
     }
@@ -119,24 +117,22 @@ public record BookListings(PageContext context, Messages text) {
                 text.get("sheet.payouts"),
                 "payout day expected paid-out status",
                 payouts.stream()
-                        .map(payout -> new Listing.Row(
+                        .map(payout -> new Row(
                                 "",
                                 address(account, payout),
-                                List.of(
-                                        Listing.Cell.of(payout.id()),
-                                        Listing.Cell.of(payout.day().toString()),
-                                        Listing.Cell.of(money(payout.expected(), payout.currency())),
-                                        Listing.Cell.of(payout.amount()
-                                                .map(amount -> money(amount, payout.currency()))
-                                                .orElse("–")),
-                                        Listing.Cell.withIcon(
-                                                switch (payout.status()) {
-                                                    case EXPLAINED -> "good";
-                                                    case DIFFERS -> "failed";
-                                                    case UNCHECKED -> "warn";
-                                                },
-                                                text.get("payout."
-                                                        + payout.status().code())))))
+                                Cell.of(payout.id()),
+                                Cell.of(payout.day().toString()),
+                                Cell.of(money(payout.expected(), payout.currency())),
+                                Cell.of(payout.amount()
+                                        .map(amount -> money(amount, payout.currency()))
+                                        .orElse("–")),
+                                Cell.withIcon(
+                                        switch (payout.status()) {
+                                            case EXPLAINED -> "good";
+                                            case DIFFERS -> "failed";
+                                            case UNCHECKED -> "warn";
+                                        },
+                                        text.get("payout." + payout.status().code()))))
                         .toList(),
                 "no-payouts");
     }
@@ -144,7 +140,7 @@ public record BookListings(PageContext context, Messages text) {
     Listing payout(String account, Payout payout) {
         String rows = address(account, "/rows", payout.days()) + "&payout=" + LocalUrls.encode(payout.id());
         String currency = payout.currency();
-        List<Listing.Row> parts = new ArrayList<>();
+        List<Row> parts = new ArrayList<>();
         for (Category category :
                 List.of(Category.COLLECTED, Category.REFUNDED, Category.DISPUTED, Category.FEES, Category.OTHER)) {
             parts.add(row(
@@ -164,23 +160,23 @@ public record BookListings(PageContext context, Messages text) {
                 .ifPresent(
                         difference -> parts.add(row("", text.get("column.difference"), money(difference, currency))));
         Listing listing = listing(text.get("payout.title", payout.id()), "figure amount", parts, "no-rows")
-                .withNote(
+                .note(
                         say(payout.sentence()),
                         switch (payout.status()) {
                             case EXPLAINED -> "good";
                             case DIFFERS -> "fault";
                             case UNCHECKED -> "wait";
                         })
-                .withParent(new Listing.Link(
+                .parent(
                         account + " " + YearMonth.from(payout.day()),
-                        address(account, "", Period.of(YearMonth.from(payout.day())))));
+                        address(account, "", Period.of(YearMonth.from(payout.day()))));
         return !context.may("reconcile")
                 ? listing
-                : listing.with(new Listing.Form(
+                : listing.form(
                         text.get("payout.enter"),
                         address(account, payout),
                         text.get("payout.check"),
-                        List.of(Listing.Field.text(text.get("payout.amount", currency), "amount"))));
+                        Listing.Field.text(text.get("payout.amount", currency), "amount"));
     }
 
     Listing rows(List<StoredStatementRow> rows) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.BooksApi;
@@ -52,35 +51,30 @@ public final class BookPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/books/{account}", Permission.READ, "", this::month),
-                AdminRoute.get("/books/{account}/rows", Permission.READ, "", this::rows),
-                AdminRoute.get("/books/{account}/entries", Permission.READ, "", this::entries),
-                AdminRoute.get(
-                        "/books/{account}/export", Permission.READ, "", call -> books.export(call, language(call))),
+                AdminRoute.get("/books/{account}", Permission.READ, this::month),
+                AdminRoute.get("/books/{account}/rows", Permission.READ, this::rows),
+                AdminRoute.get("/books/{account}/entries", Permission.READ, this::entries),
+                AdminRoute.get("/books/{account}/export", Permission.READ, call -> books.export(call, language(call))),
                 AdminRoute.get(
                         "/books/{account}/payouts/{payout}",
                         Permission.READ,
-                        "",
-                        call -> table(
+                        call -> views.table(
                                 call,
                                 listings(call)
                                         .payout(call.path("account"), books.payout(call, call.query("currency"))))),
                 AdminRoute.post(
                         "/books/{account}/payouts/{payout}",
                         Permission.RECONCILE,
-                        "",
                         call -> AdminResponse.seeOther(BookListings.address(
                                 call.path("account"),
                                 books.enterAmount(call, call.requiredField("amount"), call.query("currency"))))),
                 AdminRoute.get(
                         "/discrepancies.csv",
                         Permission.READ,
-                        "",
                         call -> books.exportDiscrepancies(call, DiscrepancyPages.statuses(call), language(call))),
                 AdminRoute.post(
                         "/discrepancies/{id}/deliver",
                         Permission.RECONCILE,
-                        "",
                         call -> AdminResponse.seeOther("/approvals/"
                                 + books.requestDelivery(
                                         call,
@@ -96,10 +90,6 @@ public final class BookPages {
 
     private Language language(AdminRequest call) {
         return StatementPages.language(views.context(call));
-    }
-
-    private AdminResponse table(AdminRequest call, Listing listing) {
-        return views.page(call, "table", Map.of("list", listing));
     }
 
     private Period period(AdminRequest call, Account account) {
@@ -132,10 +122,10 @@ public final class BookPages {
                         "allDifferences",
                         all,
                         "differences",
-                        differences.withNextPage(
+                        differences.nextPage(
                                 report.openDiscrepancies() > DIFFERENCES
                                         ? all + "&after="
-                                                + differences.rows().getLast().id()
+                                                + differences.rows.getLast().id()
                                         : ""),
                         "payouts",
                         listings.payouts(account.source(), report.payouts())));
@@ -221,15 +211,13 @@ public final class BookPages {
 
     private AdminResponse page(
             AdminRequest call, Account account, Period period, String page, Listing listing, String after) {
-        String filters = Stream.of("figure", "currency", "payout")
-                .flatMap(name -> call.query(name).map(value -> "&" + name + "=" + LocalUrls.encode(value)).stream())
-                .collect(Collectors.joining());
-        return table(
+        String filters = call.queryString("figure", "currency", "payout");
+        return views.table(
                 call,
-                listing.withParent(new Listing.Link(
+                listing.parent(
                                 account.source() + " " + listings(call).say(period.sentence()),
-                                BookListings.address(account.source(), "", period)))
-                        .withNextPage(
+                                BookListings.address(account.source(), "", period))
+                        .nextPage(
                                 after.isEmpty()
                                         ? ""
                                         : BookListings.address(account.source(), page, period) + filters + "&after="

@@ -9,16 +9,15 @@ import java.util.function.Supplier;
 import tallygate.gateway.admin.console.view.Diff;
 import tallygate.gateway.admin.console.view.JsonIndenter;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
-import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ConflictRow;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.StoreException;
@@ -38,79 +37,46 @@ public final class ConflictPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/conflicts", Permission.READ, "", this::conflicts),
-                AdminRoute.get("/conflicts/{id}", Permission.PAYLOAD, "", this::conflict),
-                AdminRoute.post("/conflicts/{id}/resolve", Permission.OPERATE, "", this::resolve));
-    }
-
-    static long before(AdminRequest call) {
-        try {
-            return call.query("after").map(Long::parseLong).orElse(Long.MAX_VALUE);
-        } catch (NumberFormatException e) {
-            throw ProblemException.badRequest("after", LocalizedText.of("error.invalid-cursor"));
-        }
-    }
-
-    /** The URL of the next page, keeping the named query parameters. */
-    static String nextPageUrl(AdminRequest call, long after, String... kept) {
-        StringBuilder address =
-                new StringBuilder(call.request().path()).append("?after=").append(after);
-        for (String name : kept) {
-            call.query(name)
-                    .ifPresent(value ->
-                            address.append('&').append(name).append('=').append(LocalUrls.encode(value)));
-        }
-        return address.toString();
+                AdminRoute.get("/conflicts", Permission.READ, this::conflicts),
+                AdminRoute.get("/conflicts/{id}", Permission.PAYLOAD, this::conflict),
+                AdminRoute.post("/conflicts/{id}/resolve", Permission.OPERATE, this::resolve));
     }
 
     private AdminResponse conflicts(AdminRequest call) {
         PageContext context = views.context(call);
         boolean isAll = call.query("show").orElse("").equals("all");
-        List<ConflictRow> found = operations.conflicts(!isAll, before(call), ROWS + 1);
+        List<ConflictRow> found = operations.conflicts(!isAll, call.beforeId(), ROWS + 1);
         List<Listing.Row> rows = new ArrayList<>();
-        for (ConflictRow one : found.subList(0, Math.min(ROWS, found.size()))) {
+        for (ConflictRow conflict : found.subList(0, Math.min(ROWS, found.size()))) {
             rows.add(new Listing.Row(
-                    Long.toString(one.id()),
-                    context.may("payload") ? "/conflicts/" + one.id() : "/tasks/" + one.task(),
-                    List.of(
-                            Listing.Cell.of(context.shortened(one.eventId()), one.endpoint()),
-                            Listing.Cell.of(context.money(one.amountMinor(), one.currency())),
-                            Listing.Cell.of(context.time(one.firstSeen())),
-                            one.resolvedAt().isEmpty()
-                                    ? Listing.Cell.withIcon("conflict", context.text("conflict.open"))
-                                    : new Listing.Cell(
-                                            context.text("conflict.resolved-by", one.resolvedBy()),
-                                            one.resolution(),
-                                            "good",
-                                            List.of()))));
+                    Long.toString(conflict.id()),
+                    context.may("payload") ? "/conflicts/" + conflict.id() : "/tasks/" + conflict.task(),
+                    Cell.of(context.shortened(conflict.eventId()), conflict.endpoint()),
+                    Cell.of(context.money(conflict.amountMinor(), conflict.currency())),
+                    Cell.of(context.time(conflict.firstSeen())),
+                    conflict.resolvedAt().isEmpty()
+                            ? Cell.withIcon("conflict", context.text("conflict.open"))
+                            : Cell.withIcon(
+                                    "good",
+                                    context.text("conflict.resolved-by", conflict.resolvedBy()),
+                                    conflict.resolution())));
         }
-        Listing list = Listing.of(
-                        context.text("common.conflicts"),
-                        context.text("conflict.lead"),
-                        List.of(
-                                context.text("common.event"),
-                                context.text("conflict.conflicting-amount"),
-                                context.text("conflict.first-seen"),
-                                context.text("common.status")),
-                        rows,
-                        new Listing.Empty(
-                                context.text("conflict.no-open-conflicts"),
-                                context.text("conflict.duplicates-different-payload-appear")))
-                .withLinks(new Listing.Link(
+        Listing list = new Listing(context, context.text("common.conflicts"), context.text("conflict.lead"), rows)
+                .columns("common.event", "conflict.conflicting-amount", "conflict.first-seen", "common.status")
+                .whenEmpty("conflict.no-open-conflicts", "conflict.duplicates-different-payload-appear")
+                .link(
                         isAll ? context.text("common.open-only") : context.text("common.all"),
-                        isAll ? "/conflicts" : "/conflicts?show=all"))
-                .withNextPage(
+                        isAll ? "/conflicts" : "/conflicts?show=all")
+                .nextPage(
                         found.size() > ROWS
-                                ? nextPageUrl(call, found.get(ROWS - 1).id(), "show")
+                                ? call.nextPageUrl(found.get(ROWS - 1).id(), "show")
                                 : "");
-        return views.page(call, "table", Map.of("list", list));
+        return views.table(call, list);
     }
 
     private AdminResponse conflict(AdminRequest call) {
         long id = call.id("id");
-        ConflictRow row = operations
-                .conflict(id)
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-conflict", id)));
+        ConflictRow row = operations.conflict(id).orElseThrow(() -> ProblemException.notFound("error.no-conflict", id));
         PageContext context = views.context(call);
         List<String> missing = new ArrayList<>();
         String first = side(
@@ -151,7 +117,7 @@ public final class ConflictPages {
 
     private AdminResponse resolve(AdminRequest call) {
         if (!operations.resolveConflict(call.id("id"), call.actor(), call.requiredField("reason"))) {
-            throw ProblemException.conflict(LocalizedText.of("error.conflict-resolved"));
+            throw ProblemException.conflict("error.conflict-resolved");
         }
         return AdminResponse.seeOther("/conflicts");
     }

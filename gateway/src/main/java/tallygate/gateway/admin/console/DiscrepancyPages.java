@@ -1,17 +1,17 @@
 package tallygate.gateway.admin.console;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.DiscrepanciesApi;
 import tallygate.gateway.admin.console.view.DiscrepancyKinds;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Field;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -42,74 +42,53 @@ public final class DiscrepancyPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/discrepancies", Permission.READ, "", this::list),
-                AdminRoute.get("/discrepancies/{id}", Permission.READ, "", this::show),
-                AdminRoute.post("/discrepancies/{id}/take", Permission.RECONCILE, "", this::assign),
-                AdminRoute.post("/discrepancies/{id}/resolve", Permission.RECONCILE, "", this::resolve),
-                AdminRoute.post("/discrepancies/{id}/reopen", Permission.RECONCILE, "", this::reopen));
+                AdminRoute.get("/discrepancies", Permission.READ, this::list),
+                AdminRoute.get("/discrepancies/{id}", Permission.READ, this::show),
+                AdminRoute.post("/discrepancies/{id}/take", Permission.RECONCILE, this::assign),
+                AdminRoute.post("/discrepancies/{id}/resolve", Permission.RECONCILE, this::resolve),
+                AdminRoute.post("/discrepancies/{id}/reopen", Permission.RECONCILE, this::reopen));
     }
 
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
         boolean isAll = call.query("show").orElse("").equals("all");
         List<DiscrepancyRow> found =
-                store.list(DiscrepanciesApi.query(call, statuses(call)).page(ConflictPages.before(call), ROWS + 1));
+                store.list(DiscrepanciesApi.query(call, statuses(call)).page(call.beforeId(), ROWS + 1));
+        String kind = call.query("kind").orElse("");
         Messages text = context.messages("books");
-        List<Listing.Row> rows = new ArrayList<>();
-        for (DiscrepancyRow one : found.subList(0, Math.min(ROWS, found.size()))) {
-            rows.add(row(context, one));
-        }
-        Listing list = Listing.of(
+        List<Row> rows = found.stream()
+                .limit(ROWS)
+                .map(discrepancy -> row(context, discrepancy))
+                .toList();
+        Listing list = new Listing(
+                        context,
                         context.text("common.discrepancies"),
                         context.text("discrepancy.records-differ-between-provider"),
-                        List.of(
-                                context.text("common.order"),
-                                context.text("common.kind"),
-                                context.text("discrepancy.gateway-amount"),
-                                context.text("discrepancy.provider-amount"),
-                                text.get("column.day"),
-                                context.text("common.status")),
-                        rows,
-                        new Listing.Empty(
-                                context.text("common.no-open-discrepancies"),
-                                context.text("discrepancy.no-reconciled-record-differs")))
-                .withFilters(
-                        new Listing.Filter(
-                                context.text("common.account"),
-                                "source",
-                                call.query("source").orElse("")),
-                        new Listing.Filter(
-                                context.text("common.order"),
-                                "order",
-                                call.query("order").orElse("")),
-                        new Listing.Filter(
-                                text.get("filter.from"),
-                                "from",
-                                call.query("from").orElse("")),
-                        new Listing.Filter(
-                                text.get("filter.through"),
-                                "through",
-                                call.query("through").orElse("")),
-                        kinds(context, call.query("kind").orElse("")))
-                .withLinks(new Listing.Link(
+                        rows)
+                .headings(List.of(
+                        context.text("common.order"),
+                        context.text("common.kind"),
+                        context.text("discrepancy.gateway-amount"),
+                        context.text("discrepancy.provider-amount"),
+                        text.get("column.day"),
+                        context.text("common.status")))
+                .whenEmpty("common.no-open-discrepancies", "discrepancy.no-reconciled-record-differs")
+                .filter(context.text("common.account"), "source", call)
+                .filter(context.text("common.order"), "order", call)
+                .filter(text.get("filter.from"), "from", call)
+                .filter(text.get("filter.through"), "through", call)
+                .filter(context.text("common.kind"), "kind", kind, kinds(context, kind))
+                .link(
                         context.text("common.export-csv"),
-                        "/discrepancies.csv?"
-                                + Stream.of(FILTERS)
-                                        .flatMap(
-                                                name -> call
-                                                        .query(name)
-                                                        .map(value -> name + "=" + LocalUrls.encode(value))
-                                                        .stream())
-                                        .collect(Collectors.joining("&"))))
-                .withLinks(new Listing.Link(
+                        "/discrepancies.csv?" + call.queryString(FILTERS).replaceFirst("^&", ""))
+                .link(
                         isAll ? context.text("common.open-only") : context.text("common.all"),
-                        isAll ? "/discrepancies" : "/discrepancies?show=all"))
-                .withNextPage(
+                        isAll ? "/discrepancies" : "/discrepancies?show=all")
+                .nextPage(
                         found.size() > ROWS
-                                ? ConflictPages.nextPageUrl(
-                                        call, found.get(ROWS - 1).id(), FILTERS)
+                                ? call.nextPageUrl(found.get(ROWS - 1).id(), FILTERS)
                                 : "");
-        return views.page(call, "table", Map.of("list", list));
+        return views.table(call, list);
     }
 
     static Set<DiscrepancyStatus> statuses(AdminRequest call) {
@@ -119,130 +98,129 @@ public final class DiscrepancyPages {
     }
 
     /** Offers the known kinds and the requested one, which avoids a query. */
-    private static Listing.Filter kinds(PageContext context, String asked) {
-        List<Listing.Choice> choices = Stream.concat(DiscrepancyKinds.KINDS.stream(), Stream.of(asked))
+    private static List<Listing.Choice> kinds(PageContext context, String requested) {
+        return Stream.concat(DiscrepancyKinds.KINDS.stream(), Stream.of(requested))
                 .filter(kind -> !kind.isEmpty())
                 .distinct()
                 .map(kind -> new Listing.Choice(kind, DiscrepancyKinds.named(context, kind)))
                 .toList();
-        return new Listing.Filter(context.text("common.kind"), "kind", asked, choices);
     }
 
-    private static Listing.Row row(PageContext context, DiscrepancyRow one) {
-        DiscrepancyFinding finding = one.finding();
-        return new Listing.Row(
-                Long.toString(one.id()),
-                "/discrepancies/" + one.id(),
-                List.of(
-                        Listing.Cell.of(
-                                context.shortened(finding.bizId().isEmpty() ? finding.reference() : finding.bizId()),
-                                finding.source()),
-                        Listing.Cell.of(
-                                DiscrepancyKinds.of(context, finding.kind()),
-                                finding.sentence().in(StatementPages.language(context))),
-                        Listing.Cell.of(context.money(finding.oursMinor(), finding.currency())),
-                        Listing.Cell.of(context.money(finding.theirsMinor(), finding.currency())),
-                        Listing.Cell.of(
-                                finding.day().map(LocalDate::toString).orElse("–"), context.ago(one.openedAt())),
-                        state(context, one)));
+    private static Row row(PageContext context, DiscrepancyRow discrepancy) {
+        DiscrepancyFinding finding = discrepancy.finding();
+        return new Row(
+                Long.toString(discrepancy.id()),
+                "/discrepancies/" + discrepancy.id(),
+                Cell.of(
+                        context.shortened(finding.bizId().isEmpty() ? finding.reference() : finding.bizId()),
+                        finding.source()),
+                Cell.of(
+                        DiscrepancyKinds.of(context, finding.kind()),
+                        finding.sentence().in(StatementPages.language(context))),
+                Cell.of(context.money(finding.oursMinor(), finding.currency())),
+                Cell.of(context.money(finding.theirsMinor(), finding.currency())),
+                Cell.of(finding.day().map(LocalDate::toString).orElse("–"), context.ago(discrepancy.openedAt())),
+                state(context, discrepancy));
     }
 
-    private static Listing.Cell state(PageContext context, DiscrepancyRow one) {
-        String word = switch (one.status()) {
+    private static Cell state(PageContext context, DiscrepancyRow discrepancy) {
+        String word = switch (discrepancy.status()) {
             case OPEN -> context.text("discrepancy.open");
             case IN_WORK -> context.text("discrepancy.in-progress");
             case RESOLVED -> context.text("discrepancy.resolved");
         };
-        String sign = one.status() == DiscrepancyStatus.RESOLVED ? "good" : "warn";
-        return new Listing.Cell(word, one.owner(), sign, List.of());
+        String sign = discrepancy.status() == DiscrepancyStatus.RESOLVED ? "good" : "warn";
+        return Cell.withIcon(sign, word, discrepancy.owner());
     }
 
     private DiscrepancyRow find(AdminRequest call) {
-        return store.find(call.id("id"))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-discrepancy")));
+        return store.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-discrepancy"));
     }
 
     private AdminResponse show(AdminRequest call) {
         PageContext context = views.context(call);
-        DiscrepancyRow one = find(call);
-        Listing list = Listing.of(
-                        context.text("discrepancy.discrepancy-named", one.id()),
-                        DiscrepancyKinds.named(context, one.finding().kind()) + " · "
-                                + one.finding().source(),
-                        List.of(context.text("common.field"), context.text("common.value")),
+        DiscrepancyRow discrepancy = find(call);
+        Listing list = new Listing(
+                        context,
+                        context.text("discrepancy.discrepancy-named", discrepancy.id()),
+                        DiscrepancyKinds.named(context, discrepancy.finding().kind()) + " · "
+                                + discrepancy.finding().source(),
                         List.of(
-                                fact(
+                                Row.field(
                                         context.text("discrepancy.reference"),
-                                        one.finding().reference()),
-                                fact(context.text("common.order"), one.finding().bizId()),
-                                fact(
+                                        discrepancy.finding().reference(),
+                                        ""),
+                                Row.field(
+                                        context.text("common.order"),
+                                        discrepancy.finding().bizId(),
+                                        ""),
+                                Row.field(
                                         context.text("discrepancy.gateway-amount"),
                                         context.money(
-                                                one.finding().oursMinor(),
-                                                one.finding().currency())),
-                                fact(
+                                                discrepancy.finding().oursMinor(),
+                                                discrepancy.finding().currency()),
+                                        ""),
+                                Row.field(
                                         context.text("discrepancy.provider-amount"),
                                         context.money(
-                                                one.finding().theirsMinor(),
-                                                one.finding().currency())),
-                                fact(
+                                                discrepancy.finding().theirsMinor(),
+                                                discrepancy.finding().currency()),
+                                        ""),
+                                Row.field(
                                         context.text("discrepancy.detail"),
-                                        one.finding().sentence().in(StatementPages.language(context))),
-                                new Listing.Row(
-                                        "",
-                                        "",
-                                        List.of(Listing.Cell.of(context.text("common.status")), state(context, one))),
-                                fact(context.text("common.note"), one.note()),
-                                fact(context.text("discrepancy.resolution"), one.resolution())),
-                        new Listing.Empty("", ""))
-                .withParent(new Listing.Link(context.text("common.discrepancies"), "/discrepancies"));
-        if (!one.finding().bizId().isEmpty()) {
-            list = list.withLinks(new Listing.Link(
+                                        discrepancy.finding().sentence().in(StatementPages.language(context)),
+                                        ""),
+                                new Row("", "", Cell.of(context.text("common.status")), state(context, discrepancy)),
+                                Row.field(context.text("common.note"), discrepancy.note(), ""),
+                                Row.field(context.text("discrepancy.resolution"), discrepancy.resolution(), "")))
+                .columns("common.field", "common.value")
+                .parent(context.text("common.discrepancies"), "/discrepancies");
+        if (!discrepancy.finding().bizId().isEmpty()) {
+            list.link(
                     context.text("discrepancy.order-tasks"),
-                    "/tasks?q=" + LocalUrls.encode(one.finding().bizId())));
+                    "/tasks?q=" + LocalUrls.encode(discrepancy.finding().bizId()));
         }
-        Listing shown = context.may("reconcile") ? withForms(context, list, one) : list;
-        return views.page(call, "table", Map.of("list", shown));
+        Listing shown = context.may("reconcile") ? withForms(context, list, discrepancy) : list;
+        return views.table(call, shown);
     }
 
-    private static Listing withForms(PageContext context, Listing list, DiscrepancyRow one) {
-        if (one.status() == DiscrepancyStatus.RESOLVED) {
-            return list.with(new Listing.Form(
+    private static Listing withForms(PageContext context, Listing list, DiscrepancyRow discrepancy) {
+        if (discrepancy.status() == DiscrepancyStatus.RESOLVED) {
+            return list.form(
                     context.text("discrepancy.reopen-label"),
-                    "/discrepancies/" + one.id() + "/reopen",
+                    "/discrepancies/" + discrepancy.id() + "/reopen",
                     context.text("discrepancy.reopen"),
-                    List.of(version(one), Listing.Field.text(context.text("common.reason"), "reason"))));
+                    version(discrepancy),
+                    Field.text(context.text("common.reason"), "reason"));
         }
         Messages text = context.messages("books");
-        Listing withDelivery = switch (one.finding().delivery()) {
-            case UNAVAILABLE -> list;
-            case APPROVED -> list.withNote(text.get("deliver.approved"), "wait");
+        switch (discrepancy.finding().delivery()) {
+            case UNAVAILABLE -> {}
+            case APPROVED -> list.note(text.get("deliver.approved"), "wait");
             case AVAILABLE ->
-                list.with(new Listing.Form(
+                list.form(
                         text.get("deliver.title"),
-                        "/discrepancies/" + one.id() + "/deliver",
+                        "/discrepancies/" + discrepancy.id() + "/deliver",
                         text.get("deliver.button"),
-                        List.of(version(one), Listing.Field.text(text.get("deliver.reason"), "reason"))));
-        };
-        return withDelivery
-                .with(new Listing.Form(
+                        version(discrepancy),
+                        Field.text(text.get("deliver.reason"), "reason"));
+        }
+        return list.form(
                         context.text("discrepancy.assign-me"),
-                        "/discrepancies/" + one.id() + "/take",
+                        "/discrepancies/" + discrepancy.id() + "/take",
                         context.text("discrepancy.assign-me"),
-                        List.of(version(one), Listing.Field.optional(context.text("common.note"), "reason"))))
-                .with(new Listing.Form(
+                        version(discrepancy),
+                        Field.optional(context.text("common.note"), "reason"))
+                .form(
                         context.text("discrepancy.resolve"),
-                        "/discrepancies/" + one.id() + "/resolve",
+                        "/discrepancies/" + discrepancy.id() + "/resolve",
                         context.text("discrepancy.resolve"),
-                        List.of(version(one), Listing.Field.text(context.text("common.resolution-note"), "reason"))));
+                        version(discrepancy),
+                        Field.text(context.text("common.resolution-note"), "reason"));
     }
 
-    private static Listing.Field version(DiscrepancyRow one) {
-        return new Listing.Field("", "version", Integer.toString(one.version()), true, List.of(), List.of());
-    }
-
-    private static Listing.Row fact(String name, String value) {
-        return new Listing.Row("", "", List.of(Listing.Cell.of(name), Listing.Cell.of(value.isEmpty() ? "–" : value)));
+    private static Field version(DiscrepancyRow discrepancy) {
+        return Field.preset("", "version", Integer.toString(discrepancy.version()));
     }
 
     private AdminResponse assign(AdminRequest call) {
@@ -268,9 +246,9 @@ public final class DiscrepancyPages {
             case DiscrepancyStore.Moved.Made made ->
                 AdminResponse.seeOther("/discrepancies/" + made.after().id());
             case DiscrepancyStore.Moved.Stale stale ->
-                throw ProblemException.conflict(stale.now().stateLine() + ".");
-            case DiscrepancyStore.Moved.Missing() ->
-                throw ProblemException.notFound(LocalizedText.of("error.no-discrepancy"));
+                throw ProblemException.conflict(
+                        LocalizedText.verbatim(stale.now().stateLine() + "."));
+            case DiscrepancyStore.Moved.Missing() -> throw ProblemException.notFound("error.no-discrepancy");
         };
     }
 }

@@ -10,6 +10,7 @@ import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.console.view.EndpointStatus;
 import tallygate.gateway.admin.console.view.EndpointView;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -39,9 +40,9 @@ public final class EndpointPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/endpoints", Permission.READ, "", this::list),
-                AdminRoute.get("/endpoints/{name}", Permission.READ, "", call -> show(call, Optional.empty())),
-                AdminRoute.post("/endpoints/{name}/test", Permission.CONFIGURE, "", this::test)
+                AdminRoute.get("/endpoints", Permission.READ, this::list),
+                AdminRoute.get("/endpoints/{name}", Permission.READ, call -> show(call, Optional.empty())),
+                AdminRoute.post("/endpoints/{name}/test", Permission.CONFIGURE, this::test)
                         .requiringConfirmation());
     }
 
@@ -53,31 +54,25 @@ public final class EndpointPages {
             rows.add(new Listing.Row(
                     use.endpoint().name(),
                     "/endpoints/" + LocalUrls.encode(use.endpoint().name()),
-                    List.of(
-                            Listing.Cell.of(
-                                    use.endpoint().name(), use.endpoint().provider()),
-                            Listing.Cell.withIcon(state.sign(), state.text()),
-                            Listing.Cell.of(use.last().map(context::ago).orElse("–")),
-                            Listing.Cell.of(context.number(use.signed())),
-                            Listing.Cell.of(context.number(use.refused())),
-                            Listing.Cell.of(Integer.toString(use.keys().size())),
-                            Listing.Cell.of(use.endpoint().route()))));
+                    Cell.of(use.endpoint().name(), use.endpoint().provider()),
+                    Cell.withIcon(state.sign(), state.text()),
+                    Cell.of(use.last().map(context::ago).orElse("–")),
+                    Cell.of(context.number(use.signed())),
+                    Cell.of(context.number(use.refused())),
+                    Cell.of(Integer.toString(use.keys().size())),
+                    Cell.of(use.endpoint().route())));
         }
-        Listing list = Listing.of(
-                context.text("common.endpoints"),
-                context.text("endpoint.lead"),
-                List.of(
-                        context.text("common.endpoint"),
-                        context.text("common.status"),
-                        context.text("endpoint.last-webhook"),
-                        context.text("endpoint.verified"),
-                        context.text("common.rejected"),
-                        context.text("common.keys"),
-                        context.text("common.route")),
-                rows,
-                new Listing.Empty(
-                        context.text("endpoint.no-endpoint-yet"), context.text("endpoint.add-one-under-endpoints")));
-        return views.page(call, "table", Map.of("list", list));
+        Listing list = new Listing(context, context.text("common.endpoints"), context.text("endpoint.lead"), rows)
+                .columns(
+                        "common.endpoint",
+                        "common.status",
+                        "endpoint.last-webhook",
+                        "endpoint.verified",
+                        "common.rejected",
+                        "common.keys",
+                        "common.route")
+                .whenEmpty("endpoint.no-endpoint-yet", "endpoint.add-one-under-endpoints");
+        return views.table(call, list);
     }
 
     private AdminResponse test(AdminRequest call) {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.JobsApi;
 import tallygate.gateway.admin.api.SearchApi;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.TaskList;
 import tallygate.gateway.admin.console.view.Views;
@@ -20,7 +21,6 @@ import tallygate.gateway.operations.BulkJob;
 import tallygate.gateway.operations.BulkPlans;
 import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.FailureGroups;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 
@@ -40,16 +40,16 @@ public final class FailedPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/failed", Permission.READ, "", this::causes),
-                AdminRoute.post("/failed/{cause}/plan", Permission.OPERATE, "", this::plan),
-                AdminRoute.get("/jobs", Permission.READ, "", this::jobs),
-                AdminRoute.post("/jobs", Permission.OPERATE, "", this::planOfList),
-                AdminRoute.get("/jobs/{id}", Permission.READ, "", this::job),
-                AdminRoute.post("/jobs/{id}/start", Permission.OPERATE, "", this::start)
+                AdminRoute.get("/failed", Permission.READ, this::causes),
+                AdminRoute.post("/failed/{cause}/plan", Permission.OPERATE, this::plan),
+                AdminRoute.get("/jobs", Permission.READ, this::jobs),
+                AdminRoute.post("/jobs", Permission.OPERATE, this::planOfList),
+                AdminRoute.get("/jobs/{id}", Permission.READ, this::job),
+                AdminRoute.post("/jobs/{id}/start", Permission.OPERATE, this::start)
                         .requiringConfirmation(),
-                AdminRoute.post("/jobs/{id}/pause", Permission.OPERATE, "", call -> move(call, BulkJob.State.PAUSED)),
-                AdminRoute.post("/jobs/{id}/resume", Permission.OPERATE, "", call -> move(call, BulkJob.State.RUNS)),
-                AdminRoute.post("/jobs/{id}/stop", Permission.OPERATE, "", call -> move(call, BulkJob.State.STOPPED)));
+                AdminRoute.post("/jobs/{id}/pause", Permission.OPERATE, call -> move(call, BulkJob.State.PAUSED)),
+                AdminRoute.post("/jobs/{id}/resume", Permission.OPERATE, call -> move(call, BulkJob.State.RUNS)),
+                AdminRoute.post("/jobs/{id}/stop", Permission.OPERATE, call -> move(call, BulkJob.State.STOPPED)));
     }
 
     private AdminResponse causes(AdminRequest call) {
@@ -99,7 +99,7 @@ public final class FailedPages {
         String digits = typed.replaceAll("[, ]", "");
         if (!digits.matches("\\d{1,9}")) {
             throw ProblemException.badRequest(
-                    name, LocalizedText.of("error.not-a-number", call.form(name).orElse("")));
+                    name, "error.not-a-number", call.form(name).orElse(""));
         }
         return Integer.parseInt(digits);
     }
@@ -115,27 +115,21 @@ public final class FailedPages {
                 .map(job -> new Listing.Row(
                         Long.toString(job.id()),
                         "/jobs/" + job.id(),
-                        List.of(
-                                Listing.Cell.of(Long.toString(job.id()), context.time(job.createdAt())),
-                                Listing.Cell.of(context.text(job.cause())),
-                                Listing.Cell.of(context.number(job.progress().total())),
-                                Listing.Cell.withIcon(sign(job.state()), state(context, job.state())),
-                                Listing.Cell.of(job.plan().requestedBy()))))
+                        Cell.of(Long.toString(job.id()), context.time(job.createdAt())),
+                        Cell.of(context.text(job.cause())),
+                        Cell.of(context.number(job.progress().total())),
+                        Cell.withIcon(sign(job.state()), state(context, job.state())),
+                        Cell.of(job.plan().requestedBy())))
                 .collect(Collectors.toList());
-        Listing list = Listing.of(
+        Listing list = new Listing(
+                        context,
                         context.text("failed.bulk-jobs"),
                         context.text("failed.retries-replays-newest-first"),
-                        List.of(
-                                context.text("failed.job"),
-                                context.text("failed.cause"),
-                                context.text("failed.task-count"),
-                                context.text("common.status"),
-                                context.text("common.requested-by")),
-                        rows,
-                        new Listing.Empty(
-                                context.text("failed.no-job-yet"), context.text("failed.start-one-from-failed")))
-                .withParent(new Listing.Link(context.text("common.failed"), "/failed"));
-        return views.page(call, "table", Map.of("list", list));
+                        rows)
+                .columns("failed.job", "failed.cause", "failed.task-count", "common.status", "common.requested-by")
+                .whenEmpty("failed.no-job-yet", "failed.start-one-from-failed")
+                .parent(context.text("common.failed"), "/failed");
+        return views.table(call, list);
     }
 
     /** The CSS class of a state's icon. */

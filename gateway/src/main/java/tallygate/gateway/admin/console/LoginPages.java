@@ -7,6 +7,9 @@ import java.util.Optional;
 import tallygate.gateway.admin.account.Cookies;
 import tallygate.gateway.admin.account.PasswordLoginService;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Field;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -20,7 +23,6 @@ import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Session;
 import tallygate.gateway.identity.User;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.signature.Header;
 
 /** Login, logout, passwords, and the user's own preferences and sessions. */
@@ -49,15 +51,15 @@ public final class LoginPages {
         return List.of(
                 AdminRoute.open("GET", "/login", "", call -> login(call, 200, "")),
                 AdminRoute.open("POST", "/login", "", this::signIn),
-                AdminRoute.post("/logout", Permission.READ, "", this::signOut),
-                AdminRoute.get("/password", Permission.READ, "", call -> password(call, 200, "")),
-                AdminRoute.post("/password", Permission.READ, "", this::changePassword),
-                AdminRoute.get("/confirm", Permission.READ, "", call -> confirm(call, 200, returnPath(call), "")),
-                AdminRoute.post("/confirm", Permission.READ, "", this::confirmed),
-                AdminRoute.get("/confirm/form", Permission.READ, "", this::savedForm),
-                AdminRoute.get("/account", Permission.READ, "", this::account),
-                AdminRoute.post("/account", Permission.READ, "", this::preferences),
-                AdminRoute.post("/account/sessions/{key}/end", Permission.READ, "", this::endSession));
+                AdminRoute.post("/logout", Permission.READ, this::signOut),
+                AdminRoute.get("/password", Permission.READ, call -> password(call, 200, "")),
+                AdminRoute.post("/password", Permission.READ, this::changePassword),
+                AdminRoute.get("/confirm", Permission.READ, call -> confirm(call, 200, returnPath(call), "")),
+                AdminRoute.post("/confirm", Permission.READ, this::confirmed),
+                AdminRoute.get("/confirm/form", Permission.READ, this::savedForm),
+                AdminRoute.get("/account", Permission.READ, this::account),
+                AdminRoute.post("/account", Permission.READ, this::preferences),
+                AdminRoute.post("/account/sessions/{key}/end", Permission.READ, this::endSession));
     }
 
     private static String returnPath(AdminRequest call) {
@@ -73,9 +75,8 @@ public final class LoginPages {
     }
 
     private AdminResponse signIn(AdminRequest call) {
-        String site = call.header("Sec-Fetch-Site").orElse("same-origin");
-        if (!site.equals("same-origin") && !site.equals("none")) {
-            throw ProblemException.forbidden(LocalizedText.of("error.cross-site"));
+        if (call.isCrossSite()) {
+            throw ProblemException.forbidden("error.cross-site");
         }
         PageContext context = views.context(call);
         Session.Device device = new Session.Device(
@@ -150,76 +151,68 @@ public final class LoginPages {
     private AdminResponse account(AdminRequest call) {
         Caller.SessionUser person = currentUser(call);
         PageContext context = views.context(call);
-        List<Listing.Row> rows = store.sessions(Optional.of(person.user().id())).stream()
+        List<Row> rows = store.sessions(Optional.of(person.user().id())).stream()
                 .map(session -> row(context, session, person.session()))
                 .toList();
-        Listing list = Listing.of(
-                        context.text("login.settings-sessions"),
-                        context.text("login.active-sessions"),
-                        List.of(
-                                context.text("common.source"),
-                                context.text("common.signed-in"),
-                                context.text("login.last-request"),
-                                ""),
-                        rows,
-                        new Listing.Empty("", ""))
-                .withLinks(new Listing.Link(context.text("login.change-password"), "/password"))
-                .with(settings(context));
-        return views.page(call, "table", Map.of("list", list));
+        Listing list = new Listing(
+                        context, context.text("login.settings-sessions"), context.text("login.active-sessions"), rows)
+                .headings(List.of(
+                        context.text("common.source"),
+                        context.text("common.signed-in"),
+                        context.text("login.last-request"),
+                        ""))
+                .link(context.text("login.change-password"), "/password");
+        return views.table(call, withPreferences(context, list));
     }
 
-    private static Listing.Row row(PageContext context, Session session, Session own) {
+    private static Row row(PageContext context, Session session, Session own) {
         boolean isOwn = session.key().equals(own.key());
-        return new Listing.Row(
+        return new Row(
                 "",
                 "",
-                List.of(
-                        Listing.Cell.of(
-                                session.device().origin(), session.device().agent()),
-                        Listing.Cell.of(context.time(session.createdAt())),
-                        Listing.Cell.of(isOwn ? context.text("login.session") : context.ago(session.seenAt())),
-                        isOwn
-                                ? Listing.Cell.of("")
-                                : Listing.Cell.withButtons(new Listing.Button(
-                                        context.text("login.end"), "/account/sessions/" + session.key() + "/end"))));
+                Cell.of(session.device().origin(), session.device().agent()),
+                Cell.of(context.time(session.createdAt())),
+                Cell.of(isOwn ? context.text("login.session") : context.ago(session.seenAt())),
+                isOwn
+                        ? Cell.of("")
+                        : Cell.withButtons(new Listing.Button(
+                                context.text("login.end"), "/account/sessions/" + session.key() + "/end")));
     }
 
-    private static Listing.Form settings(PageContext context) {
+    private static Listing withPreferences(PageContext context, Listing list) {
         User.Preferences now = context.reader().preferences();
-        return new Listing.Form(
+        return list.form(
                 context.text("login.preferences"),
                 "/account",
                 context.text("login.save"),
-                List.of(
-                        field(
-                                context.text("login.language"),
-                                "language",
-                                now.language(),
-                                List.of(
-                                        new Listing.Choice("", context.text("login.browser-default")),
-                                        new Listing.Choice("en", "English"),
-                                        new Listing.Choice("zh-Hans", "简体中文"))),
-                        field(
-                                context.text("login.theme"),
-                                "theme",
-                                now.theme(),
-                                List.of(
-                                        new Listing.Choice("auto", context.text("login.system-default")),
-                                        new Listing.Choice("light", context.text("login.light")),
-                                        new Listing.Choice("dark", context.text("login.dark")))),
-                        new Listing.Field(
-                                context.text("login.time-zone"), "zone", now.zone(), true, List.of(), List.of()),
-                        field(
-                                context.text("login.single-key-shortcuts"),
-                                "keys",
-                                now.hasKeys() ? "on" : "off",
-                                List.of(
-                                        new Listing.Choice("on", context.text("login.on")),
-                                        new Listing.Choice("off", context.text("login.off"))))));
+                field(
+                        context.text("login.language"),
+                        "language",
+                        now.language(),
+                        List.of(
+                                new Listing.Choice("", context.text("login.browser-default")),
+                                new Listing.Choice("en", "English"),
+                                new Listing.Choice("zh-Hans", "简体中文"))),
+                field(
+                        context.text("login.theme"),
+                        "theme",
+                        now.theme(),
+                        List.of(
+                                new Listing.Choice("auto", context.text("login.system-default")),
+                                new Listing.Choice("light", context.text("login.light")),
+                                new Listing.Choice("dark", context.text("login.dark")))),
+                Field.preset(context.text("login.time-zone"), "zone", now.zone()),
+                field(
+                        context.text("login.single-key-shortcuts"),
+                        "keys",
+                        now.hasKeys() ? "on" : "off",
+                        List.of(
+                                new Listing.Choice("on", context.text("login.on")),
+                                new Listing.Choice("off", context.text("login.off")))));
     }
 
-    private static Listing.Field field(String label, String name, String value, List<Listing.Choice> choices) {
-        return new Listing.Field(label, name, value, true, choices, List.of());
+    private static Field field(String label, String name, String value, List<Listing.Choice> choices) {
+        return new Field(label, name, value, true, choices, List.of());
     }
 
     private AdminResponse preferences(AdminRequest call) {
@@ -229,7 +222,7 @@ public final class LoginPages {
         if (!List.of("", "en", "zh-Hans").contains(language)
                 || !List.of("auto", "light", "dark").contains(theme)
                 || !ZoneId.getAvailableZoneIds().contains(zone)) {
-            throw ProblemException.badRequest("form", LocalizedText.of("error.invalid-preferences"));
+            throw ProblemException.badRequest("form", "error.invalid-preferences");
         }
         boolean hasKeys = call.form("keys").orElse("on").equals("on");
         store.preferences(currentUser(call).user().id(), new User.Preferences(language, theme, zone, hasKeys));
@@ -242,7 +235,7 @@ public final class LoginPages {
                 .filter(session -> session.userId() == person.user().id())
                 .isPresent();
         if (!isOwn || !store.end(call.path("key"), call.actor(), "ended by its user")) {
-            throw ProblemException.notFound(LocalizedText.of("error.no-session"));
+            throw ProblemException.notFound("error.no-session");
         }
         return AdminResponse.seeOther("/account");
     }
@@ -251,6 +244,6 @@ public final class LoginPages {
         if (call.caller() instanceof Caller.SessionUser person) {
             return person;
         }
-        throw ProblemException.forbidden(LocalizedText.of("error.users-only"));
+        throw ProblemException.forbidden("error.users-only");
     }
 }

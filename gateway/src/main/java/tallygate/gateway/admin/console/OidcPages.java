@@ -30,14 +30,14 @@ public final class OidcPages {
         return List.of(
                 AdminRoute.open("GET", "/login/oidc", "", call -> startLogin(call, Optional.empty())),
                 AdminRoute.open("GET", "/login/oidc/callback", "", this::completeLogin),
-                AdminRoute.get("/confirm/oidc", Permission.READ, "", this::confirm));
+                AdminRoute.get("/confirm/oidc", Permission.READ, this::confirm));
     }
 
     private AdminResponse confirm(AdminRequest call) {
         if (call.caller() instanceof Caller.SessionUser person && person.user().isExternal()) {
             return startLogin(call, Optional.of(person.session()));
         }
-        throw ProblemException.forbidden(LocalizedText.of("error.sso-only"));
+        throw ProblemException.forbidden("error.sso-only");
     }
 
     private AdminResponse startLogin(AdminRequest call, Optional<Session> confirms) {
@@ -45,10 +45,10 @@ public final class OidcPages {
         if (to.length() > 2_000) {
             to = "/";
         }
-        OidcSignIn.Redirect departure = loginService
+        OidcSignIn.Redirect redirect = loginService
                 .startLogin(to, confirms)
                 .orElseThrow(() -> refused(502, LocalizedText.of("error.sso-unreachable")));
-        return away(departure.provider(), Cookies.setAttempt(call.request(), departure.cookie()));
+        return redirectTo(redirect.provider(), Cookies.setAttempt(call.request(), redirect.cookie()));
     }
 
     private AdminResponse completeLogin(AdminRequest call) {
@@ -81,8 +81,8 @@ public final class OidcPages {
         return new ProblemException(status, "sign-in-refused", detail);
     }
 
-    private static AdminResponse away(URI to, Header cookie) {
-        Header place = new Header("Location", to.toString());
-        return new AdminResponse.Whole(new HttpReply(303, List.of(place, cookie), "", new byte[0]));
+    private static AdminResponse redirectTo(URI to, Header cookie) {
+        Header location = new Header("Location", to.toString());
+        return new AdminResponse.Whole(new HttpReply(303, List.of(location, cookie), "", new byte[0]));
     }
 }

@@ -1,12 +1,12 @@
 package tallygate.gateway.admin.console;
 
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -74,8 +74,8 @@ public final class OverviewPage {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/", Permission.READ, "", this::page),
-                AdminRoute.get("/overview/live", Permission.READ, "", this::live));
+                AdminRoute.get("/", Permission.READ, this::page),
+                AdminRoute.get("/overview/live", Permission.READ, this::live));
     }
 
     private AdminResponse page(AdminRequest call) {
@@ -140,7 +140,7 @@ public final class OverviewPage {
             double seconds = (at - storedBeforeAt) / 1000.0;
             perSecond = storedBeforeAt == 0
                     ? "0.0"
-                    : String.format(java.util.Locale.ROOT, "%.1f", Math.max(0, stored - storedBefore) / seconds);
+                    : String.format(Locale.ROOT, "%.1f", Math.max(0, stored - storedBefore) / seconds);
             storedBefore = stored;
             storedBeforeAt = at;
         }
@@ -158,10 +158,6 @@ public final class OverviewPage {
 
     /** Sums a counter over all its labels. */
     private double count(String name) {
-        double sum = 0;
-        for (Meter meter : meters.find(name).meters()) {
-            sum += meter instanceof Counter counter ? counter.count() : 0;
-        }
-        return sum;
+        return meters.find(name).counters().stream().mapToDouble(Counter::count).sum();
     }
 }

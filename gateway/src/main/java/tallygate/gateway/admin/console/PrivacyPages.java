@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Field;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -16,7 +19,6 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.privacy.Masking;
@@ -47,85 +49,78 @@ public final class PrivacyPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/privacy", Permission.CONFIGURE, "", this::privacy),
-                AdminRoute.post("/privacy/rewrap", Permission.CONFIGURE, "", this::rewrap)
+                AdminRoute.get("/privacy", Permission.CONFIGURE, this::privacy),
+                AdminRoute.post("/privacy/rewrap", Permission.CONFIGURE, this::rewrap)
                         .requiringConfirmation(),
-                AdminRoute.post("/privacy/reencrypt", Permission.CONFIGURE, "", this::reencrypt)
+                AdminRoute.post("/privacy/reencrypt", Permission.CONFIGURE, this::reencrypt)
                         .requiringConfirmation(),
-                AdminRoute.post("/privacy/revoke", Permission.CONFIGURE, "", this::revoke)
+                AdminRoute.post("/privacy/revoke", Permission.CONFIGURE, this::revoke)
                         .requiringConfirmation(),
-                AdminRoute.get("/tasks/{id}/edit", Permission.PAYLOAD, "", this::editing),
-                AdminRoute.post("/tasks/{id}/edit", Permission.OPERATE, "", this::edit)
+                AdminRoute.get("/tasks/{id}/edit", Permission.PAYLOAD, this::editing),
+                AdminRoute.post("/tasks/{id}/edit", Permission.OPERATE, this::edit)
                         .requiringConfirmation(),
-                AdminRoute.post("/tasks/{id}/erase", Permission.OPERATE, "", this::erase)
+                AdminRoute.post("/tasks/{id}/erase", Permission.OPERATE, this::erase)
                         .requiringConfirmation(),
-                AdminRoute.get("/approvals/{id}/content", Permission.PAYLOAD, "", this::draft));
+                AdminRoute.get("/approvals/{id}/content", Permission.PAYLOAD, this::draft));
     }
 
     private AdminResponse privacy(AdminRequest call) {
         PageContext context = views.context(call);
         PayloadVault.Standing standing = vault.status();
-        List<Listing.Row> rows = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         standing.keys()
-                .forEach((id, count) -> rows.add(new Listing.Row(
+                .forEach((id, count) -> rows.add(new Row(
                         "",
                         "",
-                        List.of(
-                                Listing.Cell.of(context.text("privacy.encryption-key", id)),
-                                Listing.Cell.of(context.text("privacy.wraps-data-keys", count)),
-                                standing.lost().contains(id)
-                                        ? Listing.Cell.withIcon(
-                                                "bad", context.text("privacy.missing-from-configuration"))
-                                        : Listing.Cell.withIcon("good", context.text("privacy.available"))))));
+                        Cell.of(context.text("privacy.encryption-key", id)),
+                        Cell.of(context.text("privacy.wraps-data-keys", count)),
+                        standing.lost().contains(id)
+                                ? Cell.withIcon("bad", context.text("privacy.missing-from-configuration"))
+                                : Cell.withIcon("good", context.text("privacy.available")))));
         revocations.list(100).forEach(row -> rows.add(revoked(context, row)));
-        Listing list = Listing.of(
+        Listing list = new Listing(
+                        context,
                         context.text("common.privacy-keys"),
                         standing.isOn()
                                 ? context.text("privacy.payloads-encrypted-at-rest")
                                 : context.text("privacy.payloads-not-encrypted-privacy"),
-                        List.of(
-                                context.text("common.key"),
-                                context.text("common.description"),
-                                context.text("common.status")),
-                        rows,
-                        new Listing.Empty(
-                                context.text("privacy.no-keys"), context.text("privacy.nothing-encrypted-no-key")))
-                .with(new Listing.Form(
+                        rows)
+                .columns("common.key", "common.description", "common.status")
+                .whenEmpty("privacy.no-keys", "privacy.nothing-encrypted-no-key")
+                .form(
                         context.text("privacy.revoke-leaked-provider-key"),
                         "/privacy/revoke",
                         context.text("privacy.revoke-hold-tasks"),
-                        List.of(
-                                Listing.Field.text(context.text("common.endpoint"), "endpoint"),
-                                Listing.Field.text(context.text("common.key"), "key"),
-                                Listing.Field.text(context.text("privacy.leaked-since"), "from"),
-                                Listing.Field.text(context.text("common.reason"), "reason"))));
-        return views.page(call, "table", Map.of("list", standing.isOn() ? withRuns(context, list) : list));
+                        Field.text(context.text("common.endpoint"), "endpoint"),
+                        Field.text(context.text("common.key"), "key"),
+                        Field.text(context.text("privacy.leaked-since"), "from"),
+                        Field.text(context.text("common.reason"), "reason"));
+        return views.table(call, standing.isOn() ? withRuns(context, list) : list);
     }
 
     private static Listing withRuns(PageContext context, Listing list) {
-        return list.with(new Listing.Form(
+        return list.form(
                         context.text("privacy.rewrap-all-data-keys"),
                         "/privacy/rewrap",
                         context.text("privacy.rewrap"),
-                        List.of(Listing.Field.text(context.text("common.reason"), "reason"))))
-                .with(new Listing.Form(
+                        Field.text(context.text("common.reason"), "reason"))
+                .form(
                         context.text("privacy.re-encrypt-all-payloads"),
                         "/privacy/reencrypt",
                         context.text("privacy.re-encrypt"),
-                        List.of(Listing.Field.text(context.text("common.reason"), "reason"))));
+                        Field.text(context.text("common.reason"), "reason"));
     }
 
-    private static Listing.Row revoked(PageContext context, RevocationStore.Row row) {
+    private static Row revoked(PageContext context, RevocationStore.Row row) {
         String about = context.text("privacy.revoked-since-held", context.time(row.from()), row.held(), row.seen());
-        return new Listing.Row(
+        return new Row(
                 "",
                 "",
-                List.of(
-                        Listing.Cell.of(row.endpoint() + ": " + row.key()),
-                        Listing.Cell.of(about, row.askedBy()),
-                        row.isDone()
-                                ? Listing.Cell.withIcon("idle", context.text("common.completed"))
-                                : Listing.Cell.withIcon("work", context.text("privacy.in-progress"))));
+                Cell.of(row.endpoint() + ": " + row.key()),
+                Cell.of(about, row.askedBy()),
+                row.isDone()
+                        ? Cell.withIcon("idle", context.text("common.completed"))
+                        : Cell.withIcon("work", context.text("privacy.in-progress")));
     }
 
     private AdminResponse rewrap(AdminRequest call) {
@@ -143,7 +138,7 @@ public final class PrivacyPages {
         try {
             from = Instant.parse(call.requiredField("from"));
         } catch (DateTimeException e) {
-            throw ProblemException.badRequest("from", LocalizedText.of("error.invalid-instant"));
+            throw ProblemException.badRequest("from", "error.invalid-instant");
         }
         long approval = approvals.requestRevocation(
                 new ApprovalStore.Revocation(call.requiredField("endpoint"), call.requiredField("key"), from),
@@ -155,7 +150,7 @@ public final class PrivacyPages {
     private TaskContent read(AdminRequest call, TaskId task) {
         return operations
                 .readPayload(task, call.actor(), "edit")
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-payload")));
+                .orElseThrow(() -> ProblemException.notFound("error.no-payload"));
     }
 
     /** The current payload stays masked, so the new one must be entered in full. */
@@ -182,12 +177,11 @@ public final class PrivacyPages {
     }
 
     private AdminResponse draft(AdminRequest call) {
-        Approval approval = approvals
-                .find(call.id("id"))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-approval")));
+        Approval approval =
+                approvals.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-approval"));
         byte[] wanted = approvals
                 .readDraft(approval.id(), call.actor())
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-draft")));
+                .orElseThrow(() -> ProblemException.notFound("error.no-draft"));
         String now =
                 masked(read(call, new TaskId(Long.parseLong(approval.action().objectId())))
                         .content());

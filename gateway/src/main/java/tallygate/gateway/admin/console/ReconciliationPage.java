@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import tallygate.gateway.admin.console.view.DiscrepancyKinds;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -39,7 +41,7 @@ public final class ReconciliationPage {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/books", Permission.READ, "", this::show));
+        return List.of(AdminRoute.get("/books", Permission.READ, this::show));
     }
 
     /** A statement day and its certificates. */
@@ -93,60 +95,50 @@ public final class ReconciliationPage {
     }
 
     private static Listing days(PageContext context, List<Day> days) {
-        return Listing.of(
-                context.text("reconciliation.statement-days"),
-                "",
-                List.of(
-                        context.text("reconciliation.statement-day"),
-                        context.text("common.status"),
-                        context.text("reconciliation.certificates")),
-                days.stream().map(day -> row(context, day)).toList(),
-                new Listing.Empty("", ""));
+        return new Listing(
+                        context,
+                        context.text("reconciliation.statement-days"),
+                        "",
+                        days.stream().map(day -> row(context, day)).toList())
+                .columns("reconciliation.statement-day", "common.status", "reconciliation.certificates");
     }
 
-    private static Listing.Row row(PageContext context, Day day) {
+    private static Row row(PageContext context, Day day) {
         String count = context.text(
                 "reconciliation.complete-label",
                 day.complete(),
                 day.certificates().size());
-        Listing.Cell state = day.certificates().isEmpty()
-                ? Listing.Cell.withIcon("idle", context.text("reconciliation.not-reconciled"))
+        Cell state = day.certificates().isEmpty()
+                ? Cell.withIcon("idle", context.text("reconciliation.not-reconciled"))
                 : day.isWhole()
-                        ? Listing.Cell.withIcon("good", context.text("reconciliation.complete"))
-                        : Listing.Cell.withIcon("warn", context.text("reconciliation.incomplete"));
-        return new Listing.Row(
+                        ? Cell.withIcon("good", context.text("reconciliation.complete"))
+                        : Cell.withIcon("warn", context.text("reconciliation.incomplete"));
+        return new Row(
                 day.day().toString(),
                 "/statements?day=" + day.day(),
-                List.of(
-                        Listing.Cell.of(day.day().toString()),
-                        state,
-                        Listing.Cell.of(day.certificates().isEmpty() ? "–" : count)));
+                Cell.of(day.day().toString()),
+                state,
+                Cell.of(day.certificates().isEmpty() ? "–" : count));
     }
 
     private static Listing open(PageContext context, List<DiscrepancyStore.Count> counts) {
-        return Listing.of(
-                context.text("reconciliation.open-discrepancies"),
-                "",
-                List.of(
-                        context.text("common.account"),
-                        context.text("common.kind"),
-                        context.text("reconciliation.open"),
-                        context.text("reconciliation.oldest")),
-                counts.stream().map(count -> row(context, count)).toList(),
-                new Listing.Empty(
-                        context.text("common.no-open-discrepancies"),
-                        context.text("reconciliation.mismatches-between-statements-tasks")));
+        return new Listing(
+                        context,
+                        context.text("reconciliation.open-discrepancies"),
+                        "",
+                        counts.stream().map(count -> row(context, count)).toList())
+                .columns("common.account", "common.kind", "reconciliation.open", "reconciliation.oldest")
+                .whenEmpty("common.no-open-discrepancies", "reconciliation.mismatches-between-statements-tasks");
     }
 
-    private static Listing.Row row(PageContext context, DiscrepancyStore.Count count) {
+    private static Row row(PageContext context, DiscrepancyStore.Count count) {
         String words = DiscrepancyKinds.of(context, count.kind());
-        return new Listing.Row(
+        return new Row(
                 count.kind(),
                 "/discrepancies?kind=" + LocalUrls.encode(count.kind()) + "&source=" + LocalUrls.encode(count.source()),
-                List.of(
-                        Listing.Cell.of(count.source()),
-                        Listing.Cell.of(words, words.equals(count.kind()) ? "" : count.kind()),
-                        Listing.Cell.withIcon("warn", context.number(count.unsettled())),
-                        Listing.Cell.of(context.span(Duration.ofSeconds(count.oldestSeconds())))));
+                Cell.of(count.source()),
+                Cell.of(words, words.equals(count.kind()) ? "" : count.kind()),
+                Cell.withIcon("warn", context.number(count.unsettled())),
+                Cell.of(context.span(Duration.ofSeconds(count.oldestSeconds()))));
     }
 }

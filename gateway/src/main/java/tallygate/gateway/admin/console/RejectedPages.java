@@ -4,12 +4,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tallygate.gateway.admin.api.RejectedApi;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -43,33 +45,24 @@ public final class RejectedPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/rejected", Permission.READ, "", this::list),
-                AdminRoute.get("/rejected/{id}", Permission.READ, "", this::show),
-                AdminRoute.post("/rejected/{id}/verify", Permission.OPERATE, "", this::verify),
-                AdminRoute.post("/rejected/verify", Permission.OPERATE, "", this::verifyAll));
+                AdminRoute.get("/rejected", Permission.READ, this::list),
+                AdminRoute.get("/rejected/{id}", Permission.READ, this::show),
+                AdminRoute.post("/rejected/{id}/verify", Permission.OPERATE, this::verify),
+                AdminRoute.post("/rejected/verify", Permission.OPERATE, this::verifyAll));
     }
 
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
         String endpoint = call.query("endpoint").orElse("");
-        List<RejectedRequest> found = keys.rejected().list(endpoint, ConflictPages.before(call), ROWS + 1);
-        List<Listing.Row> rows =
-                found.stream().limit(ROWS).map(one -> row(context, one)).toList();
-        Listing list = Listing.of(
-                        context.text("rejected.rejected-webhooks"),
-                        context.text("rejected.lead"),
-                        List.of(
-                                context.text("common.received"),
-                                context.text("common.reason"),
-                                context.text("common.source"),
-                                context.text("rejected.re-verification")),
-                        rows,
-                        new Listing.Empty(
-                                context.text("rejected.no-rejected-webhooks"),
-                                context.text("rejected.send-invalid-one-tallygate")))
-                .withFilters(
-                        new Listing.Filter(context.text("common.endpoint"), "endpoint", endpoint, choices(endpoint)))
-                .withNextPage(
+        List<RejectedRequest> found = keys.rejected().list(endpoint, call.beforeId(), ROWS + 1);
+        List<Row> rows =
+                found.stream().limit(ROWS).map(request -> row(context, request)).toList();
+        Listing list = new Listing(
+                        context, context.text("rejected.rejected-webhooks"), context.text("rejected.lead"), rows)
+                .columns("common.received", "common.reason", "common.source", "rejected.re-verification")
+                .whenEmpty("rejected.no-rejected-webhooks", "rejected.send-invalid-one-tallygate")
+                .filter(context.text("common.endpoint"), "endpoint", endpoint, choices(endpoint))
+                .nextPage(
                         found.size() > ROWS
                                 ? "/rejected?endpoint=" + LocalUrls.encode(endpoint) + "&after="
                                         + found.get(ROWS - 1).id()
@@ -77,21 +70,21 @@ public final class RejectedPages {
         Listing noted = call.query("verified")
                 .map(counts -> counted(context, list, counts))
                 .orElse(list);
-        return views.page(call, "table", Map.of("list", context.may("operate") ? withForm(context, noted) : noted));
+        return views.table(call, context.may("operate") ? withForm(context, noted) : noted);
     }
 
     private static Listing counted(PageContext context, Listing list, String counts) {
         Matcher both = COUNTS.matcher(counts);
         return both.matches()
-                ? list.withNote(
+                ? list.note(
                         context.text("rejected.re-verified-now-valid", both.group(1), both.group(2)),
                         both.group(2).equals("0") ? "wait" : "good")
                 : list;
     }
 
     /** The configured endpoints and the requested one. */
-    private List<Listing.Choice> choices(String asked) {
-        return Stream.concat(keys.endpoints().stream(), Stream.of(asked))
+    private List<Listing.Choice> choices(String requested) {
+        return Stream.concat(keys.endpoints().stream(), Stream.of(requested))
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .map(name -> new Listing.Choice(name, name))
@@ -102,121 +95,113 @@ public final class RejectedPages {
         List<Listing.Choice> endpoints = choices("");
         return endpoints.isEmpty()
                 ? list
-                : list.with(new Listing.Form(
+                : list.form(
                         context.text("rejected.re-verify-endpoint-last", VERIFIED_MAX),
                         "/rejected/verify",
                         context.text("rejected.re-verify"),
-                        List.of(Listing.Field.choice(context.text("common.endpoint"), "endpoint", endpoints))));
+                        Listing.Field.choice(context.text("common.endpoint"), "endpoint", endpoints));
     }
 
-    private static Listing.Row row(PageContext context, RejectedRequest one) {
-        return new Listing.Row(
-                Long.toString(one.id()),
-                "/rejected/" + one.id(),
-                List.of(
-                        Listing.Cell.of(
-                                context.time(one.rejection().arrivedAt()),
-                                one.rejection().endpoint()),
-                        new Listing.Cell(
-                                one.rejection().reason().code(),
-                                context.label(
-                                        "rejection", one.rejection().reason().code()),
-                                "failed",
-                                List.of()),
-                        Listing.Cell.of(
-                                one.rejection().request().remoteAddress(),
-                                context.number(one.rejection().request().body().length) + " B"),
-                        one.isIntact()
-                                ? Listing.Cell.of(one.result())
-                                : Listing.Cell.withIcon(
-                                        "warn", context.text("rejected.stored-data-damaged-encryption"))));
+    private static Row row(PageContext context, RejectedRequest request) {
+        return new Row(
+                Long.toString(request.id()),
+                "/rejected/" + request.id(),
+                Cell.of(
+                        context.time(request.rejection().arrivedAt()),
+                        request.rejection().endpoint()),
+                Cell.withIcon(
+                        "failed",
+                        request.rejection().reason().code(),
+                        context.label("rejection", request.rejection().reason().code())),
+                Cell.of(
+                        request.rejection().request().remoteAddress(),
+                        context.number(request.rejection().request().body().length) + " B"),
+                request.isIntact()
+                        ? Cell.of(request.result())
+                        : Cell.withIcon("warn", context.text("rejected.stored-data-damaged-encryption")));
     }
 
     private RejectedRequest find(AdminRequest call) {
         return keys.rejected()
                 .find(call.id("id"))
-                .orElseThrow(() ->
-                        ProblemException.notFound(LocalizedText.of("error.no-rejected-webhook", call.path("id"))));
+                .orElseThrow(() -> ProblemException.notFound("error.no-rejected-webhook", call.path("id")));
     }
 
     private AdminResponse show(AdminRequest call) {
         PageContext context = views.context(call);
-        RejectedRequest one = find(call);
-        List<Listing.Row> rows = new ArrayList<>(facts(context, one));
-        rows.addAll(verdict(context, keys.explain(one.id())));
-        Listing list = Listing.of(
-                        context.text("rejected.rejected-webhook", one.id()),
-                        context.label("rejection", one.rejection().reason().code()),
-                        List.of(context.text("common.field"), context.text("common.value")),
-                        rows,
-                        new Listing.Empty("", ""))
-                .withParent(new Listing.Link(context.text("common.rejected"), "/rejected"));
-        if (context.may("payload") && one.isIntact()) {
-            list = list.withLinks(
-                    new Listing.Link(context.text("rejected.payload"), "/rejected/" + one.id() + "/payload"));
+        RejectedRequest request = find(call);
+        List<Row> rows = new ArrayList<>(facts(context, request));
+        rows.addAll(verdict(context, keys.explain(request.id())));
+        Listing list = new Listing(
+                        context,
+                        context.text("rejected.rejected-webhook", request.id()),
+                        context.label("rejection", request.rejection().reason().code()),
+                        rows)
+                .columns("common.field", "common.value")
+                .parent(context.text("common.rejected"), "/rejected");
+        if (context.may("payload") && request.isIntact()) {
+            list.link(context.text("rejected.payload"), "/rejected/" + request.id() + "/payload");
         }
-        Matcher tasks = TASK.matcher(one.result());
+        Matcher tasks = TASK.matcher(request.result());
         while (tasks.find()) {
-            list = list.withLinks(
-                    new Listing.Link(context.text("common.task-named", tasks.group(1)), "/tasks/" + tasks.group(1)));
+            list.link(context.text("common.task-named", tasks.group(1)), "/tasks/" + tasks.group(1));
         }
-        if (one.result().startsWith("genuine")) {
-            list = list.withNote(context.text("rejected.re-verified-accepted"), "good");
+        if (request.result().startsWith("genuine")) {
+            list.note(context.text("rejected.re-verified-accepted"), "good");
         } else if (context.may("operate")) {
-            list = list.with(new Listing.Form(
+            list.form(
                     context.text("rejected.re-verify-time-received"),
-                    "/rejected/" + one.id() + "/verify",
-                    context.text("rejected.re-verify"),
-                    List.of()));
+                    "/rejected/" + request.id() + "/verify",
+                    context.text("rejected.re-verify"));
         }
-        return views.page(call, "table", Map.of("list", list));
+        return views.table(call, list);
     }
 
-    private static List<Listing.Row> facts(PageContext context, RejectedRequest one) {
+    private static List<Row> facts(PageContext context, RejectedRequest request) {
         return List.of(
-                fact(
+                Row.field(
                         context.text("rejected.rejection-reason"),
-                        one.rejection().reason().code(),
-                        one.rejection().detail()),
-                fact(
+                        request.rejection().reason().code(),
+                        request.rejection().detail()),
+                Row.field(
                         context.text("common.endpoint"),
-                        one.rejection().endpoint(),
-                        one.rejection().provider()),
-                fact(
+                        request.rejection().endpoint(),
+                        request.rejection().provider()),
+                Row.field(
                         context.text("common.received"),
-                        context.time(one.rejection().arrivedAt()),
+                        context.time(request.rejection().arrivedAt()),
                         ""),
-                fact(context.text("rejected.retained-until"), context.time(one.keepUntil()), ""),
-                fact(
+                Row.field(context.text("rejected.retained-until"), context.time(request.keepUntil()), ""),
+                Row.field(
                         context.text("common.source"),
-                        one.rejection().request().remoteAddress(),
-                        context.number(one.rejection().request().body().length) + " B"),
-                fact(
+                        request.rejection().request().remoteAddress(),
+                        context.number(request.rejection().request().body().length) + " B"),
+                Row.field(
                         context.text("rejected.stored-request"),
-                        one.isIntact()
+                        request.isIntact()
                                 ? context.text("rejected.intact")
                                 : context.text("rejected.stored-data-damaged-encryption"),
                         ""),
-                fact(context.text("rejected.re-verification"), one.result(), ""));
+                Row.field(context.text("rejected.re-verification"), request.result(), ""));
     }
 
     /** The result with the current keys, from the same report as {@code tallygate verify --json}. */
-    private static List<Listing.Row> verdict(PageContext context, Optional<String> report) {
+    private static List<Row> verdict(PageContext context, Optional<String> report) {
         String now = context.text("rejected.current-keys");
         if (report.isEmpty()) {
-            return List.of(fact(now, context.text("rejected.endpoint-no-longer-exists"), ""));
+            return List.of(Row.field(now, context.text("rejected.endpoint-no-longer-exists"), ""));
         }
         JsonNode verdict = read(report.get());
         if (verdict.path("valid").asBoolean()) {
-            return List.of(fact(now, context.text("rejected.valid-re-verify-accept"), ""));
+            return List.of(Row.field(now, context.text("rejected.valid-re-verify-accept"), ""));
         }
-        List<Listing.Row> rows = new ArrayList<>();
-        rows.add(fact(
+        List<Row> rows = new ArrayList<>();
+        rows.add(Row.field(
                 now,
                 context.text("rejected.still-rejected", verdict.path("reason").asText()),
                 ""));
         for (JsonNode finding : verdict.path("findings")) {
-            rows.add(fact(
+            rows.add(Row.field(
                     context.text("rejected.diagnosis"),
                     context.label("finding", finding.path("cause").asText()),
                     finding.path("detail").asText()));
@@ -232,11 +217,6 @@ public final class RejectedPages {
         }
     }
 
-    private static Listing.Row fact(String name, String value, String more) {
-        return new Listing.Row(
-                "", "", List.of(Listing.Cell.of(name), Listing.Cell.of(value.isEmpty() ? "–" : value, more)));
-    }
-
     private AdminResponse verify(AdminRequest call) {
         long id = find(call).id();
         try {
@@ -246,17 +226,17 @@ public final class RejectedPages {
                 case ReverificationResult.NotStored(var why) ->
                     throw new ProblemException(503, "not-stored", LocalizedText.of("error.not-stored", why));
                 case ReverificationResult.Impossible(var why) ->
-                    throw ProblemException.conflict(LocalizedText.of("error.not-verified", why));
+                    throw ProblemException.conflict("error.not-verified", why);
             };
         } catch (InterruptedException e) {
-            throw stopped();
+            throw RejectedApi.interrupted();
         }
     }
 
     private AdminResponse verifyAll(AdminRequest call) {
         String endpoint = call.requiredField("endpoint");
         if (!keys.endpoints().contains(endpoint)) {
-            throw ProblemException.badRequest("endpoint", LocalizedText.of("error.invalid-endpoint"));
+            throw ProblemException.badRequest("endpoint", "error.invalid-endpoint");
         }
         try {
             var results = keys.reverification().verifyAll(endpoint, Optional.empty(), VERIFIED_MAX, call.actor());
@@ -266,12 +246,7 @@ public final class RejectedPages {
             return AdminResponse.seeOther(
                     "/rejected?endpoint=" + LocalUrls.encode(endpoint) + "&verified=" + results.size() + "-" + taken);
         } catch (InterruptedException e) {
-            throw stopped();
+            throw RejectedApi.interrupted();
         }
-    }
-
-    private static IllegalStateException stopped() {
-        Thread.currentThread().interrupt();
-        return new IllegalStateException("this node is shutting down; retry on another node or later");
     }
 }

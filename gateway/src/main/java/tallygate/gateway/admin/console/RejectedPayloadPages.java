@@ -11,7 +11,6 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.RejectedStore;
@@ -24,10 +23,10 @@ public final class RejectedPayloadPages {
     private final Views views;
     private final RejectedStore rejected;
     private final AdminStore store;
-    private final Supplier<ConfigSummary> facts;
+    private final Supplier<ConfigSummary> config;
 
-    public RejectedPayloadPages(Views views, RejectedStore rejected, AdminStore store, Supplier<ConfigSummary> facts) {
-        this.facts = facts;
+    public RejectedPayloadPages(Views views, RejectedStore rejected, AdminStore store, Supplier<ConfigSummary> config) {
+        this.config = config;
         this.views = views;
         this.rejected = rejected;
         this.store = store;
@@ -41,7 +40,6 @@ public final class RejectedPayloadPages {
                 AdminRoute.get(
                         "/rejected/{id}/payload",
                         Permission.PAYLOAD,
-                        "",
                         call -> views.page(call, "rejectedpayload", Map.of("payload", read(call)))),
                 AdminRoute.get(
                                 "/api/v1/rejected/{id}/payload",
@@ -54,7 +52,7 @@ public final class RejectedPayloadPages {
     private RejectedPayload read(AdminRequest call) {
         String id = Long.toString(call.id("id"));
         RawRequest request = rejected.find(call.id("id"))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-rejected-webhook", id)))
+                .orElseThrow(() -> ProblemException.notFound("error.no-rejected-webhook", id))
                 .rejection()
                 .request();
         store.audit(call.actor(), "payload-read", "rejected_callback", id, "");
@@ -62,6 +60,6 @@ public final class RejectedPayloadPages {
         String body = new String(request.body(), 0, length, StandardCharsets.UTF_8)
                 + (length < request.body().length ? "…" : "");
         return new RejectedPayload(
-                id, Masking.text(TaskPages.headers(request, facts.get().secretHeaders())), Masking.text(body));
+                id, Masking.text(TaskPages.headers(request, config.get().secretHeaders())), Masking.text(body));
     }
 }

@@ -16,7 +16,7 @@ public final class ReleasePages {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.post("/tasks/release", Permission.OPERATE, "", this::release));
+        return List.of(AdminRoute.post("/tasks/release", Permission.OPERATE, this::release));
     }
 
     private AdminResponse release(AdminRequest call) {

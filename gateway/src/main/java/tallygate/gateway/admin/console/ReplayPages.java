@@ -27,8 +27,8 @@ public final class ReplayPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/replay", Permission.READ, "", this::preview),
-                AdminRoute.post("/replay", Permission.OPERATE, "", this::plan));
+                AdminRoute.get("/replay", Permission.READ, this::preview),
+                AdminRoute.post("/replay", Permission.OPERATE, this::plan));
     }
 
     private AdminResponse preview(AdminRequest call) {

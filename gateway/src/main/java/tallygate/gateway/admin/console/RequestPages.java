@@ -25,7 +25,6 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.selection.SelectionPreview;
@@ -48,7 +47,7 @@ public final class RequestPages {
     private final BiFunction<TaskRow, TaskContent, Delivery> deliveries;
     private final StoredPayments payments;
     private final Supplier<GatewayConfig> config;
-    private final Supplier<ConfigSummary> facts;
+    private final Supplier<ConfigSummary> summary;
 
     public RequestPages(
             Views views,
@@ -57,14 +56,14 @@ public final class RequestPages {
             BiFunction<TaskRow, TaskContent, Delivery> deliveries,
             StoredPayments payments,
             Supplier<GatewayConfig> config,
-            Supplier<ConfigSummary> facts) {
+            Supplier<ConfigSummary> summary) {
         this.views = views;
         this.tasks = tasks;
         this.operations = operations;
         this.deliveries = deliveries;
         this.payments = payments;
         this.config = config;
-        this.facts = facts;
+        this.summary = summary;
     }
 
     public List<AdminRoute> routes() {
@@ -72,7 +71,6 @@ public final class RequestPages {
                 AdminRoute.get(
                         "/tasks/{id}/request",
                         Permission.PAYLOAD,
-                        "",
                         call -> views.page(call, "request", Map.of("request", read(call)))),
                 AdminRoute.get(
                                 "/api/v1/tasks/{id}/request",
@@ -95,34 +93,31 @@ public final class RequestPages {
         String select = trial(call, "select")
                 .or(() -> Optional.ofNullable(config.get().routes().get(task.route()))
                         .flatMap(RouteConfig::select))
-                .orElseThrow(
-                        () -> ProblemException.badRequest("select", LocalizedText.of("error.no-select", task.route())));
+                .orElseThrow(() -> ProblemException.badRequest("select", "error.no-select", task.route()));
         readAudited(call, task, "selection");
         try {
             return SelectionPreview.of(payments, task, select, RequestPages::masked);
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(
-                    "select", LocalizedText.of("error.no-selection", String.valueOf(e.getMessage())));
+            throw ProblemException.badRequest("select", "error.no-selection", String.valueOf(e.getMessage()));
         }
     }
 
     private TaskRow task(AdminRequest call) {
         return tasks.find(new TaskId(call.id("id")))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-task", call.path("id"))));
+                .orElseThrow(() -> ProblemException.notFound("error.no-task", call.path("id")));
     }
 
     private TaskContent readAudited(AdminRequest call, TaskRow task, String purpose) {
         return operations
                 .readPayload(task.id(), call.actor(), purpose)
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-payload")));
+                .orElseThrow(() -> ProblemException.notFound("error.no-payload"));
     }
 
     private static Optional<String> trial(AdminRequest call, String parameter) {
         Optional<String> trial = call.query(parameter).filter(text -> !text.isBlank());
         if (trial.filter(text -> text.length() > EXPRESSION_MAX).isPresent()) {
             throw ProblemException.badRequest(
-                    parameter,
-                    LocalizedText.of("error.length", EXPRESSION_MAX, trial.get().length()));
+                    parameter, "error.length", EXPRESSION_MAX, trial.get().length());
         }
         return trial;
     }
@@ -148,7 +143,7 @@ public final class RequestPages {
                     ? original(delivery, http.get())
                     : envelope(delivery, http, trial.or(() -> http.flatMap(HttpHandlerConfig::body)));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.conflict(LocalizedText.of("error.no-request", String.valueOf(e.getMessage())));
+            throw ProblemException.conflict("error.no-request", String.valueOf(e.getMessage()));
         }
     }
 
@@ -173,7 +168,7 @@ public final class RequestPages {
 
     private SentRequest original(Delivery delivery, HttpHandlerConfig http) {
         HttpCall call = DeliveryPreview.original(delivery, http.url());
-        Set<String> secretHeaders = facts.get().secretHeaders();
+        Set<String> secretHeaders = summary.get().secretHeaders();
         Stream<String> headers = call.headers().stream()
                 .map(header -> Masking.text(
                         header.name() + ": " + Masking.header(header.name(), header.value(), secretHeaders)));

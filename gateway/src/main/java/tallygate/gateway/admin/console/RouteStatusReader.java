@@ -25,7 +25,7 @@ public final class RouteStatusReader {
     private final NodeStore nodes;
     private final TaskHealthStore health;
     private final BackoffStore backoff;
-    private final Supplier<ConfigSummary> facts;
+    private final Supplier<ConfigSummary> config;
 
     public RouteStatusReader(
             AdminStore store,
@@ -33,13 +33,13 @@ public final class RouteStatusReader {
             NodeStore nodes,
             TaskHealthStore health,
             BackoffStore backoff,
-            Supplier<ConfigSummary> facts) {
+            Supplier<ConfigSummary> config) {
         this.health = health;
         this.backoff = backoff;
         this.store = store;
         this.lanes = lanes;
         this.nodes = nodes;
-        this.facts = facts;
+        this.config = config;
     }
 
     Optional<LaneView> find(String route) {
@@ -52,15 +52,15 @@ public final class RouteStatusReader {
 
     /** Configured routes first, then those known only from other nodes or earlier configurations. */
     List<LaneView> all(TaskCounts counts) {
-        LaneView.Snapshot books = new LaneView.Snapshot(counts, lanes.lanes(), nodes.nodes(), failures());
-        List<ConfigSummary.RouteFact> configured = facts.get().routes();
-        Stream<ConfigSummary.RouteFact> others = books.lanes().stream()
+        LaneView.Snapshot snapshot = new LaneView.Snapshot(counts, lanes.lanes(), nodes.nodes(), failures());
+        List<ConfigSummary.RouteFact> configured = config.get().routes();
+        Stream<ConfigSummary.RouteFact> others = snapshot.lanes().stream()
                 .map(LaneStore.LaneRow::route)
                 .filter(route ->
-                        configured.stream().noneMatch(fact -> fact.name().equals(route)))
+                        configured.stream().noneMatch(known -> known.name().equals(route)))
                 .map(route -> new ConfigSummary.RouteFact(route, "", 0));
         return Stream.concat(configured.stream(), others)
-                .map(route -> LaneView.of(route, books))
+                .map(route -> LaneView.of(route, snapshot))
                 .toList();
     }
 

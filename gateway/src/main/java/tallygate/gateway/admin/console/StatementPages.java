@@ -3,13 +3,14 @@ package tallygate.gateway.admin.console;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.StatementsApi;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -37,7 +38,7 @@ public final class StatementPages {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/statements", Permission.READ, "", this::day));
+        return List.of(AdminRoute.get("/statements", Permission.READ, this::day));
     }
 
     private AdminResponse day(AdminRequest call) {
@@ -46,7 +47,7 @@ public final class StatementPages {
                 .map(StatementsApi::day)
                 .orElseGet(
                         () -> context.now().atZone(context.zone()).toLocalDate().minusDays(1));
-        List<Listing.Row> rows = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         store.certificates(day).forEach(certificate -> rows.add(certificate(context, certificate)));
         List<Listing.Choice> imported = new ArrayList<>();
         for (String account : accounts.get()) {
@@ -57,26 +58,22 @@ public final class StatementPages {
             files.forEach(file -> rows.add(file(context, account, file)));
         }
         Messages text = messages(context);
-        Listing list = Listing.of(
-                        text.get("day.title"),
-                        text.get("day.lead", day),
-                        List.of(text.get("name"), text.get("kind"), text.get("status"), text.get("detail")),
-                        rows,
-                        new Listing.Empty(text.get("day.empty"), text.get("day.empty.hint")))
-                .withFilters(new Listing.Filter(text.get("day"), "day", day.toString()))
-                .withLinks(new Listing.Link(text.get("upload.title"), "/statements/upload"))
-                .withLinks(new Listing.Link(text.get("day.previous"), "/statements?day=" + day.minusDays(1)))
-                .withLinks(new Listing.Link(text.get("day.next"), "/statements?day=" + day.plusDays(1)));
+        Listing list = new Listing(context, text.get("day.title"), text.get("day.lead", day), rows)
+                .headings(List.of(text.get("name"), text.get("kind"), text.get("status"), text.get("detail")))
+                .emptyText(text.get("day.empty"), text.get("day.empty.hint"))
+                .filter(text.get("day"), "day", day.toString(), List.of())
+                .link(text.get("upload.title"), "/statements/upload")
+                .link(text.get("day.previous"), "/statements?day=" + day.minusDays(1))
+                .link(text.get("day.next"), "/statements?day=" + day.plusDays(1));
         if (!imported.isEmpty() && context.may(Permission.RECONCILE.word())) {
-            list = list.with(new Listing.Form(
+            list.form(
                     text.get("run.title"),
                     "/statements/run",
                     text.get("run.button"),
-                    List.of(
-                            Listing.Field.choice(text.get("account"), "account", imported),
-                            new Listing.Field("", "day", day.toString(), true, List.of(), List.of()))));
+                    Listing.Field.choice(text.get("account"), "account", imported),
+                    Listing.Field.preset("", "day", day.toString()));
         }
-        return views.page(call, "table", Map.of("list", list));
+        return views.table(call, list);
     }
 
     static Language language(PageContext context) {
@@ -87,39 +84,35 @@ public final class StatementPages {
         return context.messages("reconcile");
     }
 
-    private static Listing.Row certificate(PageContext context, StoredCertificate one) {
+    private static Row certificate(PageContext context, StoredCertificate one) {
         List<String> open = CompletenessCertificate.reasons(one.body()).stream()
                 .map(reason -> reason.in(language(context)))
                 .toList();
-        return new Listing.Row(
+        return new Row(
                 one.endpoint(),
                 "/statements/certificates/" + one.day() + "/" + LocalUrls.encode(one.endpoint()),
-                List.of(
-                        Listing.Cell.of(one.endpoint(), one.source()),
-                        Listing.Cell.of(messages(context).get("certificate"), context.time(one.madeAt())),
-                        one.isComplete()
-                                ? Listing.Cell.withIcon(
-                                        "good", messages(context).get("complete"))
-                                : Listing.Cell.withIcon(
-                                        "warn", messages(context).get("incomplete")),
-                        Listing.Cell.of(String.join(" ", open), "SHA-256 " + one.digest())));
+                Cell.of(one.endpoint(), one.source()),
+                Cell.of(messages(context).get("certificate"), context.time(one.madeAt())),
+                one.isComplete()
+                        ? Cell.withIcon("good", messages(context).get("complete"))
+                        : Cell.withIcon("warn", messages(context).get("incomplete")),
+                Cell.of(String.join(" ", open), "SHA-256 " + one.digest()));
     }
 
-    private Listing.Row file(PageContext context, String account, StatementStore.StoredFile file) {
+    private Row file(PageContext context, String account, StatementStore.StoredFile file) {
         Messages text = messages(context);
-        return new Listing.Row(
+        return new Row(
                 Long.toString(file.id()),
                 file.isFund() ? "" : BookListings.address(account, "", Period.of(file.day())),
-                List.of(
-                        Listing.Cell.of(file.name(), account),
-                        Listing.Cell.of(text.get(file.isFund() ? "file.fund" : "file.statement")),
-                        file.isImported()
-                                ? Listing.Cell.withIcon("good", text.get("file.imported"))
-                                : Listing.Cell.withIcon("warn", text.get("file.unfinished")),
-                        Listing.Cell.of(
-                                file.isFund()
-                                        ? text.get("row-count", context.number(file.rowsNew() + file.rowsKnown()))
-                                        : RowAccounting.of(file, store.rowTotals(file.id()))
-                                                .describe(text))));
+                Cell.of(file.name(), account),
+                Cell.of(text.get(file.isFund() ? "file.fund" : "file.statement")),
+                file.isImported()
+                        ? Cell.withIcon("good", text.get("file.imported"))
+                        : Cell.withIcon("warn", text.get("file.unfinished")),
+                Cell.of(
+                        file.isFund()
+                                ? text.get("row-count", context.number(file.rowsNew() + file.rowsKnown()))
+                                : RowAccounting.of(file, store.rowTotals(file.id()))
+                                        .describe(text)));
     }
 }

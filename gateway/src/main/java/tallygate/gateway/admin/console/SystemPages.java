@@ -3,12 +3,13 @@ package tallygate.gateway.admin.console;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.gateway.admin.console.view.ConfigSummary;
 import tallygate.gateway.admin.console.view.Listing;
+import tallygate.gateway.admin.console.view.Listing.Cell;
+import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -27,28 +28,28 @@ public final class SystemPages {
     private final Views views;
     private final OperationsStore operations;
     private final AuditChainStore chain;
-    private final Supplier<ConfigSummary> facts;
+    private final Supplier<ConfigSummary> config;
 
-    public SystemPages(Views views, OperationsStore operations, AuditChainStore chain, Supplier<ConfigSummary> facts) {
+    public SystemPages(Views views, OperationsStore operations, AuditChainStore chain, Supplier<ConfigSummary> config) {
         this.views = views;
         this.chain = chain;
         this.operations = operations;
-        this.facts = facts;
+        this.config = config;
     }
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/settings", Permission.CONFIGURE, "", this::settings),
+                AdminRoute.get("/settings", Permission.CONFIGURE, this::settings),
                 AdminRoute.get(
                                 "/api/v1/settings",
                                 Permission.CONFIGURE,
                                 "system.settings",
-                                _ -> AdminResponse.ok(new SettingsView(facts.get().settings().stream()
+                                _ -> AdminResponse.ok(new SettingsView(config.get().settings().stream()
                                         .map(ConfigSummary.Setting::line)
                                         .toList())))
                         .responseType(SettingsView.class),
-                AdminRoute.get("/audit", Permission.AUDIT, "", this::audit),
-                AdminRoute.get("/audit/verify", Permission.AUDIT, "", this::verify));
+                AdminRoute.get("/audit", Permission.AUDIT, this::audit),
+                AdminRoute.get("/audit/verify", Permission.AUDIT, this::verify));
     }
 
     /** One line for each value, as {@code key: value}. */
@@ -57,148 +58,116 @@ public final class SystemPages {
     private AdminResponse settings(AdminRequest call) {
         PageContext context = views.context(call);
         String wanted = call.query("key").orElse("");
-        List<Listing.Row> rows = facts.get().settings().stream()
+        List<Row> rows = config.get().settings().stream()
                 .filter(setting -> setting.key().contains(wanted))
                 .sorted(Comparator.comparing(ConfigSummary.Setting::isDefault))
                 .map(setting -> setting(context, setting))
                 .toList();
-        Listing list = Listing.of(
+        Listing list = new Listing(
+                        context,
                         context.text("system.effective-configuration"),
                         context.text("system.settings-lead"),
-                        List.of(
-                                context.text("system.setting"),
-                                context.text("system.setting-value"),
-                                context.text("common.source")),
-                        rows,
-                        new Listing.Empty(
-                                context.text("system.no-such-setting"), context.text("system.search-part-key")))
-                .withFilters(new Listing.Filter(context.text("system.key-contains"), "key", wanted));
-        return views.page(call, "table", Map.of("list", list));
+                        rows)
+                .columns("system.setting", "system.setting-value", "common.source")
+                .whenEmpty("system.no-such-setting", "system.search-part-key")
+                .filter(context.text("system.key-contains"), "key", wanted, List.of());
+        return views.table(call, list);
     }
 
-    private static Listing.Row setting(PageContext context, ConfigSummary.Setting setting) {
+    private static Row setting(PageContext context, ConfigSummary.Setting setting) {
         String origin = setting.isDefault()
                 ? context.text("system.default")
                 : setting.origin().replaceFirst("^line (\\d+)", context.text("system.line", "$1"));
-        return new Listing.Row(
-                setting.key(),
-                "",
-                List.of(Listing.Cell.of(setting.key()), Listing.Cell.of(setting.value()), Listing.Cell.of(origin)));
+        return new Row(setting.key(), "", Cell.of(setting.key()), Cell.of(setting.value()), Cell.of(origin));
     }
 
     private AdminResponse audit(AdminRequest call) {
         PageContext context = views.context(call);
         List<AuditRow> found = operations.audit(new OperationsStore.AuditQuery(
-                call.query("actor"), call.query("action"), call.query("object"), ConflictPages.before(call), ROWS + 1));
-        List<Listing.Row> rows = new ArrayList<>();
+                call.query("actor"), call.query("action"), call.query("object"), call.beforeId(), ROWS + 1));
+        List<Row> rows = new ArrayList<>();
         for (AuditRow row : found.subList(0, Math.min(ROWS, found.size()))) {
-            rows.add(new Listing.Row(
+            rows.add(new Row(
                     Long.toString(row.id()),
                     row.objectType().equals("task") && row.objectId().matches("\\d{1,19}")
                             ? "/tasks/" + row.objectId()
                             : "",
-                    List.of(
-                            Listing.Cell.of(
-                                    context.label("event", row.action()),
-                                    context.label("object", row.objectType()) + " "
-                                            + context.shortened(row.objectId())),
-                            Listing.Cell.of(row.actor().name(), row.actor().origin()),
-                            Listing.Cell.of(context.time(row.at())),
-                            Listing.Cell.of(row.after(), row.before()),
-                            Listing.Cell.of(row.reason()),
-                            row.isSealed()
-                                    ? Listing.Cell.withIcon("good", context.text("system.chained"))
-                                    : Listing.Cell.withIcon("idle", context.text("system.pending")))));
+                    Cell.of(
+                            context.label("event", row.action()),
+                            context.label("object", row.objectType()) + " " + context.shortened(row.objectId())),
+                    Cell.of(row.actor().name(), row.actor().origin()),
+                    Cell.of(context.time(row.at())),
+                    Cell.of(row.after(), row.before()),
+                    Cell.of(row.reason()),
+                    row.isSealed()
+                            ? Cell.withIcon("good", context.text("system.chained"))
+                            : Cell.withIcon("idle", context.text("system.pending"))));
         }
-        Listing list = Listing.of(
-                        context.text("common.audit"),
-                        context.text("system.audit-lead"),
-                        List.of(
-                                context.text("system.action-object"),
-                                context.text("system.actor-source"),
-                                context.text("common.time"),
-                                context.text("system.after-before"),
-                                context.text("common.reason"),
-                                context.text("system.chain")),
-                        rows,
-                        new Listing.Empty(
-                                context.text("system.no-matching-entries"), context.text("system.remove-filter")))
-                .withFilters(
-                        new Listing.Filter(
-                                context.text("system.actor"),
-                                "actor",
-                                call.query("actor").orElse("")),
-                        new Listing.Filter(
-                                context.text("system.action-filter"),
-                                "action",
-                                call.query("action").orElse("")),
-                        new Listing.Filter(
-                                context.text("system.object-filter"),
-                                "object",
-                                call.query("object").orElse("")))
-                .withLinks(new Listing.Link(context.text("system.verify-chain"), "/audit/verify"))
-                .withNextPage(
+        Listing list = new Listing(context, context.text("common.audit"), context.text("system.audit-lead"), rows)
+                .columns(
+                        "system.action-object",
+                        "system.actor-source",
+                        "common.time",
+                        "system.after-before",
+                        "common.reason",
+                        "system.chain")
+                .whenEmpty("system.no-matching-entries", "system.remove-filter")
+                .filter(context.text("system.actor"), "actor", call)
+                .filter(context.text("system.action-filter"), "action", call)
+                .filter(context.text("system.object-filter"), "object", call)
+                .link(context.text("system.verify-chain"), "/audit/verify")
+                .nextPage(
                         found.size() > ROWS
-                                ? ConflictPages.nextPageUrl(
-                                        call, found.get(ROWS - 1).id(), "actor", "action", "object")
+                                ? call.nextPageUrl(found.get(ROWS - 1).id(), "actor", "action", "object")
                                 : "");
-        return views.page(call, "table", Map.of("list", list));
+        return views.table(call, list);
     }
 
     /** Reads the whole log, which may be slow. */
     private AdminResponse verify(AdminRequest call) {
         PageContext context = views.context(call);
         AuditChainStore.Verdict verdict = chain.verify();
-        List<Listing.Row> rows = chain.unexplained(ROWS).stream()
+        List<Row> rows = chain.unexplained(ROWS).stream()
                 .map(line -> unexplained(context, line))
                 .toList();
-        Listing list = Listing.of(
+        Listing list = new Listing(
+                        context,
                         context.text("system.audit-chain"),
                         context.text(
                                 "system.verified-entries",
                                 context.number(verdict.sealed()),
                                 verdict.unsealed(),
                                 context.time(context.now())),
-                        List.of(
-                                context.text("common.task"),
-                                context.text("common.status"),
-                                context.text("system.finding")),
-                        rows,
-                        new Listing.Empty(
-                                context.text("system.every-task-status-explained"),
-                                context.text("system.attempts-audited-actions-account")))
-                .withParent(new Listing.Link(context.text("common.audit"), "/audit"));
-        return views.page(
+                        rows)
+                .columns("common.task", "common.status", "system.finding")
+                .whenEmpty("system.every-task-status-explained", "system.attempts-audited-actions-account")
+                .parent(context.text("common.audit"), "/audit");
+        return views.table(
                 call,
-                "table",
-                Map.of(
-                        "list",
-                        verdict.firstBreak()
-                                .map(found -> list.withNote(
-                                        context.text("system.chain-broken-at-entry", found.chainSeq(), found.what()),
-                                        "fault"))
-                                .orElseGet(() -> withChainResult(context, list))));
+                verdict.firstBreak()
+                        .map(found -> list.note(
+                                context.text("system.chain-broken-at-entry", found.chainSeq(), found.what()), "fault"))
+                        .orElseGet(() -> withChainResult(context, list)));
     }
 
     /** Tasks may have been edited directly even if the chain is intact; that finding comes first. */
     private static Listing withChainResult(PageContext context, Listing list) {
         String chain = context.text("system.chain-intact-no-entry");
-        String count = context.number(list.rows().size()) + (list.rows().size() < ROWS ? "" : "+");
-        return list.rows().isEmpty()
-                ? list.withNote(chain, "good")
-                : list.withNote(context.text("system.status-tasks-unexplained-table", count, chain), "fault");
+        String count = context.number(list.rows.size()) + (list.rows.size() < ROWS ? "" : "+");
+        return list.rows.isEmpty()
+                ? list.note(chain, "good")
+                : list.note(context.text("system.status-tasks-unexplained-table", count, chain), "fault");
     }
 
-    private static Listing.Row unexplained(PageContext context, String line) {
+    private static Row unexplained(PageContext context, String line) {
         Matcher task = UNEXPLAINED.matcher(line);
         return task.matches()
-                ? new Listing.Row(
+                ? new Row(
                         task.group(1),
                         "/tasks/" + task.group(1),
-                        List.of(
-                                Listing.Cell.of(task.group(1)),
-                                Listing.Cell.withIcon(task.group(2), context.status(task.group(2))),
-                                Listing.Cell.of(context.text("system.no-attempt-audited-action"))))
-                : new Listing.Row("", "", List.of(Listing.Cell.of(line), Listing.Cell.of(""), Listing.Cell.of("")));
+                        Cell.of(task.group(1)),
+                        Cell.withIcon(task.group(2), context.status(task.group(2))),
+                        Cell.of(context.text("system.no-attempt-audited-action")))
+                : new Row("", "", Cell.of(line), Cell.of(""), Cell.of(""));
     }
 }

@@ -23,7 +23,6 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.FoundTasks;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.payment.OrderLedger;
@@ -34,7 +33,6 @@ import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
-import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
 /** Task search and export, the order page, payloads and manual actions. */
@@ -44,10 +42,10 @@ public final class TaskPages {
     private final Views views;
     private final OperationsStore operations;
     private final AdminStore store;
-    private final TasksApi changes;
+    private final TasksApi tasksApi;
     private final ProbeStore probes;
     private final OrderLedger orders;
-    private final Supplier<ConfigSummary> facts;
+    private final Supplier<ConfigSummary> config;
     private final RouteStatusReader routeStatus;
     private final Mentions mentions;
 
@@ -55,10 +53,10 @@ public final class TaskPages {
             Views views,
             OperationsStore operations,
             AdminStore store,
-            TasksApi changes,
+            TasksApi tasksApi,
             ProbeStore probes,
             OrderLedger orders,
-            Supplier<ConfigSummary> facts,
+            Supplier<ConfigSummary> config,
             RouteStatusReader routeStatus,
             Mentions mentions) {
         this.mentions = mentions;
@@ -66,28 +64,28 @@ public final class TaskPages {
         this.views = views;
         this.operations = operations;
         this.store = store;
-        this.changes = changes;
+        this.tasksApi = tasksApi;
         this.probes = probes;
         this.orders = orders;
-        this.facts = facts;
+        this.config = config;
     }
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/tasks", Permission.READ, "", this::list),
-                AdminRoute.get("/tasks.csv", Permission.READ, "", this::export),
-                AdminRoute.get("/tasks/{id}", Permission.READ, "", call -> order(call, find(call))),
-                AdminRoute.get("/tasks/{id}/payload", Permission.PAYLOAD, "", this::payload),
+                AdminRoute.get("/tasks", Permission.READ, this::list),
+                AdminRoute.get("/tasks.csv", Permission.READ, this::export),
+                AdminRoute.get("/tasks/{id}", Permission.READ, call -> order(call, find(call))),
+                AdminRoute.get("/tasks/{id}/payload", Permission.PAYLOAD, this::payload),
                 AdminRoute.get("/api/v1/tasks/{id}/payload", Permission.PAYLOAD, "payloads.get", this::content)
                         .query("view", "content, raw or headers; default content")
                         .responseType(ContentView.class),
-                AdminRoute.post("/tasks/{id}/change", Permission.OPERATE, "", this::change));
+                AdminRoute.post("/tasks/{id}/change", Permission.OPERATE, this::change));
     }
 
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
         TaskList.Filters filters = TaskList.Filters.of(call, context);
-        if (isOther(call.query("from"), filters.from()) || isOther(call.query("to"), filters.to())) {
+        if (differs(call.query("from"), filters.from()) || differs(call.query("to"), filters.to())) {
             return AdminResponse.seeOther(filters.address("/tasks", "")); // form fields are in the user's time zone
         }
         FoundTasks found = operations.search(search(filters, call.query("after"), context, ROWS));
@@ -97,8 +95,7 @@ public final class TaskPages {
         if (!filters.text().isEmpty() && found.tasks().isEmpty()) {
             List<Mentions.Mention> elsewhere = mentions.find(filters.text(), StatementPages.language(context));
             if (!elsewhere.isEmpty()) {
-                return views.page(
-                        call, "table", Map.of("list", BookListings.of(context).mentions(filters.text(), elsewhere)));
+                return views.table(call, BookListings.of(context).mentions(filters.text(), elsewhere));
             }
             filters = filters.textAsPrefix();
             found = operations.search(search(filters, Optional.empty(), context, ROWS));
@@ -107,20 +104,20 @@ public final class TaskPages {
         TaskList list = new TaskList(
                 headline(context, filters),
                 filters,
-                TaskList.Choices.of(facts.get(), filters),
+                TaskList.Choices.of(config.get(), filters),
                 found.tasks().stream().map(TaskView::of).toList(),
                 found.isBounded(),
                 call.query("after").isPresent(),
                 new TaskList.Links(
                         address,
                         found.next()
-                                .map(next -> address + sign(address) + "after=" + next)
+                                .map(next -> address + separator(address) + "after=" + next)
                                 .orElse(""),
                         filters.address("/tasks.csv", "")));
         return views.page(call, "tasks", Map.of("list", list));
     }
 
-    private static boolean isOther(Optional<String> given, String filter) {
+    private static boolean differs(Optional<String> given, String filter) {
         return !given.map(String::strip).orElse("").equals(filter);
     }
 
@@ -143,14 +140,14 @@ public final class TaskPages {
         TaskSearch.Filter filter = filters.toSearchFilter();
         return new TaskSearch(
                 TaskList.Filters.some(filters.text()),
-                filters.text().isEmpty() ? Set.of() : facts.get().accounts(),
+                filters.text().isEmpty() ? Set.of() : config.get().accounts(),
                 filter,
                 filters.span(context),
                 after.map(SearchApi::cursor),
                 limit);
     }
 
-    private static String sign(String address) {
+    private static String separator(String address) {
         return address.indexOf('?') < 0 ? "?" : "&";
     }
 
@@ -163,17 +160,16 @@ public final class TaskPages {
                 context,
                 500); // Fail now, because the status cannot change once streaming starts.
         store.audit(call.actor(), "task-export", "tasks", filters.address("/tasks", ""), "");
-        Header name = new Header("Content-Disposition", "attachment; filename=\"tasks.csv\"");
-        return new AdminResponse.Chunked(
+        return AdminResponse.download(
+                "tasks.csv",
                 "text/csv; charset=utf-8",
-                List.of(name),
                 new TaskExport(
                         after -> operations.search(after.isEmpty() ? first : search(filters, after, context, 500))));
     }
 
     private TaskRow find(AdminRequest call) {
         return store.find(new TaskId(call.id("id")))
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-task", call.path("id"))));
+                .orElseThrow(() -> ProblemException.notFound("error.no-task", call.path("id")));
     }
 
     private AdminResponse order(AdminRequest call, TaskRow task) {
@@ -184,9 +180,9 @@ public final class TaskPages {
                 operations.timeline(tasks, task.bizId()),
                 task.status() == TaskStatus.FAILED && probes.isProbing(task.id()),
                 task.bizId().isEmpty() ? OrderLedger.Account.NONE : orders.of(task.bizId()),
-                call.caller().may(Permission.PAYLOAD) ? changes.attempts(task.id(), call.actor()) : List.of(),
+                call.caller().may(Permission.PAYLOAD) ? tasksApi.attempts(task.id(), call.actor()) : List.of(),
                 task.status() == TaskStatus.PENDING ? routeStatus.find(task.route()) : Optional.empty(),
-                changes.requiresApproval());
+                tasksApi.requiresApproval());
         return views.page(call, "order", Map.of("order", order));
     }
 
@@ -197,10 +193,10 @@ public final class TaskPages {
         String view = call.query("view").orElse("content");
         TaskContent content = operations
                 .readPayload(new TaskId(call.id("id")), call.actor(), view)
-                .orElseThrow(() -> ProblemException.notFound(LocalizedText.of("error.no-payload")));
+                .orElseThrow(() -> ProblemException.notFound("error.no-payload"));
         String text = switch (view) {
             case "raw" -> new String(content.request().body(), StandardCharsets.UTF_8);
-            case "headers" -> headers(content.request(), facts.get().secretHeaders());
+            case "headers" -> headers(content.request(), config.get().secretHeaders());
             default -> new String(content.content(), StandardCharsets.UTF_8);
         };
         String shown = text.length() > SHOWN_MAX ? text.substring(0, SHOWN_MAX) + "…" : text;
@@ -231,10 +227,10 @@ public final class TaskPages {
     }
 
     private AdminResponse change(AdminRequest call) {
-        TaskRow seen = find(call);
+        TaskRow task = find(call);
         String version = call.requiredField("version");
-        if (!TaskView.of(seen).version().equals(version)) {
-            throw ProblemException.conflict(LocalizedText.of("error.stale-page", seen.id()));
+        if (!TaskView.of(task).version().equals(version)) {
+            throw ProblemException.conflict("error.stale-page", task.id());
         }
         String reason = switch (call.requiredField("to")) {
             case "retry", "force" ->
@@ -242,21 +238,21 @@ public final class TaskPages {
             default -> call.requiredField("reason");
         };
         switch (call.requiredField("to")) {
-            case "retry" -> changes.transition(seen, TaskStatus.PENDING, call.actor(), reason);
-            case "settle" -> changes.transition(seen, TaskStatus.COMPENSATED, call.actor(), reason);
+            case "retry" -> tasksApi.transition(task, TaskStatus.PENDING, call.actor(), reason);
+            case "settle" -> tasksApi.transition(task, TaskStatus.COMPENSATED, call.actor(), reason);
             case "release" -> {
-                if (changes.release(seen, call.actor(), reason) instanceof TasksApi.Released.Asked asked) {
+                if (tasksApi.release(task, call.actor(), reason) instanceof TasksApi.Released.Asked asked) {
                     return AdminResponse.seeOther("/approvals/" + asked.approval());
                 }
             }
             case "force" -> {
-                long approval = changes.requestResend(seen, call.actor(), reason);
-                if (changes.requiresApproval()) {
+                long approval = tasksApi.requestResend(task, call.actor(), reason);
+                if (tasksApi.requiresApproval()) {
                     return AdminResponse.seeOther("/approvals/" + approval);
                 }
             }
-            default -> throw ProblemException.badRequest("to", LocalizedText.of("error.invalid-action"));
+            default -> throw ProblemException.badRequest("to", "error.invalid-action");
         }
-        return AdminResponse.seeOther("/tasks/" + seen.id());
+        return AdminResponse.seeOther("/tasks/" + task.id());
     }
 }

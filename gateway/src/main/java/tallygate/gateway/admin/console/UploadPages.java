@@ -45,13 +45,13 @@ public final class UploadPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/statements/upload", Permission.RECONCILE, "", this::form),
-                AdminRoute.post("/statements/upload", Permission.RECONCILE, "", this::upload)
+                AdminRoute.get("/statements/upload", Permission.RECONCILE, this::form),
+                AdminRoute.post("/statements/upload", Permission.RECONCILE, this::upload)
                         .uploads(),
-                AdminRoute.get("/statements/jobs/{job}", Permission.RECONCILE, "", this::job),
-                AdminRoute.post("/statements/jobs/{job}/import", Permission.RECONCILE, "", this::confirm),
-                AdminRoute.post("/statements/run", Permission.RECONCILE, "", this::run),
-                AdminRoute.get("/statements/certificates/{day}/{endpoint}", Permission.READ, "", this::certificate));
+                AdminRoute.get("/statements/jobs/{job}", Permission.RECONCILE, this::job),
+                AdminRoute.post("/statements/jobs/{job}/import", Permission.RECONCILE, this::confirm),
+                AdminRoute.post("/statements/run", Permission.RECONCILE, this::run),
+                AdminRoute.get("/statements/certificates/{day}/{endpoint}", Permission.READ, this::certificate));
     }
 
     private AdminResponse form(AdminRequest call) {
@@ -93,8 +93,8 @@ public final class UploadPages {
                                 call.path("job"),
                                 period(call.form("day"), call.form("through")),
                                 call.actor().name()))
-                        .orElseThrow(() -> ProblemException.notFound(
-                                StatementPages.messages(views.context(call)).get("preview.gone"))));
+                        .orElseThrow(() -> ProblemException.notFound(LocalizedText.verbatim(
+                                StatementPages.messages(views.context(call)).get("preview.gone")))));
     }
 
     private AdminResponse run(AdminRequest call) {
@@ -108,7 +108,7 @@ public final class UploadPages {
     }
 
     private static ProblemException unknownAccount() {
-        return ProblemException.badRequest("account", LocalizedText.of("error.no-statement-settings"));
+        return ProblemException.badRequest("account", "error.no-statement-settings");
     }
 
     private static Optional<Period> period(Optional<String> day, Optional<String> through) {
@@ -154,8 +154,7 @@ public final class UploadPages {
         StoredCertificate found = statements.certificates(day).stream()
                 .filter(one -> one.endpoint().equals(call.path("endpoint")))
                 .findFirst()
-                .orElseThrow(() -> ProblemException.notFound(
-                        LocalizedText.of("error.no-certificate", call.path("endpoint"), day)));
+                .orElseThrow(() -> ProblemException.notFound("error.no-certificate", call.path("endpoint"), day));
         String name = "certificate-" + found.endpoint().replaceAll("[^A-Za-z0-9._-]", "_") + "-" + day + ".json";
         return new AdminResponse.Chunked(
                 "application/json",

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,18 +24,18 @@ import tallygate.signature.RawRequest;
  * Routes management requests. Before a route runs, it checks authentication, the rate limit, permissions, the CSRF
  * token, password confirmation and the idempotency key, in that order.
  */
-public final class AdminDispatcher {
+public final class AdminDispatcher implements WebServer.Handler {
     private static final Logger log = LoggerFactory.getLogger(AdminDispatcher.class);
 
     private final AdminRouter routes;
     private final Authenticator authenticator;
     private final IdempotencyFilter idempotencyFilter;
-    private final Refused errorPages;
+    private final ErrorPages errorPages;
     private final CallerRateLimiter rateLimiter;
     private final PendingForms pendingForms;
 
     /** Renders a problem as an HTML page. */
-    public interface Refused {
+    public interface ErrorPages {
         AdminResponse page(Problem problem, LocalizedText detail, RawRequest request, Caller caller);
     }
 
@@ -43,7 +44,7 @@ public final class AdminDispatcher {
             AdminRouter routes,
             Authenticator authenticator,
             IdempotencyStore idempotencyStore,
-            Refused errorPages,
+            ErrorPages errorPages,
             PendingForms pendingForms,
             LongSupplier nanos) {
         this.pendingForms = pendingForms;
@@ -54,35 +55,27 @@ public final class AdminDispatcher {
         this.rateLimiter = new CallerRateLimiter(nanos);
     }
 
-    /** Whether the request's body is streamed. */
+    @Override
     public boolean isUpload(String method, String path) {
         return routes.match(method, path) instanceof AdminRouter.Match.Found found
                 && found.route().isUpload();
     }
 
     /** Never throws. May block. */
-    public AdminResponse dispatch(RawRequest request) {
-        return dispatch(request, InputStream.nullInputStream());
-    }
-
-    /**
-     * Never throws. May block.
-     *
-     * @param body the streamed body of an upload, whose request then has none
-     */
-    public AdminResponse dispatch(RawRequest request, InputStream body) {
+    @Override
+    public AdminResponse handle(RawRequest request, InputStream body) {
         Authenticator.Authentication authentication = new Authenticator.Authentication(new Caller.Anonymous(), "");
         try {
             return switch (routes.match(request.method(), request.path())) {
                 case AdminRouter.Match.Nothing() ->
-                    throw ProblemException.notFound(
-                            LocalizedText.of("error.no-page", AdminRequest.truncate(request.path())));
+                    throw ProblemException.notFound("error.no-page", AdminRequest.truncate(request.path()));
                 case AdminRouter.Match.OtherMethod(Set<String> allowed) -> notAllowed(allowed);
                 case AdminRouter.Match.Found found -> {
                     if (found.route().access().equals(AdminRoute.Access.OPEN) && skipsAuthentication(found.route())) {
                         yield found.route()
                                 .action()
-                                .handle(new AdminRequest(request, authentication.caller(), found.path(), ""));
+                                .handle(new AdminRequest(
+                                        request, authentication.caller(), found.path(), "", Upload.NONE));
                     }
                     authentication = authenticator.authenticate(request);
                     try (Upload upload = found.route().isUpload() ? upload(request, body) : Upload.NONE) {
@@ -118,8 +111,7 @@ public final class AdminDispatcher {
         try {
             return type.startsWith("multipart/") ? MultipartForm.read(type, body) : Upload.of(body);
         } catch (IOException e) {
-            throw ProblemException.badRequest(
-                    "form", LocalizedText.of("error.unreadable", String.valueOf(e.getMessage())));
+            throw ProblemException.badRequest("form", "error.unreadable", String.valueOf(e.getMessage()));
         }
     }
 
@@ -202,8 +194,7 @@ public final class AdminDispatcher {
 
     /** Requires the session's CSRF token, and that the browser does not report a cross-site request. */
     private static boolean passesCsrfCheck(AdminRequest call) {
-        String site = call.header("Sec-Fetch-Site").orElse("same-origin");
-        if (!site.equals("same-origin") && !site.equals("none")) {
+        if (call.isCrossSite()) {
             return false;
         }
         Optional<String> offered = call.header("X-Form-Token");
@@ -235,7 +226,7 @@ public final class AdminDispatcher {
     }
 
     private static AdminResponse notAllowed(Set<String> allowed) {
-        List<String> names = new ArrayList<>(new java.util.TreeSet<>(allowed));
+        List<String> names = new ArrayList<>(new TreeSet<>(allowed));
         if (names.contains("GET")) {
             names.add(names.indexOf("GET") + 1, "HEAD");
         }

@@ -4,9 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Caller;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.signature.RawRequest;
 
 /**
@@ -23,11 +24,6 @@ public record AdminRequest(RawRequest request, Caller caller, Map<String, String
 
     public AdminRequest {
         path = Map.copyOf(path);
-    }
-
-    /** For a request with a buffered body. */
-    public AdminRequest(RawRequest request, Caller caller, Map<String, String> path, String cookie) {
-        this(request, caller, path, cookie, Upload.NONE);
     }
 
     /** Who acts, for the audit log. */
@@ -48,9 +44,9 @@ public record AdminRequest(RawRequest request, Caller caller, Map<String, String
                 return id;
             }
         } catch (NumberFormatException e) {
-            throw ProblemException.notFound(LocalizedText.of("error.invalid-id", truncate(path(name))));
+            throw ProblemException.notFound("error.invalid-id", truncate(path(name)));
         }
-        throw ProblemException.notFound(LocalizedText.of("error.invalid-id", path(name)));
+        throw ProblemException.notFound("error.invalid-id", path(name));
     }
 
     /** The one value of a query parameter; empty when it is absent or empty. */
@@ -74,7 +70,7 @@ public record AdminRequest(RawRequest request, Caller caller, Map<String, String
 
     /** @throws ProblemException 400 when the field is absent or empty */
     public String requiredField(String name) {
-        return form(name).orElseThrow(() -> ProblemException.badRequest(name, LocalizedText.of("error.required")));
+        return form(name).orElseThrow(() -> ProblemException.badRequest(name, "error.required"));
     }
 
     /** The body as JSON. @throws ProblemException 400 or 415 */
@@ -99,9 +95,41 @@ public record AdminRequest(RawRequest request, Caller caller, Map<String, String
                 return limit;
             }
         } catch (NumberFormatException e) {
-            throw ProblemException.badRequest("limit", LocalizedText.of("error.not-a-number", truncate(given)));
+            throw ProblemException.badRequest("limit", "error.not-a-number", truncate(given));
         }
-        throw ProblemException.badRequest("limit", LocalizedText.of("error.out-of-range", LIMIT_MAX, given));
+        throw ProblemException.badRequest("limit", "error.out-of-range", LIMIT_MAX, given);
+    }
+
+    /** The {@code after} cursor of a list that is sorted by descending id: only lower ids follow. */
+    public long beforeId() {
+        return cursor().orElse(Long.MAX_VALUE);
+    }
+
+    /** @throws ProblemException 400 if the {@code after} parameter is not a number */
+    public Optional<Long> cursor() {
+        try {
+            return query("after").map(Long::parseLong);
+        } catch (NumberFormatException e) {
+            throw ProblemException.badRequest("after", "error.invalid-cursor");
+        }
+    }
+
+    /** The URL of the next page, keeping the named query parameters. */
+    public String nextPageUrl(long after, String... kept) {
+        return request.path() + "?after=" + after + queryString(kept);
+    }
+
+    /** Those of the named query parameters that are present, each as {@code &name=value}. */
+    public String queryString(String... names) {
+        return Stream.of(names)
+                .flatMap(name -> query(name).map(value -> "&" + name + "=" + LocalUrls.encode(value)).stream())
+                .collect(Collectors.joining());
+    }
+
+    /** Whether the browser reports that another site made this request. */
+    public boolean isCrossSite() {
+        String site = header("Sec-Fetch-Site").orElse("same-origin");
+        return !site.equals("same-origin") && !site.equals("none");
     }
 
     public Optional<String> header(String name) {

@@ -32,13 +32,13 @@ public sealed interface AdminResponse {
     record EventStream(String event, Supplier<Optional<String>> next, Duration every) implements AdminResponse {}
 
     /** Ends an event stream once the condition is false. Other responses are unchanged. */
-    default AdminResponse whileTrue(BooleanSupplier holds) {
+    default AdminResponse whileTrue(BooleanSupplier condition) {
         return this instanceof EventStream(String event, Supplier<Optional<String>> next, Duration every)
-                ? new EventStream(event, () -> holds.getAsBoolean() ? next.get() : over(), every)
+                ? new EventStream(event, () -> condition.getAsBoolean() ? next.get() : endStream(), every)
                 : this;
     }
 
-    private static Optional<String> over() {
+    private static Optional<String> endStream() {
         throw new IllegalStateException("the event stream's caller is no longer authenticated");
     }
 
@@ -52,6 +52,19 @@ public sealed interface AdminResponse {
 
     static AdminResponse ok(Object value) {
         return json(200, value);
+    }
+
+    /** A list that has only one page. */
+    static AdminResponse list(List<?> items) {
+        return ok(new Page<>(items, Optional.empty()));
+    }
+
+    /** A file that the browser saves under this name. */
+    static AdminResponse download(String name, String contentType, Iterator<byte[]> chunks) {
+        return new Chunked(
+                contentType,
+                List.of(new Header("Content-Disposition", "attachment; filename=\"" + name + "\"")),
+                chunks);
     }
 
     static AdminResponse none() {

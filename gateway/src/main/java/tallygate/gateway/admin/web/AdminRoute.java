@@ -1,6 +1,8 @@
 package tallygate.gateway.admin.web;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +18,6 @@ import tallygate.gateway.identity.Permission;
  * @param isUpload the action streams the body from {@link AdminRequest#upload}
  */
 public record AdminRoute(String method, String pattern, Access access, Doc doc, Action action, boolean isUpload) {
-    public AdminRoute(String method, String pattern, Access access, Doc doc, Action action) {
-        this(method, pattern, access, doc, action, false);
-    }
 
     /** The response type of a route that streams {@code text/csv}. */
     public record Csv() {}
@@ -63,7 +62,7 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
             Optional<Class<?>> responseType,
             boolean isList) {
         public Doc {
-            query = new java.util.LinkedHashMap<>(query);
+            query = new LinkedHashMap<>(query);
         }
 
         public String summary(Language language) {
@@ -79,12 +78,14 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
         return of("POST", pattern, Access.of(needs), summaryKey, action);
     }
 
-    public static AdminRoute put(String pattern, Permission needs, String summaryKey, Action action) {
-        return of("PUT", pattern, Access.of(needs), summaryKey, action);
+    /** A console page, which the OpenAPI document omits. */
+    public static AdminRoute get(String pattern, Permission needs, Action action) {
+        return get(pattern, needs, "", action);
     }
 
-    public static AdminRoute delete(String pattern, Permission needs, String summaryKey, Action action) {
-        return of("DELETE", pattern, Access.of(needs), summaryKey, action);
+    /** The target of a console form. */
+    public static AdminRoute post(String pattern, Permission needs, Action action) {
+        return post(pattern, needs, "", action);
     }
 
     /** A route that needs no authentication. */
@@ -94,7 +95,7 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
 
     private static AdminRoute of(String method, String pattern, Access access, String summaryKey, Action action) {
         Doc doc = new Doc(summaryKey, Map.of(), Optional.empty(), Optional.empty(), false);
-        return new AdminRoute(method, pattern, access, doc, action);
+        return new AdminRoute(method, pattern, access, doc, action, false);
     }
 
     /** Requires a recent password confirmation from users. */
@@ -124,7 +125,7 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
     }
 
     public AdminRoute query(String name, String meaning) {
-        Map<String, String> more = new java.util.LinkedHashMap<>(doc.query());
+        Map<String, String> more = new LinkedHashMap<>(doc.query());
         more.put(name, meaning);
         return with(new Doc(doc.summaryKey(), more, doc.body(), doc.responseType(), doc.isList()));
     }
@@ -144,8 +145,8 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
         return paged.with(new Doc(doc.summaryKey(), paged.doc.query(), doc.body(), Optional.of(type), true));
     }
 
-    private AdminRoute with(Doc better) {
-        return new AdminRoute(method, pattern, access, better, action, isUpload);
+    private AdminRoute with(Doc changed) {
+        return new AdminRoute(method, pattern, access, changed, action, isUpload);
     }
 
     public boolean isApi() {
@@ -163,7 +164,7 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
         if (wanted.length != given.length) {
             return Optional.empty();
         }
-        Map<String, String> values = new java.util.HashMap<>();
+        Map<String, String> values = new HashMap<>();
         for (int i = 0; i < wanted.length; i++) {
             if (wanted[i].startsWith("{")) {
                 if (given[i].isEmpty()) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tallygate.gateway.operations.LocalizedText;
 
 /** Reads {@code application/x-www-form-urlencoded}: query strings and forms. */
 final class FormFields {
@@ -22,7 +21,7 @@ final class FormFields {
     static Map<String, List<String>> read(String text) {
         Map<String, List<String>> fields = new LinkedHashMap<>();
         if (text.chars().filter(c -> c == '&').count() >= FIELDS_MAX) {
-            throw ProblemException.badRequest("query", LocalizedText.of("error.too-many-fields", FIELDS_MAX));
+            throw ProblemException.badRequest("query", "error.too-many-fields", FIELDS_MAX);
         }
         requireValidEscapes(text);
         QueryParams.fromQueryString(text.replace("#", "%23"), FIELDS_MAX, /* semicolonAsSeparator= */ false)
@@ -41,7 +40,7 @@ final class FormFields {
     private static void requireValidEscapes(String text) {
         Matcher invalid = INVALID_ESCAPE.matcher(text);
         if (invalid.find()) {
-            throw ProblemException.badRequest("query", LocalizedText.of("error.percent-encoding", invalid.group()));
+            throw ProblemException.badRequest("query", "error.percent-encoding", invalid.group());
         }
     }
 }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.Secrets;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -31,7 +30,7 @@ final class IdempotencyFilter {
     /** @throws ProblemException if the key is invalid, belongs to another request or is still in use */
     AdminResponse runOnce(AdminRequest call, AdminRoute route, String key) {
         if (key.isEmpty() || key.length() > KEY_MAX || !key.chars().allMatch(c -> c > ' ' && c < 127)) {
-            throw ProblemException.badRequest("Idempotency-Key", LocalizedText.of("error.idempotency-key", KEY_MAX));
+            throw ProblemException.badRequest("Idempotency-Key", "error.idempotency-key", KEY_MAX);
         }
         String caller = call.caller().name();
         RawRequest request = call.request();

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
-import tallygate.gateway.operations.LocalizedText;
 
 /** The API's JSON mapping: ISO 8601 times in UTC, absent values omitted, unknown fields rejected. */
 public final class Json {
@@ -41,9 +40,8 @@ public final class Json {
         } catch (JsonProcessingException e) {
             throw ProblemException.badRequest(
                     "body",
-                    LocalizedText.of(
-                            "error.unreadable",
-                            e.getOriginalMessage().lines().findFirst().orElse("not JSON")));
+                    "error.unreadable",
+                    e.getOriginalMessage().lines().findFirst().orElse("not JSON"));
         } catch (IOException e) {
             throw new IllegalStateException("reading from memory failed", e);
         }

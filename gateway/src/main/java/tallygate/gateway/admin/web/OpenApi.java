@@ -1,8 +1,10 @@
 package tallygate.gateway.admin.web;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import tallygate.config.text.Language;
@@ -25,9 +27,9 @@ public final class OpenApi {
         Map<String, Map<String, Object>> paths = new LinkedHashMap<>();
         routes.stream()
                 .filter(AdminRoute::isApi)
-                .sorted(java.util.Comparator.comparing(AdminRoute::pattern).thenComparing(AdminRoute::method))
+                .sorted(Comparator.comparing(AdminRoute::pattern).thenComparing(AdminRoute::method))
                 .forEach(route -> paths.computeIfAbsent(route.pattern(), _ -> new LinkedHashMap<>())
-                        .put(route.method().toLowerCase(java.util.Locale.ROOT), operation(route)));
+                        .put(route.method().toLowerCase(Locale.ROOT), operation(route)));
         schemas.of(Problem.class);
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("openapi", "3.1.0");
@@ -126,7 +128,7 @@ public final class OpenApi {
 
     private static String operationId(AdminRoute route) {
         String words = route.pattern().replace("/api/v1/", "").replaceAll("[^A-Za-z0-9]+", "_");
-        return (route.method().toLowerCase(java.util.Locale.ROOT) + "_" + words).replaceAll("_+$", "");
+        return (route.method().toLowerCase(Locale.ROOT) + "_" + words).replaceAll("_+$", "");
     }
 
     private static List<Map<String, Object>> parameters(AdminRoute route) {

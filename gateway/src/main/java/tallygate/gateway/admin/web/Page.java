@@ -2,6 +2,7 @@ package tallygate.gateway.admin.web;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * One page of a list.
@@ -18,7 +19,7 @@ public record Page<T>(List<T> items, Optional<String> next) {
      *
      * @param cursor gives an item's cursor
      */
-    public static <T> Page<T> of(List<T> found, int limit, java.util.function.Function<T, String> cursor) {
+    public static <T> Page<T> of(List<T> found, int limit, Function<T, String> cursor) {
         if (found.size() <= limit) {
             return new Page<>(found, Optional.empty());
         }

@@ -20,10 +20,6 @@ public record Problem(String type, String title, int status, String detail) {
         return type.substring(type.lastIndexOf(':') + 1);
     }
 
-    public AdminResponse plain() {
-        return new AdminResponse.Whole(HttpReply.text(status, title + ": " + detail + "\n"));
-    }
-
     HttpReply reply(List<Header> headers) {
         return new HttpReply(status, headers, "application/problem+json", Json.bytes(this));
     }

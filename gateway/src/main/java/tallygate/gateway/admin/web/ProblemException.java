@@ -2,7 +2,7 @@ package tallygate.gateway.admin.web;
 
 import tallygate.gateway.operations.LocalizedText;
 
-/** Ends a request with an error: English problem+json for the API, a translated page in the console. */
+/** Ends a request with an error: English problem+json for the API, a translated page in the console. A {@code key} names a message of the console bundle. */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -38,16 +38,16 @@ public final class ProblemException extends RuntimeException {
                 400, "bad-request", LocalizedText.verbatim(name + ": ").append(why));
     }
 
-    public static ProblemException badRequest(String name, String why) {
-        return badRequest(name, LocalizedText.verbatim(why));
+    public static ProblemException badRequest(String name, String key, Object... arguments) {
+        return badRequest(name, LocalizedText.of(key, arguments));
     }
 
     public static ProblemException notFound(LocalizedText what) {
         return new ProblemException(404, "not-found", what);
     }
 
-    public static ProblemException notFound(String what) {
-        return notFound(LocalizedText.verbatim(what));
+    public static ProblemException notFound(String key, Object... arguments) {
+        return notFound(LocalizedText.of(key, arguments));
     }
 
     /** The object's current state does not allow the request. */
@@ -55,11 +55,11 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(409, "changed-meanwhile", state.append(LocalizedText.of("error.nothing-changed")));
     }
 
-    public static ProblemException conflict(String state) {
-        return conflict(LocalizedText.verbatim(state));
+    public static ProblemException conflict(String key, Object... arguments) {
+        return conflict(LocalizedText.of(key, arguments));
     }
 
-    public static ProblemException forbidden(LocalizedText detail) {
-        return new ProblemException(403, "forbidden", detail);
+    public static ProblemException forbidden(String key, Object... arguments) {
+        return new ProblemException(403, "forbidden", LocalizedText.of(key, arguments));
     }
 }

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.http.tls.ReloadingTls;
 import tallygate.signature.Header;
@@ -60,8 +58,7 @@ public final class WebServer implements AutoCloseable {
                 .workerGroup(1)
                 .maxNumConnections(CONNECTIONS_MAX)
                 .http2MaxStreamsPerConnection(STREAMS_MAX)
-                // Lets a client finish sending a refused upload, so that it reads the response instead of a stream
-                // reset.
+                // Lets a client finish sending a refused upload, so that it gets the response and no stream reset.
                 .requestAutoAbortDelay(Duration.ofSeconds(2))
                 .maxRequestLength(UPLOAD_MAX)
                 .requestTimeoutMillis(REQUEST_MAX.toMillis())
@@ -85,46 +82,19 @@ public final class WebServer implements AutoCloseable {
         this.server = builder.build();
     }
 
+    @FunctionalInterface
     public interface Handler {
         /** Whether the request's body is streamed. */
-        boolean isUpload(String method, String path);
+        default boolean isUpload(String method, String path) {
+            return false;
+        }
 
         /** @param body the streamed body of an upload, whose request then has none */
         AdminResponse handle(RawRequest request, InputStream body);
     }
 
-    /** @throws UncheckedIOException when the address cannot be bound */
-    public static WebServer start(
-            InetSocketAddress bind, Optional<ReloadingTls> tls, Function<RawRequest, AdminResponse> handler) {
-        return start(bind, tls, new Handler() {
-            @Override
-            public boolean isUpload(String method, String path) {
-                return false;
-            }
-
-            @Override
-            public AdminResponse handle(RawRequest request, InputStream body) {
-                return handler.apply(request);
-            }
-        });
-    }
-
-    /** @throws UncheckedIOException when the address cannot be bound */
-    public static WebServer start(InetSocketAddress bind, Optional<ReloadingTls> tls, AdminDispatcher dispatcher) {
-        return start(bind, tls, new Handler() {
-            @Override
-            public boolean isUpload(String method, String path) {
-                return dispatcher.isUpload(method, path);
-            }
-
-            @Override
-            public AdminResponse handle(RawRequest request, InputStream body) {
-                return dispatcher.dispatch(request, body);
-            }
-        });
-    }
-
-    private static WebServer start(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler) {
+    /** @throws UncheckedIOException if the address cannot be bound */
+    public static WebServer start(InetSocketAddress bind, Optional<ReloadingTls> tls, Handler handler) {
         WebServer web = new WebServer(bind, tls, handler);
         try {
             web.server.start().join();
@@ -158,8 +128,7 @@ public final class WebServer implements AutoCloseable {
         context.clearRequestTimeout();
         return HttpResponse.of(CompletableFuture.supplyAsync(
                 () -> {
-                    // Closing an unread body would abort the request with a 500. Armeria releases it when the response
-                    // ends.
+                    // Not closed here, which would abort an unread request with a 500. Armeria releases it.
                     InputStream body = request.split().body().toInputStream(data -> data);
                     return toResponse(context, handler.handle(request(context, request.headers(), new byte[0]), body));
                 },
@@ -251,11 +220,6 @@ public final class WebServer implements AutoCloseable {
         StringBuilder event = new StringBuilder("event: ").append(name).append('\n');
         data.lines().forEach(line -> event.append("data: ").append(line).append('\n'));
         return event.append('\n').toString();
-    }
-
-    /** Bytes of a text reply, for tests of pages. */
-    static String text(HttpReply reply) {
-        return new String(reply.body(), StandardCharsets.UTF_8);
     }
 
     @Override

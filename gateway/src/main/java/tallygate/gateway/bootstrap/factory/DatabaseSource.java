@@ -46,12 +46,7 @@ public final class DatabaseSource implements AutoCloseable {
                         EmbeddedSettings.below(config.dataDir(), archive), lock, new SecureRandom(), progress);
                 var address = embedded.address();
                 yield new DatabaseSource(
-                        settings(
-                                config,
-                                "jdbc:mysql://" + address.host() + ":" + address.port() + "/" + address.database(),
-                                address.user(),
-                                address.password()),
-                        embedded);
+                        settings(config, address.jdbcUrl(), address.user(), address.password()), embedded);
             }
         };
     }

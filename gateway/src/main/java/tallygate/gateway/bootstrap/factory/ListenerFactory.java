@@ -48,10 +48,10 @@ public final class ListenerFactory {
 
     private static RequestLimits requests(LimitsConfig limits) {
         return new RequestLimits(
-                Math.toIntExact(limits.sizes().lineBytesMax().bytes()),
-                Math.toIntExact(limits.sizes().headerBytesMax().bytes()),
+                limits.sizes().lineBytesMax().intBytes(),
+                limits.sizes().headerBytesMax().intBytes(),
                 limits.sizes().headerCountMax(),
-                Math.toIntExact(limits.sizes().bodyBytesMax().bytes()),
+                limits.sizes().bodyBytesMax().intBytes(),
                 limits.sizes().bodyBytesInFlightMax().bytes(),
                 limits.sizes().inFlightMax());
     }
@@ -69,7 +69,7 @@ public final class ListenerFactory {
         return new Deadlines(
                 limits.deadlines().header(),
                 limits.deadlines().body(),
-                Math.toIntExact(limits.deadlines().bodyRateMin().bytes()),
+                limits.deadlines().bodyRateMin().intBytes(),
                 limits.deadlines().answer(),
                 limits.deadlines().idle(),
                 limits.deadlines().write(),

@@ -25,28 +25,29 @@ import tallygate.signature.RawRequest;
 record ProviderClientAdapter(
         Supplier<EndpointBindings> bindings, Function<String, Optional<Account.Target>> targets, QueryTools tools)
         implements ProviderClients {
-    private Optional<BoundProvider> bound(String endpoint) {
-        return Optional.ofNullable(bindings.get().bound().get(endpoint));
-    }
 
     @Override
     public Optional<StateQuery> state(String endpoint) {
-        return bound(endpoint).flatMap(BoundProvider::stateQuery);
+        return bindings.get().provider(endpoint).flatMap(BoundProvider::stateQuery);
     }
 
     @Override
     public Optional<EventList> events(String endpoint) {
-        return bound(endpoint).flatMap(BoundProvider::eventList);
+        return bindings.get().provider(endpoint).flatMap(BoundProvider::eventList);
     }
 
     @Override
     public List<PaymentEvent> read(String endpoint, RawRequest request) {
-        return bound(endpoint).map(provider -> provider.readProven(request)).orElse(List.of());
+        return bindings.get()
+                .provider(endpoint)
+                .map(provider -> provider.readProven(request))
+                .orElse(List.of());
     }
 
     @Override
     public boolean canSign(String endpoint, byte[] body, Instant now) {
-        return bound(endpoint)
+        return bindings.get()
+                .provider(endpoint)
                 .flatMap(provider -> provider.resigner().webhookOf(body, now))
                 .isPresent();
     }

@@ -26,7 +26,7 @@ public final class RoutingWarnings {
     public static List<Problem> of(GatewayConfig config, EndpointBindings bindings) {
         List<Problem> warnings = new ArrayList<>();
         for (EndpointConfig endpoint : config.endpoints()) {
-            Optional.ofNullable(bindings.bound().get(endpoint.name())).stream()
+            bindings.provider(endpoint.name()).stream()
                     .flatMap(provider -> provider.warnings().stream())
                     .forEach(text -> warnings.add(endpoint.credentials().problem("provider", text)));
             for (RouteConfig route : config.routes().values()) {

@@ -104,8 +104,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         jobs.definePaced(
                         "retention",
                         RetentionJob.INTERVAL,
-                        // The ledger must read the tasks of earlier versions before they expire, and holds their locks
-                        // meanwhile.
+                        // The ledger must read the tasks of earlier versions before they expire, and locks them.
                         () -> stores.ledger().state() == LedgerState.ENTERING_HISTORY
                                 ? NextRun.after(RetentionJob.INTERVAL)
                                 : retention.run())

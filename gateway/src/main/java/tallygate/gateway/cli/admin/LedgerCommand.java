@@ -3,7 +3,6 @@ package tallygate.gateway.cli.admin;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tallygate.callback.provider.read.Amounts;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Reads and corrects the ledger through the management API. */
 @Command(name = "ledger", mixinStandardHelpOptions = true)
@@ -29,10 +28,9 @@ public final class LedgerCommand {
         for (String sum : List.of("collected", "refunded", "disputed", "net")) {
             table.column(
                     sum,
-                    line -> BigDecimal.valueOf(
+                    line -> Amounts.major(
                                     line.path(sum + "Minor").asLong(),
-                                    Amounts.isoDecimals(line.path("currency").asText())
-                                            .orElse(0))
+                                    line.path("currency").asText())
                             .toPlainString());
         }
         return table.rows(response.path("totals"))

@@ -54,11 +54,11 @@ final class TemporaryDatabase implements AutoCloseable {
                 .filter(process -> SERVERS.contains(name(process.pid())))
                 .mapToLong(ProcessHandle::pid)
                 .findFirst();
-        String url = "jdbc:mysql://" + address.host() + ":" + address.port() + "/" + address.database();
-        return new TemporaryDatabase(new BenchDatabase(url, address.user(), address.password(), pid), () -> {
-            server.close();
-            lock.close();
-        });
+        return new TemporaryDatabase(
+                new BenchDatabase(address.jdbcUrl(), address.user(), address.password(), pid), () -> {
+                    server.close();
+                    lock.close();
+                });
     }
 
     /** Creates a schema named like the configured one plus {@code _bench}. It must not exist yet. */

@@ -1,11 +1,10 @@
 package tallygate.gateway.cli.reconcile;
 
 import java.io.PrintWriter;
-import java.math.BigDecimal;
 import java.util.List;
-import tallygate.callback.provider.read.Amounts;
 import tallygate.config.text.Messages;
 import tallygate.gateway.reconcile.StatementPreview;
+import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Prints how a statement file was understood. */
 record PreviewPrinter(PrintWriter out, Messages text) {
@@ -49,8 +48,6 @@ record PreviewPrinter(PrintWriter out, Messages text) {
     }
 
     private static String money(long minor, String currency) {
-        return currency.isEmpty()
-                ? "-"
-                : BigDecimal.valueOf(minor, Amounts.isoDecimals(currency).orElse(0)) + " " + currency;
+        return currency.isEmpty() ? "-" : Amounts.major(minor, currency) + " " + currency;
     }
 }

@@ -1,10 +1,7 @@
 package tallygate.gateway.identity.oidc;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Base64;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import tallygate.gateway.identity.Secrets;
 import tallygate.signature.HashAlgorithm;
 
 /**
@@ -33,13 +30,7 @@ record BrowserSecret(String value) {
     }
 
     private String derived(String purpose) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(value.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-            return TEXT.encodeToString(mac.doFinal(("sign-in " + purpose).getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks HmacSHA256", e);
-        }
+        return Secrets.derive(value, "sign-in " + purpose);
     }
 
     @Override

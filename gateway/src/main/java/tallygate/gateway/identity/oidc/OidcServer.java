@@ -3,8 +3,7 @@ package tallygate.gateway.identity.oidc;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.nimbusds.jose.jwk.JWKSet;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -25,6 +24,7 @@ import tallygate.callback.outbound.OutboundAnswer;
 import tallygate.callback.outbound.OutboundLimits;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.outbound.ServerAddress;
+import tallygate.gateway.json.PlainJson;
 
 /**
  * Client for the identity provider's discovery document, keys and token endpoint, behind the SSRF guard. Metadata is
@@ -35,9 +35,8 @@ final class OidcServer {
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(10);
     private static final OutboundLimits LIMITS =
             new OutboundLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 256 * 1024);
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
+    private static final ObjectReader JSON =
+            PlainJson.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     private final OidcSettings settings;
     private final Outbound outbound;

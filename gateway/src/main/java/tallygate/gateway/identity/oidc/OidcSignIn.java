@@ -47,7 +47,7 @@ public final class OidcSignIn {
      * @param returnTo the page originally requested
      * @param sessionKey the session that is confirmed by this; empty for a new one
      */
-    public record CompletedLogin(VerifiedIdentity person, String returnTo, String sessionKey) {}
+    public record CompletedLogin(VerifiedIdentity identity, String returnTo, String sessionKey) {}
 
     /**
      * The parameters of the authorization response.

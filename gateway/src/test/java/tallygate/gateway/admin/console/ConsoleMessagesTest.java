@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ResourceBundle;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,12 @@ import tallygate.signature.Reason;
 
 /** Every key that the console uses is in its bundle, and the reverse. */
 class ConsoleMessagesTest {
-    private static final Pattern LOOKUP =
-            Pattern.compile("(?:\\btext|LocalizedText\\.of)\\(\\s*\"([a-z-]+\\.[\\w-]+)\"");
+    /** A call whose leading arguments, after a field name, are keys of the console bundle. */
+    private static final Pattern LOOKUP = Pattern.compile(
+            "(?:\\b(?:text|columns|whenEmpty|notFound|conflict|forbidden)\\(|LocalizedText\\.of\\(|badRequest\\([^,]+,)"
+                    + "((?:\\s*\"[a-z-]+\\.[\\w-]+\",?)+)");
+
+    private static final Pattern KEY = Pattern.compile("[a-z-]+\\.[\\w-]+");
 
     /** Groups whose keys are built from a code at run time. */
     private static final String CODED =
@@ -45,7 +50,10 @@ class ConsoleMessagesTest {
 
     @Test
     void everyKeyUsedExists() throws IOException {
-        assertThat(LOOKUP.matcher(sources()).results().map(match -> match.group(1)))
+        assertThat(LOOKUP.matcher(sources())
+                        .results()
+                        .flatMap(call -> KEY.matcher(call.group(1)).results())
+                        .map(MatchResult::group))
                 .hasSizeGreaterThan(500)
                 .filteredOn(key -> !keys.contains(key))
                 .isEmpty();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Page;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -112,10 +113,11 @@ class HostileDataTest {
                 rig.refusing().refused(attack, Instant.now());
             }
         }
-        web = WebServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), request -> {
-            rig.advanceClock(Duration.ofMillis(60)); // refills the rate limit
-            return rig.dispatcher().dispatch(request);
-        });
+        web = WebServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), (request, _) -> {
+                    rig.advanceClock(Duration.ofMillis(60)); // refills the rate limit
+                    return rig.dispatcher().handle(request, InputStream.nullInputStream());
+                });
         chromium = HeadlessChromium.launch();
     }
 

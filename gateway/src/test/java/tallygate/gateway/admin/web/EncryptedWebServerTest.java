@@ -35,7 +35,7 @@ class EncryptedWebServerTest {
         try (WebServer web = WebServer.start(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         Optional.of(tls),
-                        request -> AdminResponse.ok(request.scheme()));
+                        (request, _) -> AdminResponse.ok(request.scheme()));
                 HttpClient browser = HttpClient.newBuilder()
                         .sslContext(trusting(files.certificate()))
                         .build()) {

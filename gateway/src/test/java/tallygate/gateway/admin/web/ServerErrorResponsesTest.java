@@ -27,12 +27,13 @@ class ServerErrorResponsesTest {
 
     @BeforeAll
     static void start() {
-        web = WebServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), request -> {
-            if (request.target().startsWith("/breaks")) {
-                throw new IllegalStateException(SECRET);
-            }
-            return AdminResponse.ok("fine");
-        });
+        web = WebServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), (request, _) -> {
+                    if (request.target().startsWith("/breaks")) {
+                        throw new IllegalStateException(SECRET);
+                    }
+                    return AdminResponse.ok("fine");
+                });
     }
 
     @AfterAll

@@ -60,11 +60,11 @@ class StatementFolderJobTest {
         EndpointBindings bindings = EndpointBindings.of(
                 loaded.config().endpoints(), tallygate.callback.provider.catalog.Providers.builtIn());
         RuntimeContext runtime = new RuntimeContext(
-                Clock.fixed(now, ZoneOffset.UTC),
-                System::nanoTime,
-                new SplittableRandom(1),
-                new SimpleMeterRegistry(),
-                new Alerts() {
+                        Clock.fixed(now, ZoneOffset.UTC),
+                        System::nanoTime,
+                        new SplittableRandom(1),
+                        new SimpleMeterRegistry())
+                .with(new Alerts() {
                     @Override
                     public void raise(Alert alert) {
                         alerts.add(alert.kind() + " " + alert.summary());

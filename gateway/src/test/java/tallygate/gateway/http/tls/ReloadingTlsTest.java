@@ -57,7 +57,7 @@ class ReloadingTlsTest {
         return WebServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Optional.of(tls),
-                _ -> new AdminResponse.Whole(HttpReply.empty(200)));
+                (_, _) -> new AdminResponse.Whole(HttpReply.empty(200)));
     }
 
     private static SSLSocket handshake(WebServer web) throws IOException, GeneralSecurityException {

@@ -2,16 +2,13 @@ package tallygate.gateway.admin.console.view;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import tallygate.gateway.json.PlainJson;
 
-/** JSON with a line for each field, for reading; everything else as it is. */
+/** Indents a JSON payload for display. Other views and other text are returned unchanged. */
 public final class JsonIndenter {
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .enable(SerializationFeature.INDENT_OUTPUT)
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .build();
+    private static final ObjectReader READER =
+            PlainJson.MAPPER.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
     private JsonIndenter() {}
 
@@ -21,7 +18,7 @@ public final class JsonIndenter {
             return text;
         }
         try {
-            return MAPPER.writeValueAsString(MAPPER.readTree(text));
+            return PlainJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(READER.readTree(text));
         } catch (JsonProcessingException e) {
             return text;
         }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
@@ -25,7 +26,7 @@ public record LaneView(
         String route,
         String handler,
         int concurrencyMax,
-        Optional<PauseReason> halt,
+        Optional<PauseReason> pauseReason,
         boolean isOrdered,
         TaskCounts counts,
         List<OnNode> nodes,
@@ -42,11 +43,11 @@ public record LaneView(
             List<NodeStore.NodeRow> nodes,
             Map<String, RouteFailure> failures) {}
 
-    public static LaneView of(ConfigSummary.RouteFact route, Snapshot books) {
-        Optional<LaneStore.LaneRow> row = books.lanes().stream()
+    public static LaneView of(ConfigSummary.RouteFact route, Snapshot snapshot) {
+        Optional<LaneStore.LaneRow> row = snapshot.lanes().stream()
                 .filter(lane -> lane.route().equals(route.name()))
                 .findFirst();
-        List<OnNode> nodes = books.nodes().stream()
+        List<OnNode> nodes = snapshot.nodes().stream()
                 .filter(NodeStore.NodeRow::isAlive)
                 .flatMap(node -> node.lanes().stream()
                         .filter(reading -> reading.route().equals(route.name()))
@@ -58,9 +59,9 @@ public record LaneView(
                 route.concurrency(),
                 row.flatMap(PauseReason::of),
                 row.map(LaneStore.LaneRow::isOrdered).orElse(false),
-                books.counts(),
+                snapshot.counts(),
                 nodes,
-                Optional.ofNullable(books.failures().get(route.name())));
+                Optional.ofNullable(snapshot.failures().get(route.name())));
     }
 
     /** A pause of the whole route, or else of one handler version. */
@@ -84,34 +85,33 @@ public record LaneView(
         return nodes.stream().filter(node -> node.reading().isTripped()).count();
     }
 
-    public Listing.Cell state(PageContext context) {
-        if (halt.isPresent()) {
-            return new Listing.Cell(
-                    context.text("route.paused-by", halt.get().pause().by()),
-                    halt.get().why(context),
+    public Cell state(PageContext context) {
+        if (pauseReason.isPresent()) {
+            return Cell.withIcon(
                     "waits",
-                    List.of());
+                    context.text("route.paused-by", pauseReason.get().pause().by()),
+                    pauseReason.get().why(context));
         }
         if (tripped() > 0) {
-            return new Listing.Cell(
-                    context.text("route.circuit-breaker-open"),
-                    context.text("route.breaker-nodes", tripped(), nodes.size()),
+            return Cell.withIcon(
                     "failed",
-                    List.of());
+                    context.text("route.circuit-breaker-open"),
+                    context.text("route.breaker-nodes", tripped(), nodes.size()));
         }
         if (failure.isPresent()) {
-            return new Listing.Cell(context.text("route.failing"), failure.get().error(), "failed", List.of());
+            return Cell.withIcon(
+                    "failed", context.text("route.failing"), failure.get().error());
         }
         if (nodes.isEmpty()) {
-            return Listing.Cell.withIcon("idle", context.text("route.no-report"));
+            return Cell.withIcon("idle", context.text("route.no-report"));
         }
         if (isSaturated()) {
-            return Listing.Cell.withIcon("warn", context.text("route.at-limit"));
+            return Cell.withIcon("warn", context.text("route.at-limit"));
         }
         boolean isSlowed = nodes.stream().anyMatch(node -> node.reading().limit() < concurrencyMax);
         return isSlowed
-                ? Listing.Cell.withIcon("warn", context.text("route.throttled"))
-                : Listing.Cell.withIcon("good", context.text("route.active"));
+                ? Cell.withIcon("warn", context.text("route.throttled"))
+                : Cell.withIcon("good", context.text("route.active"));
     }
 
     /** In-flight calls and the current limit, summed over all nodes. */
@@ -175,9 +175,9 @@ public record LaneView(
 
     /** What delays the route, if anything. */
     public Optional<Listing.Note> note(PageContext context) {
-        if (halt.isPresent()) {
-            LaneStore.Pause found = halt.get().pause();
-            String why = halt.get().why(context);
+        if (pauseReason.isPresent()) {
+            LaneStore.Pause found = pauseReason.get().pause();
+            String why = pauseReason.get().why(context);
             return Optional.of(new Listing.Note(
                     context.text("route.paused-by-since", found.by(), context.time(found.since()), why), "wait"));
         }
@@ -206,7 +206,7 @@ public record LaneView(
 
     /** What keeps this route from delivering on time, if anything. */
     Optional<OverviewView.Verdict> obstacle(PageContext context) {
-        if (halt.isPresent()) {
+        if (pauseReason.isPresent()) {
             return verdict(
                     context,
                     "fault",

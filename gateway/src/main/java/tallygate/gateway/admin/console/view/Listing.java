@@ -2,24 +2,11 @@ package tallygate.gateway.admin.console.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import tallygate.gateway.admin.web.AdminRequest;
 
-/**
- * The model of a table page, which most console pages are.
- *
- * @param next the URL of the next page; may be empty
- */
-public record Listing(
-        Link back,
-        String title,
-        String lead,
-        List<Link> links,
-        Note note,
-        List<Filter> filters,
-        List<String> heads,
-        List<Row> rows,
-        Empty empty,
-        String next,
-        List<Form> forms) {
+/** The model of a table page, which most console pages are. A page builds one per request, and the template reads its fields. */
+public final class Listing {
     public record Link(String text, String href) {
         static final Link NONE = new Link("", "");
     }
@@ -30,27 +17,22 @@ public record Listing(
     }
 
     /** A text filter, or a select if it has choices. */
-    public record Filter(String label, String name, String value, List<Choice> choices) {
-        public Filter(String label, String name, String value) {
-            this(label, name, value, List.of());
-        }
-    }
-
-    /** What an empty table says. */
-    public record Empty(String title, String text) {}
+    public record Filter(String label, String name, String value, List<Choice> choices) {}
 
     /** A row, whose first cell is a link. */
     public record Row(String id, String href, List<Cell> cells) {
-        public Row {
-            cells = List.copyOf(cells);
+        public Row(String id, String href, Cell... cells) {
+            this(id, href, List.of(cells));
+        }
+
+        /** A row of a two-column table of names and values. */
+        public static Row field(String name, String value, String more) {
+            return new Row("", "", Cell.of(name), Cell.of(value.isEmpty() ? "–" : value, more));
         }
     }
 
     /** A cell with optional secondary text, status icon and actions. */
     public record Cell(String text, String more, String sign, List<Button> buttons) {
-        public Cell {
-            buttons = List.copyOf(buttons);
-        }
 
         /** Numbers and amounts are right-aligned; IP addresses are not. */
         public boolean isNumber() {
@@ -74,6 +56,10 @@ public record Listing(
             return new Cell(text, "", sign, List.of());
         }
 
+        public static Cell withIcon(String sign, String text, String more) {
+            return new Cell(text, more, sign, List.of());
+        }
+
         public static Cell withButtons(Button... buttons) {
             return new Cell("", "", "", List.of(buttons));
         }
@@ -82,11 +68,7 @@ public record Listing(
     public record Button(String text, String action) {}
 
     /** A form below the table. */
-    public record Form(String title, String action, String button, List<Field> fields) {
-        public Form {
-            fields = List.copyOf(fields);
-        }
-    }
+    public record Form(String title, String action, String button, List<Field> fields) {}
 
     /** A text input, select or checkbox group. */
     public record Field(
@@ -97,6 +79,11 @@ public record Listing(
 
         public static Field optional(String label, String name) {
             return new Field(label, name, "", false, List.of(), List.of());
+        }
+
+        /** A required field with an initial value; hidden if it has no label. */
+        public static Field preset(String label, String name, String value) {
+            return new Field(label, name, value, true, List.of(), List.of());
         }
 
         public static Field choice(String label, String name, List<Choice> choices) {
@@ -114,6 +101,89 @@ public record Listing(
 
     public record Choice(String value, String text) {}
 
+    public final String title;
+    public final String lead;
+    public final List<Row> rows;
+    public final List<Link> links = new ArrayList<>();
+    public final List<Filter> filters = new ArrayList<>();
+    public final List<Form> forms = new ArrayList<>();
+    public List<String> headings = List.of();
+    public Link parent = Link.NONE;
+    public Note note = Note.NONE;
+    public String emptyTitle = "";
+    public String emptyText = "";
+
+    /** The URL of the next page; empty on the last. */
+    public String nextPage = "";
+
+    private final PageContext context;
+
+    /** @param lead the sentence below the title */
+    public Listing(PageContext context, String title, String lead, List<Row> rows) {
+        this.context = context;
+        this.title = title;
+        this.lead = lead;
+        this.rows = rows;
+    }
+
+    /** Sets the column headings by their message keys. */
+    public Listing columns(String... keys) {
+        return headings(Stream.of(keys).map(context::text).toList());
+    }
+
+    public Listing headings(List<String> texts) {
+        headings = texts;
+        return this;
+    }
+
+    /** Sets what an empty table says, by message keys. */
+    public Listing whenEmpty(String titleKey, String textKey) {
+        return emptyText(context.text(titleKey), context.text(textKey));
+    }
+
+    public Listing emptyText(String heading, String text) {
+        emptyTitle = heading;
+        emptyText = text;
+        return this;
+    }
+
+    /** Sets the breadcrumb's parent page. */
+    public Listing parent(String text, String href) {
+        parent = new Link(text, href);
+        return this;
+    }
+
+    public Listing nextPage(String href) {
+        nextPage = href;
+        return this;
+    }
+
+    public Listing note(String text, String tone) {
+        note = new Note(text, tone);
+        return this;
+    }
+
+    public Listing link(String text, String href) {
+        links.add(new Link(text, href));
+        return this;
+    }
+
+    /** @param choices empty for a text input */
+    public Listing filter(String label, String name, String value, List<Choice> choices) {
+        filters.add(new Filter(label, name, value, choices));
+        return this;
+    }
+
+    /** A text filter that shows the current value of its query parameter. */
+    public Listing filter(String label, String name, AdminRequest call) {
+        return filter(label, name, call.query(name).orElse(""), List.of());
+    }
+
+    public Listing form(String heading, String action, String button, Field... fields) {
+        forms.add(new Form(heading, action, button, List.of(fields)));
+        return this;
+    }
+
     /** Whether the column's first non-empty cell is a number. */
     public boolean isNumber(int column) {
         return column > 0
@@ -124,54 +194,5 @@ public record Listing(
                         .findFirst()
                         .map(Cell::isNumber)
                         .orElse(false);
-    }
-
-    public String notice() {
-        return note.text();
-    }
-
-    public String tone() {
-        return note.tone();
-    }
-
-    public String emptyTitle() {
-        return empty.title();
-    }
-
-    public String emptyText() {
-        return empty.text();
-    }
-
-    public static Listing of(String title, String lead, List<String> heads, List<Row> rows, Empty empty) {
-        return new Listing(Link.NONE, title, lead, List.of(), Note.NONE, List.of(), heads, rows, empty, "", List.of());
-    }
-
-    /** Sets the breadcrumb's parent page. */
-    public Listing withParent(Link place) {
-        return new Listing(place, title, lead, links, note, filters, heads, rows, empty, next, forms);
-    }
-
-    public Listing withFilters(Filter... wanted) {
-        return new Listing(back, title, lead, links, note, List.of(wanted), heads, rows, empty, next, forms);
-    }
-
-    public Listing withNextPage(String address) {
-        return new Listing(back, title, lead, links, note, filters, heads, rows, empty, address, forms);
-    }
-
-    public Listing withNote(String text, String tone) {
-        return new Listing(back, title, lead, links, new Note(text, tone), filters, heads, rows, empty, next, forms);
-    }
-
-    public Listing withLinks(Link link) {
-        List<Link> more = new ArrayList<>(links);
-        more.add(link);
-        return new Listing(back, title, lead, more, note, filters, heads, rows, empty, next, forms);
-    }
-
-    public Listing with(Form form) {
-        List<Form> more = new ArrayList<>(forms);
-        more.add(form);
-        return new Listing(back, title, lead, links, note, filters, heads, rows, empty, next, more);
     }
 }

@@ -18,13 +18,13 @@ import tallygate.gateway.payment.OrderTotals;
  * An order's page: its tasks, everything that happened, and what comes next.
  *
  * @param task the requested task
- * @param isAsked an outcome probe of the failed task is pending
+ * @param isProbing an outcome probe of the failed task is pending
  */
 public record OrderView(
         TaskView task,
         List<TaskView> tasks,
-        List<TimelineEntry> happenings,
-        boolean isAsked,
+        List<TimelineEntry> timeline,
+        boolean isProbing,
         OrderLedger.Account ledger,
         List<TasksApi.AttemptView> attempts,
         Optional<LaneView> route,
@@ -107,7 +107,7 @@ public record OrderView(
             return context.text(
                     "order.waiting-does-not-use", context.waits(task.waits().get()));
         }
-        if (isAsked) {
+        if (isProbing) {
             return context.text("order.probe-pending");
         }
         if (task.status().equals("failed") && task.lastOutcome().orElse("").equals("unknown")) {
@@ -126,7 +126,7 @@ public record OrderView(
         var cancel = new Action("settle", context.text("order.cancel"), context.text("order.final"));
         return switch (task.status()) {
             case "failed" ->
-                isAsked
+                isProbing
                         ? List.of(retry)
                         : List.of(
                                 retry,
@@ -157,7 +157,7 @@ public record OrderView(
     }
 
     public String summary(PageContext context) {
-        return context.text("order.summary", happenings.size(), tasks.size());
+        return context.text("order.summary", timeline.size(), tasks.size());
     }
 
     public List<String> columns(PageContext context) {
@@ -170,17 +170,12 @@ public record OrderView(
         return LocalUrls.encode(task.endpoint());
     }
 
-    /** The complete id, for the copy button. */
-    public String copied(String id) {
-        return id;
-    }
-
     public List<Item> items(PageContext context) {
         List<Item> items = new ArrayList<>();
         String day = "";
-        for (TimelineEntry happening : happenings) {
-            day = gap(context, items, happening.at(), day);
-            items.add(item(context, happening));
+        for (TimelineEntry entry : timeline) {
+            day = gap(context, items, entry.at(), day);
+            items.add(item(context, entry));
         }
         if (!day.isEmpty()) {
             gap(context, items, context.now(), day);
@@ -216,15 +211,15 @@ public record OrderView(
         return day;
     }
 
-    private static Item item(PageContext context, TimelineEntry happening) {
-        boolean isHot = happening.kind().equals("failed") || happening.kind().equals("dead");
+    private static Item item(PageContext context, TimelineEntry entry) {
+        boolean isHot = entry.kind().equals("failed") || entry.kind().equals("dead");
         return new Item(
-                happening.at(),
-                happening.actor().ordinal() + 1,
-                actorLabel(context, happening.actor()),
-                eventLabel(context, happening),
-                detail(context, happening),
-                sign(happening),
+                entry.at(),
+                entry.actor().ordinal() + 1,
+                actorLabel(context, entry.actor()),
+                eventLabel(context, entry),
+                detail(context, entry),
+                sign(entry),
                 isHot ? "hot" : "");
     }
 
@@ -247,12 +242,12 @@ public record OrderView(
         };
     }
 
-    private static String eventLabel(PageContext context, TimelineEntry happening) {
-        return context.label("event", happening.kind());
+    private static String eventLabel(PageContext context, TimelineEntry entry) {
+        return context.label("event", entry.kind());
     }
 
-    private static String sign(TimelineEntry happening) {
-        return switch (happening.kind()) {
+    private static String sign(TimelineEntry entry) {
+        return switch (entry.kind()) {
             case "received" -> "got";
             case "duplicate-effect", "copy" -> "duplicate";
             case "saga-sent", "probe-open", "question-open" -> "processing";
@@ -264,7 +259,7 @@ public record OrderView(
             case "park", "given-back" -> "waits";
             case "conflict" -> "conflict";
             case "saga-undone", "task-settle", "task-cancel" -> "compensated";
-            default -> happening.actor() == TimelineEntry.Actor.PERSON ? "person" : "idle";
+            default -> entry.actor() == TimelineEntry.Actor.PERSON ? "person" : "idle";
         };
     }
 }

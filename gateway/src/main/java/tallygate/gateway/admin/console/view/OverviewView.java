@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +71,7 @@ public record OverviewView(
     public List<LaneLine> lanes() {
         Map<String, Map<TaskStatus, String>> routes = new LinkedHashMap<>();
         for (TaskCounts.Count count : counts.counts()) {
-            routes.computeIfAbsent(count.route(), _ -> new java.util.EnumMap<>(TaskStatus.class))
+            routes.computeIfAbsent(count.route(), _ -> new EnumMap<>(TaskStatus.class))
                     .put(count.status(), count.rows() + (count.isCapped() ? "+" : ""));
         }
         List<LaneLine> lines = new ArrayList<>();
@@ -122,7 +123,7 @@ public record OverviewView(
         for (LaneView route : routes) {
             boolean mayRetry = context.may("operate")
                     && route.failure().isPresent()
-                    && route.halt().isEmpty();
+                    && route.pauseReason().isEmpty();
             route.obstacle(context)
                     .ifPresent(obstacle -> todo.add(new Todo(
                             obstacle.sign(),

@@ -30,7 +30,7 @@ public record TaskList(
     /** The codes of the time range filter. */
     static final List<String> RANGES = List.of("15m", "1h", "24h", "7d", "30d");
 
-    /** As typed. */
+    /** The filters as the user entered them; empty means not set. */
     public record Filters(
             String text,
             String status,
@@ -133,15 +133,15 @@ public record TaskList(
 
     /** The values offered in the filters, always including the selected one. */
     public record Choices(SortedSet<String> endpoints, SortedSet<String> routes, SortedSet<String> providers) {
-        public static Choices of(ConfigSummary facts, Filters filters) {
+        public static Choices of(ConfigSummary config, Filters filters) {
             SortedSet<String> endpoints = chosen(filters.endpoint());
             SortedSet<String> providers = chosen(filters.provider());
             SortedSet<String> routes = chosen(filters.route());
-            facts.endpoints().forEach(endpoint -> {
+            config.endpoints().forEach(endpoint -> {
                 endpoints.add(endpoint.name());
                 providers.add(endpoint.provider());
             });
-            facts.routes().forEach(route -> routes.add(route.name()));
+            config.routes().forEach(route -> routes.add(route.name()));
             return new Choices(endpoints, routes, providers);
         }
 
@@ -187,8 +187,8 @@ public record TaskList(
         return views;
     }
 
-    private View view(String text, Filters wanted) {
-        return new View(text, wanted.address("/tasks", ""), wanted.equals(filters));
+    private View view(String text, Filters preset) {
+        return new View(text, preset.address("/tasks", ""), preset.equals(filters));
     }
 
     /** Failed tasks are listed, and the reader may retry them. */
@@ -207,18 +207,6 @@ public record TaskList(
         return task.waits().filter("held"::equals).isPresent();
     }
 
-    public SortedSet<String> endpoints() {
-        return choices.endpoints();
-    }
-
-    public SortedSet<String> routes() {
-        return choices.routes();
-    }
-
-    public SortedSet<String> providers() {
-        return choices.providers();
-    }
-
     /** Each URL may be empty. */
     public record Links(String first, String next, String export) {}
 
@@ -228,34 +216,6 @@ public record TaskList(
 
     public List<String> ranges() {
         return RANGES;
-    }
-
-    public String text() {
-        return filters.text();
-    }
-
-    public String status() {
-        return filters.status();
-    }
-
-    public String route() {
-        return filters.route();
-    }
-
-    public String endpoint() {
-        return filters.endpoint();
-    }
-
-    public String provider() {
-        return filters.provider();
-    }
-
-    public String error() {
-        return filters.error();
-    }
-
-    public String range() {
-        return filters.range();
     }
 
     /** Formatted for a form field, in the user's zone. */
@@ -269,26 +229,5 @@ public record TaskList(
 
     public static String field(PageContext context, String at) {
         return at.isEmpty() ? "" : FIELD.format(Instant.parse(at).atZone(context.zone()));
-    }
-
-    /** Formatted for a URL. */
-    public String from() {
-        return filters.from();
-    }
-
-    public String to() {
-        return filters.to();
-    }
-
-    public String first() {
-        return links.first();
-    }
-
-    public String next() {
-        return links.next();
-    }
-
-    public String export() {
-        return links.export();
     }
 }

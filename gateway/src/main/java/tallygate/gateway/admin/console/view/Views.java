@@ -17,7 +17,7 @@ import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.task.StoreException;
 import tallygate.signature.RawRequest;
 
-/** Renders templates. */
+/** Renders the console's templates for the current user. */
 public final class Views {
     static final OperationsStore.Waiting NOTHING_KNOWN = new OperationsStore.Waiting(0, 0, 0, 0, 0);
 
@@ -75,6 +75,10 @@ public final class Views {
 
     public AdminResponse page(AdminRequest call, String template, Map<String, Object> values) {
         return page(200, context(call), template, values);
+    }
+
+    public AdminResponse table(AdminRequest call, Listing list) {
+        return page(call, "table", Map.of("list", list));
     }
 
     public AdminResponse page(int status, PageContext context, String template, Map<String, Object> values) {

@@ -2,6 +2,7 @@ package tallygate.gateway.admin.console.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,10 @@ class ListingTest {
         List<Listing.Row> rows = Arrays.stream(texts)
                 .map(text -> new Listing.Row("", "", List.of(Listing.Cell.of("1"), Listing.Cell.of(text))))
                 .toList();
-        return Listing.of("", "", List.of("", ""), rows, new Listing.Empty("", ""));
+        return new Listing(
+                new PageContext(false, PageContext.Reader.NOBODY, Views.NOTHING_KNOWN, "", "/", Instant.EPOCH),
+                "",
+                "",
+                rows);
     }
 }
