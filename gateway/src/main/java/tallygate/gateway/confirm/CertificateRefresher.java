@@ -56,7 +56,7 @@ public final class CertificateRefresher implements CertificateRequests {
     private final Map<Request, Instant> triedAt = new ConcurrentHashMap<>();
     private final Map<String, Instant> dueAt = new HashMap<>();
     private final Map<String, Instant> requestedAt = new HashMap<>();
-    private final BlockingQueue<Request> request = new ArrayBlockingQueue<>(MAX_PENDING);
+    private final BlockingQueue<Request> requests = new ArrayBlockingQueue<>(MAX_PENDING);
     private volatile Map<String, CertificateSource> sources = Map.of();
 
     /**
@@ -86,13 +86,13 @@ public final class CertificateRefresher implements CertificateRequests {
     public void request(String endpoint, String name) {
         Request one = new Request(endpoint, name);
         if (triedAt.size() < NAMES_MAX && triedAt.putIfAbsent(one, tools.clock().instant()) == null) {
-            request.offer(one);
+            requests.offer(one);
         }
     }
 
     /** Waits a while for a request that names an unknown certificate, then fetches it and whatever else is due. */
     public void awaitAndFetch() throws InterruptedException {
-        fetchDue(Optional.ofNullable(request.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)));
+        fetchDue(Optional.ofNullable(requests.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)));
     }
 
     void fetchDue(Optional<Request> named) throws InterruptedException {

@@ -2,33 +2,28 @@ package tallygate.gateway.confirm;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Locale;
 
 /** Counts the results of confirming unsigned notifications. */
 record ConfirmMetrics(MeterRegistry registry) {
     enum Result {
         /** The provider's answer is committed as events, new or known. */
-        CONFIRMED("confirmed"),
+        CONFIRMED,
         /** Covered by another notification's inquiry. */
-        SHARED("shared"),
+        SHARED,
         /** The provider does not know the id: it is forged or belongs to another account. */
-        UNKNOWN_ID("unknown-id"),
+        UNKNOWN_ID,
         /** The notification has no id to query. */
-        NOT_ASKABLE("not-askable"),
+        NOT_ASKABLE,
         /** No conclusive response; the inquiry is retried. */
-        NO_ANSWER("no-answer");
-
-        private final String code;
-
-        Result(String code) {
-            this.code = code;
-        }
+        NO_ANSWER
     }
 
     void count(String endpoint, Result result) {
         Counter.builder("tallygate.confirmations")
                 .description("Provider inquiries about unsigned notifications, by result.")
                 .tag("endpoint", endpoint)
-                .tag("result", result.code)
+                .tag("result", result.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .register(registry)
                 .increment();
     }

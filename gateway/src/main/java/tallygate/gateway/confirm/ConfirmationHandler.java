@@ -129,9 +129,8 @@ public final class ConfirmationHandler implements Handler {
     }
 
     private Outcome toOutcome(Found found, Delivery delivery, Endpoint endpoint) throws InterruptedException {
-        switch (found) {
-            case Found.Failed _ -> {}
-            case Found.Known _, Found.NoSuch _, Found.NotAskable _ -> alerts.resolve(ALERT, endpoint.name());
+        if (!(found instanceof Found.Failed)) {
+            alerts.resolve(ALERT, endpoint.name());
         }
         return switch (found) {
             case Found.Known(var _, var events) -> storeEvents(delivery, endpoint, events);

@@ -13,9 +13,9 @@ public sealed interface DiscrepancyMove {
     record PutBack(String note) implements DiscrepancyMove {}
 
     /** Resolves it, with a note of what was done. */
-    record Resolve(String resolution) implements DiscrepancyMove {
+    record Resolve(String note) implements DiscrepancyMove {
         public Resolve {
-            requireText(resolution, "a resolution", 1000);
+            requireText(note, "a resolution", 1000);
         }
     }
 
@@ -30,9 +30,8 @@ public sealed interface DiscrepancyMove {
     default DiscrepancyStatus target() {
         return switch (this) {
             case Assign _ -> DiscrepancyStatus.IN_WORK;
-            case PutBack _ -> DiscrepancyStatus.OPEN;
+            case PutBack _, Reopen _ -> DiscrepancyStatus.OPEN;
             case Resolve _ -> DiscrepancyStatus.RESOLVED;
-            case Reopen _ -> DiscrepancyStatus.OPEN;
         };
     }
 
@@ -47,14 +46,7 @@ public sealed interface DiscrepancyMove {
     }
 
     /** The operator's note. */
-    default String words() {
-        return switch (this) {
-            case Assign assign -> assign.note();
-            case PutBack(var note) -> note;
-            case Resolve(var resolution) -> resolution;
-            case Reopen(var note) -> note;
-        };
-    }
+    String note();
 
     private static void requireText(String text, String what, int max) {
         if (text.isBlank() || text.length() > max) {

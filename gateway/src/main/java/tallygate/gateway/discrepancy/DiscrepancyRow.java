@@ -1,6 +1,7 @@
 package tallygate.gateway.discrepancy;
 
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -28,6 +29,6 @@ public record DiscrepancyRow(
         Optional<Instant> resolvedAt) {
     /** The state as written to the audit log. */
     public String stateLine() {
-        return "status=" + status.name().toLowerCase(java.util.Locale.ROOT) + " owner=" + owner + " version=" + version;
+        return "status=" + status.name().toLowerCase(Locale.ROOT) + " owner=" + owner + " version=" + version;
     }
 }

@@ -79,7 +79,8 @@ public final class NodeMembership implements AutoCloseable {
         }
         NodeLease lease = join();
         try {
-            compareClocks(lease);
+            // The first heartbeat checks the clock and identifies the server before any work starts.
+            beat(lease, lease.idFloorMillis());
         } catch (StoreException e) {
             log.warn("kind={} clock check postponed to the first heartbeat", e.kind());
         }
@@ -141,41 +142,31 @@ public final class NodeMembership implements AutoCloseable {
             join();
             return;
         }
-        var heartbeat =
-                new NodeStore.Heartbeat(registration.configDigest(), now.ids().highWaterMillis(), skew, lanes.now());
-        Instant before = clock.instant();
-        switch (store.heartbeat(now.lease(), heartbeat, LEASE_DURATION)) {
-            case NodeStore.HeartbeatResult.Held(var databaseTime, var identity) -> {
-                measureSkew(before, databaseTime, clock.instant());
-                detectFailover(identity);
-                if (beats++ % HEARTBEATS_PER_DRIFT_CHECK == 0) {
-                    drift.compare(
-                            store.nodes(),
-                            registration.configDigest(),
-                            now.lease().incarnation());
-                }
-            }
-            case NodeStore.HeartbeatResult.Lost() -> {
-                held = null;
-                log.error(
-                        "node={} incarnation={} lease lost (paused too long?), callbacks get 503 until a number is"
-                                + " leased again",
-                        now.lease().node(),
-                        now.lease().incarnation());
-                join();
-            }
+        if (!beat(now.lease(), now.ids().highWaterMillis())) {
+            held = null;
+            log.error(
+                    "node={} incarnation={} lease lost (paused too long?), callbacks get 503 until a number is leased"
+                            + " again",
+                    now.lease().node(),
+                    now.lease().incarnation());
+            join();
+        } else if (beats++ % HEARTBEATS_PER_DRIFT_CHECK == 0) {
+            drift.compare(
+                    store.nodes(), registration.configDigest(), now.lease().incarnation());
         }
     }
 
-    /** Sends a first heartbeat to check the clock and identify the server before any work starts. */
-    private void compareClocks(NodeLease lease) {
-        var heartbeat = new NodeStore.Heartbeat(registration.configDigest(), lease.idFloorMillis(), skew, lanes.now());
+    /** Renews the lease, compares the clocks and identifies the server. Returns false if the lease is lost. */
+    private boolean beat(NodeLease lease, long idHighWaterMillis) {
+        var heartbeat = new NodeStore.Heartbeat(registration.configDigest(), idHighWaterMillis, skew, lanes.now());
         Instant before = clock.instant();
         if (store.heartbeat(lease, heartbeat, LEASE_DURATION)
                 instanceof NodeStore.HeartbeatResult.Held(var databaseTime, var identity)) {
             measureSkew(before, databaseTime, clock.instant());
             detectFailover(identity);
+            return true;
         }
+        return false;
     }
 
     /** The measurement error is up to half the round-trip time. */

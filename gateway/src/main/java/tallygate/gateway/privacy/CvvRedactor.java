@@ -87,11 +87,11 @@ public final class CvvRedactor {
             for (long separators = separators((long) LONGS.get(content, i));
                     separators != 0;
                     separators &= separators - 1) {
-                kept = dropped(content, i + Long.numberOfTrailingZeros(separators) / Byte.SIZE, kept);
+                kept = redactAfter(content, i + Long.numberOfTrailingZeros(separators) / Byte.SIZE, kept);
             }
         }
         for (int i = eights; i < content.length; i++) {
-            kept = dropped(content, i, kept);
+            kept = redactAfter(content, i, kept);
         }
         return kept;
     }
@@ -105,7 +105,7 @@ public final class CvvRedactor {
     }
 
     /** @return the content, with the value after this separator redacted if it is a CVV */
-    private static byte[] dropped(byte[] content, int separator, byte[] before) {
+    private static byte[] redactAfter(byte[] content, int separator, byte[] before) {
         byte unit = content[separator];
         if (unit != ':' && unit != '=' && unit != '>' && unit != '%') {
             return before;

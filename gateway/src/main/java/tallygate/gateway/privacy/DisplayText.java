@@ -11,13 +11,13 @@ public final class DisplayText {
     public static String text(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (needsEscaping(text.charAt(i))) {
-                return shown(text, i);
+                return escaped(text, i);
             }
         }
         return text;
     }
 
-    private static String shown(String text, int from) {
+    private static String escaped(String text, int from) {
         StringBuilder out = new StringBuilder(text.length() + 32).append(text, 0, from);
         for (int i = from; i < text.length(); i++) {
             char c = text.charAt(i);

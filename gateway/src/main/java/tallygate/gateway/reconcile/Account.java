@@ -7,7 +7,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tallygate.gateway.reconcile.statement.Notation;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.EventRouting;
@@ -27,22 +26,6 @@ public record Account(
         Rules rules,
         List<Target> endpoints,
         ReadOptions options) {
-    public Account(
-            String source,
-            StatementFormat format,
-            ZoneId zone,
-            Set<String> merchants,
-            Rules rules,
-            List<Target> endpoints) {
-        this(
-                source,
-                format,
-                zone,
-                merchants,
-                rules,
-                endpoints,
-                new ReadOptions(Optional.of(zone), Notation.AUTO, List.of(), "", List.of()));
-    }
 
     /** How to handle a statement row that has no callback. */
     public enum RecoveryMode {
@@ -70,12 +53,6 @@ public record Account(
             int recoveredMax,
             int openedMax,
             Optional<AgreedFee> fees) {
-        private static final int OPENED_MAX = 1_000;
-
-        /** At most 1,000 discrepancies per run, and no fee check. */
-        public Rules(String orderPrefix, int poolBills, RecoveryMode recoveryMode, int recoveredMax) {
-            this(orderPrefix, poolBills, recoveryMode, recoveredMax, OPENED_MAX, Optional.empty());
-        }
 
         public Rules {
             if (poolBills < 1 || recoveredMax < 0) {
@@ -86,12 +63,7 @@ public record Account(
     }
 
     /** An endpoint of the account. */
-    public record Target(String endpoint, String provider, EventRouting routing) {
-        /** With one route that selects every event. */
-        public Target(String endpoint, String provider, String route, boolean everyEvent, boolean originalFormat) {
-            this(endpoint, provider, EventRouting.to(route, everyEvent, originalFormat));
-        }
-    }
+    public record Target(String endpoint, String provider, EventRouting routing) {}
 
     public Account {
         merchants = Set.copyOf(merchants);

@@ -2,11 +2,11 @@ package tallygate.gateway.reconcile;
 
 import java.math.BigDecimal;
 import java.util.Optional;
-import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.callback.provider.read.Amounts;
 
 /** The contractual fee of a payment: a percentage of the gross amount plus a fixed part. */
 public record AgreedFee(BigDecimal percent, long fixedMinor) {
-    private static final BigDecimal SHARE = new BigDecimal("0.005");
+    private static final BigDecimal TOLERANCE = new BigDecimal("0.005");
 
     /** In major units, unrounded; empty for an unknown currency. */
     Optional<BigDecimal> of(long grossMinor, String currency) {
@@ -25,7 +25,7 @@ public record AgreedFee(BigDecimal percent, long fixedMinor) {
             return true;
         }
         BigDecimal unit = BigDecimal.ONE.movePointLeft(digits(currency).orElse(0));
-        BigDecimal tolerance = expected.get().abs().multiply(SHARE).max(unit);
+        BigDecimal tolerance = expected.get().abs().multiply(TOLERANCE).max(unit);
         return charged.subtract(expected.get()).abs().compareTo(tolerance) <= 0;
     }
 

@@ -11,7 +11,7 @@ final class BalanceChain {
     /** A second with more movements is checked in file order only. */
     private static final int SHUFFLED_MAX = 256;
 
-    private final List<Movement> second = new ArrayList<>();
+    private final List<Movement> sameSecond = new ArrayList<>();
     private OptionalLong balance;
 
     /** @param before the opening balance; if empty, it is derived from the first movement */
@@ -24,26 +24,26 @@ final class BalanceChain {
 
     /** Adds a movement. If it starts a new second, returns the first gap of the previous one. */
     Optional<Gap> next(Movement movement) {
-        boolean isOfAnother =
-                !second.isEmpty() && !second.getFirst().occurredAt().equals(movement.occurredAt());
-        Optional<Gap> gap = isOfAnother ? end() : Optional.empty();
-        second.add(movement);
+        boolean startsNewSecond =
+                !sameSecond.isEmpty() && !sameSecond.getFirst().occurredAt().equals(movement.occurredAt());
+        Optional<Gap> gap = startsNewSecond ? end() : Optional.empty();
+        sameSecond.add(movement);
         return gap;
     }
 
     /** Checks the movements of the current second. */
     Optional<Gap> end() {
         Optional<Gap> gap = Optional.empty();
-        while (!second.isEmpty()) {
-            int place = follower();
-            if (place < 0) {
+        while (!sameSecond.isEmpty()) {
+            int index = follower();
+            if (index < 0) {
                 // Report one gap per second and continue from its last balance.
-                Movement at = second.getFirst();
+                Movement at = sameSecond.getFirst();
                 gap = Optional.of(new Gap(at, balance.orElse(0) + at.amountMinor()));
-                balance = OptionalLong.of(second.getLast().balanceMinor());
-                second.clear();
+                balance = OptionalLong.of(sameSecond.getLast().balanceMinor());
+                sameSecond.clear();
             } else {
-                balance = OptionalLong.of(second.remove(place).balanceMinor());
+                balance = OptionalLong.of(sameSecond.remove(index).balanceMinor());
             }
         }
         return gap;
@@ -54,10 +54,10 @@ final class BalanceChain {
         if (balance.isEmpty()) {
             return first();
         }
-        int max = second.size() > SHUFFLED_MAX ? 1 : second.size();
+        int max = sameSecond.size() > SHUFFLED_MAX ? 1 : sameSecond.size();
         for (int i = 0; i < max; i++) {
-            if (balance.getAsLong() + second.get(i).amountMinor()
-                    == second.get(i).balanceMinor()) {
+            if (balance.getAsLong() + sameSecond.get(i).amountMinor()
+                    == sameSecond.get(i).balanceMinor()) {
                 return i;
             }
         }
@@ -66,9 +66,9 @@ final class BalanceChain {
 
     /** Without an opening balance, start with a movement that does not continue any other. */
     private int first() {
-        for (int i = 0; i < second.size() && second.size() <= SHUFFLED_MAX; i++) {
-            long before = second.get(i).balanceMinor() - second.get(i).amountMinor();
-            if (second.stream().noneMatch(other -> other.balanceMinor() == before)) {
+        for (int i = 0; i < sameSecond.size() && sameSecond.size() <= SHUFFLED_MAX; i++) {
+            long before = sameSecond.get(i).balanceMinor() - sameSecond.get(i).amountMinor();
+            if (sameSecond.stream().noneMatch(other -> other.balanceMinor() == before)) {
                 return i;
             }
         }

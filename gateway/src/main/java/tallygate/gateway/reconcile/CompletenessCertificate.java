@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
@@ -88,8 +89,9 @@ public record CompletenessCertificate(
             root.putArray("reasons").addAll(open.stream().map(Sentence::toJson).toList());
         }
         root.put("complete", open.isEmpty());
-        return new CompletenessCertificate(
-                endpoint, account.source(), day, open.isEmpty(), text(root), digest(text(root)));
+        String json = text(root);
+        String digest = HexFormat.of().formatHex(HashAlgorithm.SHA256.of(json));
+        return new CompletenessCertificate(endpoint, account.source(), day, open.isEmpty(), json, digest);
     }
 
     /** Counts all events, the unique ones, and the unique ones by state. */
@@ -102,8 +104,7 @@ public record CompletenessCertificate(
         }
     }
 
-    private static long count(
-            List<DayTotals.TaskTotal> totals, java.util.function.Predicate<DayTotals.TaskTotal> which) {
+    private static long count(List<DayTotals.TaskTotal> totals, Predicate<DayTotals.TaskTotal> which) {
         return totals.stream()
                 .filter(which)
                 .mapToLong(DayTotals.TaskTotal::count)
@@ -199,9 +200,5 @@ public record CompletenessCertificate(
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot serialise the certificate", e);
         }
-    }
-
-    private static String digest(String text) {
-        return HexFormat.of().formatHex(HashAlgorithm.SHA256.of(text));
     }
 }

@@ -20,19 +20,9 @@ public interface FetchStore {
     record Leased(Item item, String resumeToken, int attempts) {}
 
     enum Outcome {
-        TAKEN(1),
-        NONE(2),
-        GIVEN_UP(3);
-
-        private final int code;
-
-        Outcome(int code) {
-            this.code = code;
-        }
-
-        public int code() {
-            return code;
-        }
+        TAKEN,
+        NONE,
+        GIVEN_UP
     }
 
     /** @param state wanted, taken, none or given-up */

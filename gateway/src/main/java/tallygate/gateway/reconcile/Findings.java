@@ -141,6 +141,8 @@ final class Findings {
     record Fund(String reference, long line, String name, OptionalLong booked, long movedMinor, String currency) {}
 
     DiscrepancyFinding fund(FundResult result, Fund seen) {
+        String moved = Amounts.text(seen.movedMinor(), seen.currency());
+        String booked = Amounts.text(seen.booked().orElse(0), seen.currency());
         return finding(
                 result.code(),
                 seen.reference(),
@@ -150,33 +152,22 @@ final class Findings {
                 seen.booked(),
                 OptionalLong.of(seen.movedMinor()),
                 seen.currency(),
-                about(
-                        "",
-                        seen.name(),
-                        Sentence.of(
-                                "finding." + result.code(),
-                                Amounts.text(seen.movedMinor(), seen.currency()),
-                                Amounts.text(seen.booked().orElse(0), seen.currency()))));
+                about("", seen.name(), Sentence.of("finding." + result.code(), moved, booked)));
     }
 
-    DiscrepancyFinding missed(Pooled one, MatchResult miss) {
+    DiscrepancyFinding missed(Pooled pooled, MatchResult miss) {
+        LocalPayment local = pooled.local();
+        String amount = Amounts.text(local.amountMinor().orElse(0), local.currency());
+        Sentence detail = Sentence.of("finding." + miss.code(), amount, pooled.statementCount());
         return finding(
                 miss.code(),
-                one.local().effect(),
-                "statements since " + one.day(),
-                OptionalLong.of(one.local().id().value()),
-                one.local().bizId(),
-                one.local().amountMinor(),
+                local.effect(),
+                "statements since " + pooled.day(),
+                OptionalLong.of(local.id().value()),
+                local.bizId(),
+                local.amountMinor(),
                 OptionalLong.empty(),
-                one.local().currency(),
-                about(
-                        one.local().bizId(),
-                        one.local().transaction(),
-                        Sentence.of(
-                                "finding." + miss.code(),
-                                Amounts.text(
-                                        one.local().amountMinor().orElse(0),
-                                        one.local().currency()),
-                                one.statementCount())));
+                local.currency(),
+                about(local.bizId(), local.transaction(), detail));
     }
 }

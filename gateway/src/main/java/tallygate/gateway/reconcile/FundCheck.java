@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
@@ -56,12 +57,12 @@ final class FundCheck {
     }
 
     void run() {
-        if (!has(day, true)) {
+        if (!hasStatement(day, true)) {
             return;
         }
-        movements();
-        if (has(day, false)) {
-            booked();
+        checkMovements();
+        if (hasStatement(day, false)) {
+            checkTradeRows();
         }
         for (String code : FundResult.CODES) {
             tracker.references(code).stream()
@@ -70,15 +71,15 @@ final class FundCheck {
         }
     }
 
-    private boolean has(LocalDate which, boolean isFund) {
+    private boolean hasStatement(LocalDate which, boolean isFund) {
         return statements.files(account.source(), which).stream()
                 .anyMatch(file -> file.isImported() && file.isFund() == isFund);
     }
 
-    private void movements() {
-        boolean isKnown = has(day, false) && has(day.minusDays(1), false);
+    private void checkMovements() {
+        boolean hasTradeStatements = hasStatement(day, false) && hasStatement(day.minusDays(1), false);
         BalanceChain chain = new BalanceChain(
-                has(day.minusDays(1), true)
+                hasStatement(day.minusDays(1), true)
                         ? funds.lastBalance(account.source(), day.minusDays(1))
                         : OptionalLong.empty());
         long file = 0;
@@ -96,8 +97,8 @@ final class FundCheck {
                 file = one.file();
                 line = one.line();
             }
-            if (isKnown) {
-                unbooked(chunk);
+            if (hasTradeStatements) {
+                reportUnlisted(chunk);
             }
             chunk = funds.movements(account.source(), day, file, line, CHUNK);
         }
@@ -105,43 +106,34 @@ final class FundCheck {
     }
 
     private void gap(BalanceChain.Gap gap) {
-        open(
-                FundResult.BALANCE,
-                new Findings.Fund(
-                        "fund:" + gap.at().flow(),
-                        gap.at().line(),
-                        gap.at().business(),
-                        OptionalLong.of(gap.expectedMinor()),
-                        gap.at().balanceMinor(),
-                        gap.at().currency()));
+        Movement at = gap.at();
+        OptionalLong expected = OptionalLong.of(gap.expectedMinor());
+        var finding = new Findings.Fund(
+                "fund:" + at.flow(), at.line(), at.business(), expected, at.balanceMinor(), at.currency());
+        open(FundResult.BALANCE, finding);
     }
 
     /** Finds movements that no trade statement lists. */
-    private void unbooked(List<Movement> chunk) {
+    private void reportUnlisted(List<Movement> chunk) {
         List<Movement> ofAnOrder = chunk.stream()
                 .filter(one -> one.kind().isPaymentOrRefund() && !one.business().isEmpty())
                 .toList();
         Map<String, Map<RowKind, Booked>> booked = funds.booked(
                 account.source(), ofAnOrder.stream().map(Movement::business).toList(), refundsByPayment);
         for (Movement one : ofAnOrder) {
-            checked.add(reference(one.kind(), one.business()));
+            String reference = reference(one.kind(), one.business());
+            checked.add(reference);
             if (!booked.getOrDefault(one.business(), Map.of()).containsKey(one.kind())) {
-                open(
-                        FundResult.UNKNOWN,
-                        new Findings.Fund(
-                                reference(one.kind(), one.business()),
-                                one.line(),
-                                one.business(),
-                                OptionalLong.empty(),
-                                one.amountMinor(),
-                                one.currency()));
+                var finding = new Findings.Fund(
+                        reference, one.line(), one.business(), OptionalLong.empty(), one.amountMinor(), one.currency());
+                open(FundResult.UNKNOWN, finding);
             }
         }
     }
 
     /** Compares the day's trade rows with their balance movements of any day. */
-    private void booked() {
-        boolean isLate = has(day.plusDays(1), true);
+    private void checkTradeRows() {
+        boolean hasNextDay = hasStatement(day.plusDays(1), true);
         long file = 0;
         long line = 0;
         List<StoredStatementRow> chunk = statements.rows(account.source(), day, file, line, CHUNK);
@@ -150,14 +142,15 @@ final class FundCheck {
                     .map(StoredStatementRow::row)
                     .filter(row -> row.kind().isPaymentOrRefund())
                     .toList();
-            List<String> businesses =
-                    rows.stream().map(this::business).distinct().toList();
-            var moved = funds.moved(account.source(), businesses);
-            var booked = funds.booked(account.source(), businesses, refundsByPayment);
+            List<String> transactions =
+                    rows.stream().map(this::transaction).distinct().toList();
+            var moved = funds.moved(account.source(), transactions);
+            var booked = funds.booked(account.source(), transactions, refundsByPayment);
             for (StatementRow row : rows) {
-                Map<RowKind, Moved> money = moved.getOrDefault(business(row), Map.of());
-                Optional.ofNullable(booked.getOrDefault(business(row), Map.of()).get(row.kind()))
-                        .ifPresent(stated -> compare(row, money, stated, isLate));
+                Map<RowKind, Moved> money = moved.getOrDefault(transaction(row), Map.of());
+                Optional.ofNullable(
+                                booked.getOrDefault(transaction(row), Map.of()).get(row.kind()))
+                        .ifPresent(stated -> compare(row, money, stated, hasNextDay));
             }
             file = chunk.getLast().file();
             line = chunk.getLast().row().line();
@@ -165,7 +158,7 @@ final class FundCheck {
         }
     }
 
-    private String business(StatementRow row) {
+    private String transaction(StatementRow row) {
         return refundsByPayment && row.kind() == RowKind.REFUND
                 ? row.ids().original()
                 : row.ids().transaction();
@@ -175,9 +168,9 @@ final class FundCheck {
         return "fund:" + (kind == RowKind.REFUND ? "refunded:" : "paid:") + business;
     }
 
-    private void compare(StatementRow row, Map<RowKind, Moved> moved, Booked booked, boolean isLate) {
+    private void compare(StatementRow row, Map<RowKind, Moved> moved, Booked booked, boolean hasNextDay) {
         Optional<BigDecimal> net = booked.net();
-        String reference = reference(row.kind(), business(row));
+        String reference = reference(row.kind(), transaction(row));
         if (net.isEmpty() || !checked.add(reference + ":booked")) {
             return;
         }
@@ -189,7 +182,7 @@ final class FundCheck {
                 reference, row.line(), row.ids().order(), OptionalLong.of(settled), money.sumMinor(), row.currency());
         if (money.rows() == 0) {
             boolean isDue = settled != 0 && RefundState.of(row.status()) == RefundState.COMPLETED;
-            if (isDue && isLate) {
+            if (isDue && hasNextDay) {
                 open(FundResult.MISSING, finding);
             } else if (isDue) {
                 counter.accept("fund-pending");
@@ -202,15 +195,11 @@ final class FundCheck {
         if (!isSame) {
             open(FundResult.DIFFERS, finding);
         } else if (row.kind() == RowKind.PAY && booked.fee().isPresent() && !isFeeTaken(fee, moved, booked.rows())) {
+            long taken = moved.getOrDefault(RowKind.FEE, NOTHING).sumMinor();
+            OptionalLong stated = OptionalLong.of(-minor(fee));
             open(
                     FundResult.FEE,
-                    new Findings.Fund(
-                            reference,
-                            row.line(),
-                            row.ids().order(),
-                            OptionalLong.of(-minor(fee)),
-                            moved.getOrDefault(RowKind.FEE, NOTHING).sumMinor(),
-                            row.currency()));
+                    new Findings.Fund(reference, row.line(), row.ids().order(), stated, taken, row.currency()));
         } else {
             counter.accept("fund-matched");
         }
@@ -221,17 +210,15 @@ final class FundCheck {
      * refunded.
      */
     private static boolean isFeeTaken(BigDecimal fee, Map<RowKind, Moved> moved, long rows) {
-        Moved leased = moved.getOrDefault(RowKind.FEE, NOTHING);
+        Moved charged = moved.getOrDefault(RowKind.FEE, NOTHING);
         long stated = minor(fee);
-        boolean isGivenBack = leased.rows() > rows;
-        return isGivenBack ? -leased.sumMinor() <= stated + rows : Math.abs(stated + leased.sumMinor()) <= rows;
+        boolean isGivenBack = charged.rows() > rows;
+        return isGivenBack ? -charged.sumMinor() <= stated + rows : Math.abs(stated + charged.sumMinor()) <= rows;
     }
 
     /** Fund statements are always in CNY. */
     private static long minor(BigDecimal major) {
-        return major.movePointRight(2)
-                .setScale(0, java.math.RoundingMode.HALF_UP)
-                .longValueExact();
+        return major.movePointRight(2).setScale(0, RoundingMode.HALF_UP).longValueExact();
     }
 
     private void open(FundResult result, Findings.Fund finding) {

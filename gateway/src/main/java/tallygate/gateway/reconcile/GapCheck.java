@@ -45,6 +45,7 @@ public final class GapCheck {
         this.clock = clock;
     }
 
+    /** The result of a check. */
     public sealed interface Checked {
         /**
          * The whole range was compared.
@@ -79,27 +80,19 @@ public final class GapCheck {
             return new Checked.Skipped("another node is checking account " + source);
         }
         Instant now = clock.instant();
-        Instant oldest = now.minus(list.get().retention()).plus(SETTLE);
-        Instant since = mark.get().confirmedUntil().minus(OVERLAP);
-        if (isAfterFailover && since.isAfter(now.minus(FAILOVER))) {
-            since = now.minus(FAILOVER);
-        }
-        if (since.isBefore(mark.get().configuredAt())) {
-            // The shop handled earlier payments without the gateway. Fetching them takes an explicit backfill.
-            since = mark.get().configuredAt();
-        }
-        // A new account is compared up to now, which also tests its credentials. A route that needs the webhook itself
-        // waits.
         Instant settled = now.minus(SETTLE);
-        Instant until = since.isBefore(settled) || target.routing().forwardsOriginals() ? settled : now.plusSeconds(1);
-        if (isAfterFailover) {
-            // The newest events are the ones that were lost, and no webhook will come for them.
-            until = now.plusSeconds(1);
-        }
+        Instant since = rangeStart(mark.get(), now, isAfterFailover);
+        // Recent events are normally left to their webhooks. After a failover they are the ones that were lost. A new
+        // account has no others, and comparing them tests its credentials, unless a route needs the webhook itself.
+        boolean isNewAccount = !since.isBefore(settled);
+        boolean includesRecent =
+                isAfterFailover || (isNewAccount && !target.routing().forwardsOriginals());
+        Instant until = includesRecent ? now.plusSeconds(1) : settled;
         if (!since.isBefore(until)) {
             store.confirm(source, mark.get().confirmedUntil());
             return new Checked.Skipped("account " + source + " was configured less than five minutes ago");
         }
+        Instant oldest = now.minus(list.get().retention()).plus(SETTLE);
         boolean isTooLate = since.isBefore(oldest);
         EventList.Span span = new EventList.Span(isTooLate ? oldest : since, until);
         Checked checked =
@@ -109,6 +102,15 @@ public final class GapCheck {
             return new Checked.Complete(complete.since(), complete.listed(), complete.recovered(), isTooLate);
         }
         return checked;
+    }
+
+    /** Starts before the checkpoint, but never before the account was configured: earlier payments need an explicit backfill. */
+    private static Instant rangeStart(GapStore.Mark mark, Instant now, boolean isAfterFailover) {
+        Instant since = mark.confirmedUntil().minus(OVERLAP);
+        if (isAfterFailover && since.isAfter(now.minus(FAILOVER))) {
+            since = now.minus(FAILOVER);
+        }
+        return since.isBefore(mark.configuredAt()) ? mark.configuredAt() : since;
     }
 
     Optional<EventList> eventList(Account.Target target) {

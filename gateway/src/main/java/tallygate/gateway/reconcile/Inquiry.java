@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.PaymentEvent;
@@ -27,27 +28,22 @@ public record Inquiry(
 
     public enum Reason {
         /** The last callback reported a non-final status. */
-        UNFINISHED("unfinished"),
+        UNFINISHED,
         /** The callback is held for an operator. */
-        HELD("held"),
+        HELD,
         /** Several statements have not listed the task. */
-        BANK_MISS("bank-miss"),
+        BANK_MISS,
         /** A statement row has no callback, and the query during the run was inconclusive. */
-        CALLBACK_MISSING("callback-missing");
+        CALLBACK_MISSING;
 
-        private final String code;
-
-        Reason(String code) {
-            this.code = code;
-        }
-
+        /** The name that is stored and shown. */
         public String code() {
-            return code;
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         public static Reason of(String code) {
             for (Reason reason : values()) {
-                if (reason.code.equals(code)) {
+                if (reason.code().equals(code)) {
                     return reason;
                 }
             }

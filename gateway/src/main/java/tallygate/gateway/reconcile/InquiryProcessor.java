@@ -2,13 +2,13 @@ package tallygate.gateway.reconcile;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.PaymentEvent;
@@ -115,7 +115,7 @@ public final class InquiryProcessor {
             }
             case Found.NotAskable(String detail) -> {
                 stores.inquiries().end(leased, Outcome.GIVEN_UP, "not-askable", detail);
-                unknown(inquiry, "The provider cannot be queried: " + detail);
+                open(inquiry, UNKNOWN, "The provider cannot be queried: " + detail);
             }
             case Found.Failed(String why, boolean isOurs, Optional<Duration> notBefore) -> {
                 if (isOurs) {
@@ -176,7 +176,7 @@ public final class InquiryProcessor {
 
     private int recover(Inquiry inquiry, List<PaymentEvent> events) {
         Optional<Account.Target> target = providerClients.target(inquiry.endpoint());
-        Map<String, LocalPayment> there = stores.tasks()
+        Map<String, LocalPayment> booked = stores.tasks()
                 .byEffects(
                         inquiry.source(),
                         events.stream()
@@ -186,7 +186,7 @@ public final class InquiryProcessor {
         int fresh = 0;
         for (PaymentEvent event : target.isPresent() ? events : List.<PaymentEvent>of()) {
             boolean exists = event.effect()
-                    .map(effect -> there.containsKey(effect.key()))
+                    .map(effect -> booked.containsKey(effect.key()))
                     .orElse(false);
             if (!exists
                     && recovery.recover(inquiry.source(), target.get(), event, "query")
@@ -224,8 +224,9 @@ public final class InquiryProcessor {
         if (inquiry.reason() == Inquiry.Reason.BANK_MISS && response.equals("no-such")) {
             reportUnpaid(inquiry, "the provider says that there is no such payment: " + detail);
         } else {
-            unknown(
+            open(
                     inquiry,
+                    UNKNOWN,
                     "Asked " + leased.attempts() + " times; the last response was " + response + ": " + detail);
         }
     }
@@ -233,31 +234,21 @@ public final class InquiryProcessor {
     private void contradict(Leased leased, String theirs) {
         Inquiry inquiry = leased.inquiry();
         answered(leased, "other-amount", "the provider says " + theirs);
-        stores.discrepancies()
-                .open(finding(
-                        inquiry,
-                        "contradiction",
-                        "the provider's API says " + theirs + ", but the task or statement has "
-                                + inquiry.amountMinor().orElse(0) + " " + inquiry.currency()));
+        String ours = inquiry.amountMinor().orElse(0) + " " + inquiry.currency();
+        open(inquiry, "contradiction", "the provider's API says " + theirs + ", but the task or statement has " + ours);
     }
 
     private void reportUnpaid(Inquiry inquiry, String why) {
-        stores.discrepancies()
-                .open(finding(
-                        inquiry, "status-over", why + "; stop fulfilment and check how the callback was verified"));
+        open(inquiry, "status-over", why + "; stop fulfilment and check how the callback was verified");
         explain(inquiry, "now status-over: " + why);
-    }
-
-    private void unknown(Inquiry inquiry, String why) {
-        stores.discrepancies().open(finding(inquiry, UNKNOWN, why));
     }
 
     private void explain(Inquiry inquiry, String how) {
         stores.discrepancies().explain(inquiry.source(), inquiry.reference(), inquiry.kind(), how);
     }
 
-    private static DiscrepancyFinding finding(Inquiry inquiry, String kind, String detail) {
-        return new DiscrepancyFinding(
+    private void open(Inquiry inquiry, String kind, String detail) {
+        var finding = new DiscrepancyFinding(
                 kind,
                 inquiry.source(),
                 inquiry.reference(),
@@ -268,6 +259,7 @@ public final class InquiryProcessor {
                 OptionalLong.empty(),
                 inquiry.currency(),
                 detail);
+        stores.discrepancies().open(finding);
     }
 
     private void alert(Inquiry inquiry, String why) {
@@ -280,8 +272,6 @@ public final class InquiryProcessor {
     }
 
     private static String code(Standing standing) {
-        return Stream.of(standing.name().split("_"))
-                .map(part -> part.toLowerCase(java.util.Locale.ROOT))
-                .collect(Collectors.joining("-"));
+        return standing.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

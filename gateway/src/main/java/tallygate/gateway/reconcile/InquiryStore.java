@@ -19,19 +19,9 @@ public interface InquiryStore {
     record Leased(long id, Inquiry inquiry, int attempts, boolean isLast) {}
 
     enum Outcome {
-        ANSWERED(1),
+        ANSWERED,
         /** The deadline passed without a definite response. */
-        GIVEN_UP(2);
-
-        private final int code;
-
-        Outcome(int code) {
-            this.code = code;
-        }
-
-        public int code() {
-            return code;
-        }
+        GIVEN_UP
     }
 
     /**

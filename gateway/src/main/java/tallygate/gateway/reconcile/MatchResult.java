@@ -10,46 +10,56 @@ import tallygate.gateway.task.TaskId;
  * API.
  */
 public sealed interface MatchResult {
+    /** A result about the task that the row lists. */
+    sealed interface OfTask extends MatchResult {
+        TaskId task();
+    }
+
+    /** A result about the row's order, whether or not the row has a task. */
+    sealed interface OfOrder extends MatchResult {
+        Optional<TaskId> task();
+    }
+
     /** The row and a finished task agree. */
-    record Matched(TaskId task) implements MatchResult {}
+    record Matched(TaskId task) implements OfTask {}
 
     record CallbackMissing() implements MatchResult {}
 
-    record Recovered(TaskId task) implements MatchResult {}
+    record Recovered(TaskId task) implements OfTask {}
 
-    record TaskFailed(TaskId task) implements MatchResult {}
+    record TaskFailed(TaskId task) implements OfTask {}
 
     /** The task has not finished; the next run checks again. */
-    record TaskOpen(TaskId task) implements MatchResult {}
+    record TaskOpen(TaskId task) implements OfTask {}
 
     /** The provider booked less than its callback said. */
-    record AmountShort(TaskId task, long localMinor) implements MatchResult {}
+    record AmountShort(TaskId task, long localMinor) implements OfTask {}
 
     /** The provider booked more than its callback said. */
-    record AmountOver(TaskId task, long localMinor) implements MatchResult {}
+    record AmountOver(TaskId task, long localMinor) implements OfTask {}
 
     /** The currency differs, or the amount differs by a power of ten, which suggests a configuration error. */
-    record CurrencyOrUnit(TaskId task, OptionalLong localMinor, String localCurrency) implements MatchResult {}
+    record CurrencyOrUnit(TaskId task, OptionalLong localMinor, String localCurrency) implements OfTask {}
 
     /** One order was paid twice, by two transactions of the account. */
     record PaidTwice(String firstTransaction) implements MatchResult {}
 
     /** The order was already paid through another account. */
-    record PaidElsewhere(Optional<TaskId> task, String account, String transaction) implements MatchResult {}
+    record PaidElsewhere(Optional<TaskId> task, String account, String transaction) implements OfOrder {}
 
     /** Paid after the shop had closed the order. */
-    record PaidAfterClose(Optional<TaskId> task) implements MatchResult {}
+    record PaidAfterClose(Optional<TaskId> task) implements OfOrder {}
 
     /** The task succeeded, but the shop still reports the order as open. */
-    record EffectMissing(TaskId task) implements MatchResult {}
+    record EffectMissing(TaskId task) implements OfTask {}
 
-    record OrderFailed(Optional<TaskId> task) implements MatchResult {}
+    record OrderFailed(Optional<TaskId> task) implements OfOrder {}
 
     /** Only the fee differs. Both fees are in major units. */
-    record FeeMismatch(TaskId task, String charged, String agreed) implements MatchResult {}
+    record FeeMismatch(TaskId task, String charged, String agreed) implements OfTask {}
 
     /** Matched, but the statement has no fee to check. */
-    record FeeUnknown(TaskId task) implements MatchResult {}
+    record FeeUnknown(TaskId task) implements OfTask {}
 
     /** The order number lacks the account's prefix, so it belongs to another system. */
     record Foreign() implements MatchResult {}
@@ -60,7 +70,7 @@ public sealed interface MatchResult {
     record RefundWithoutPayment() implements MatchResult {}
 
     /** The refund was pending in the statement and has completed since. */
-    record RefundSnapshot(TaskId task, String state) implements MatchResult {}
+    record RefundSnapshot(TaskId task, String state) implements OfTask {}
 
     /** The refund was pending in the statement and has no callback yet. */
     record RefundUnderWay(String state) implements MatchResult {}
@@ -71,10 +81,10 @@ public sealed interface MatchResult {
     record RefundedTooMuch(long paidMinor, long refundedMinor) implements MatchResult {}
 
     /** A partial payment or capture whose remainder is not due yet. */
-    record SplitIncomplete(Optional<TaskId> task, long wantedMinor, long paidMinor) implements MatchResult {}
+    record SplitIncomplete(Optional<TaskId> task, long wantedMinor, long paidMinor) implements OfOrder {}
 
     /** The provider reversed a payment that was delivered. */
-    record StatusOver(TaskId task) implements MatchResult {}
+    record StatusOver(TaskId task) implements OfTask {}
 
     /** The provider reversed a movement that was never delivered. */
     record Reversed() implements MatchResult {}
@@ -86,7 +96,7 @@ public sealed interface MatchResult {
     record Contradiction(Sentence other) implements MatchResult {}
 
     /** Matched in the statement of a later day. */
-    record LateBooked(TaskId task) implements MatchResult {}
+    record LateBooked(TaskId task) implements OfTask {}
 
     /** A test row, which is left out of all sums. */
     record Environment() implements MatchResult {}

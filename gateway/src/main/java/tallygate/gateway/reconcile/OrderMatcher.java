@@ -16,7 +16,7 @@ final class OrderMatcher {
     static Optional<MatchResult> duplicatePayment(StatementRow row, RowMatcher.Context known) {
         String first = known.related().firstPayment();
         if (first.isEmpty()
-                || first.equals(payment(row))
+                || first.equals(row.ids().payment())
                 || known.related().parts().isUndone()) {
             return Optional.empty();
         }
@@ -24,13 +24,6 @@ final class OrderMatcher {
                 .filter(due -> known.related().parts().orderMinor() <= due.amountMinor())
                 .isPresent();
         return isWanted ? Optional.empty() : Optional.of(new MatchResult.PaidTwice(first));
-    }
-
-    /** Partial captures share the id of their authorisation. */
-    private static String payment(StatementRow row) {
-        return row.ids().original().isEmpty()
-                ? row.ids().transaction()
-                : row.ids().original();
     }
 
     /** Checks for an earlier payment through another account, the order's state, and whether it is paid in full. */

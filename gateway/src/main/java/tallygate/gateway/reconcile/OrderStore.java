@@ -19,7 +19,7 @@ public interface OrderStore {
     }
 
     /** Stores an order's state. The latest report wins. */
-    void save(String order, ShopOrder find);
+    void save(String order, ShopOrder reported);
 
     /** By order number. */
     Map<String, ShopOrder> find(Collection<String> orders);

@@ -141,8 +141,6 @@ final class PaymentLinks {
     }
 
     private static String paymentId(StatementRow row) {
-        return row.kind() == RowKind.PAY || row.ids().original().isEmpty()
-                ? row.ids().transaction()
-                : row.ids().original();
+        return row.kind() == RowKind.PAY ? row.ids().transaction() : row.ids().payment();
     }
 }

@@ -58,20 +58,16 @@ public final class Payouts {
                         group -> new Key(group.settlement().payout(), group.settledCurrency())))
                 .entrySet()
                 .stream()
-                .map(entry -> payout(
-                        entry.getKey(),
-                        entry.getValue(),
-                        facts.getOrDefault(
-                                entry.getKey(),
-                                ReportStore.PayoutFacts.none(
-                                        entry.getKey().id(), entry.getKey().currency()))))
+                .map(entry -> payout(entry.getKey(), entry.getValue(), facts))
                 .sorted(Comparator.comparing(Payout::day)
                         .thenComparing(Payout::id)
                         .thenComparing(Payout::currency))
                 .toList();
     }
 
-    private Payout payout(Key key, List<RowGroup> groups, ReportStore.PayoutFacts facts) {
+    private Payout payout(Key key, List<RowGroup> groups, Map<Key, ReportStore.PayoutFacts> factsByKey) {
+        ReportStore.PayoutFacts facts =
+                factsByKey.getOrDefault(key, ReportStore.PayoutFacts.none(key.id(), key.currency()));
         List<RowGroup> debits = groups.stream()
                 .filter(group -> group.kind() == RowKind.PAYOUT && group.net().signum() < 0)
                 .toList();
@@ -82,7 +78,7 @@ public final class Payouts {
                 == 0;
         // A credit is an earlier payout that came back, unless it is the provider's debit of the bank for a negative
         // total.
-        List<RowGroup> own = debits.isEmpty() && isBalanced
+        List<RowGroup> payoutRows = debits.isEmpty() && isBalanced
                 ? groups.stream()
                         .filter(group -> group.kind() == RowKind.PAYOUT)
                         .toList()
@@ -91,7 +87,7 @@ public final class Payouts {
 
         for (RowGroup group : groups) {
             parts.merge(Category.FEES, group.fees().negate(), BigDecimal::add);
-            if (!own.contains(group)) {
+            if (!payoutRows.contains(group)) {
                 parts.merge(
                         group.kind() == RowKind.PAYOUT ? Category.OTHER : Category.of(group.kind()),
                         group.settled(),
@@ -103,42 +99,40 @@ public final class Payouts {
                 .reduce(Period::span)
                 .orElseThrow();
         // Adyen closes a batch without a payout by carrying its balance to the next one.
-        Optional<BigDecimal> stated = own.stream()
+        Optional<BigDecimal> stated = payoutRows.stream()
                 .map(group -> group.settled().negate())
                 .reduce(BigDecimal::add)
                 .or(() -> Optional.of(BigDecimal.ZERO).filter(_ -> isBalanced && account.settlesInBatches()));
         boolean hasBalances =
                 facts.openingMinor().isPresent() && facts.closingMinor().isPresent();
-        BigDecimal carried = Amounts.major(
-                hasBalances
-                        ? facts.openingMinor().getAsLong()
-                                - facts.closingMinor().getAsLong()
-                        : 0,
-                key.currency());
+        long carriedMinor = hasBalances
+                ? facts.openingMinor().getAsLong() - facts.closingMinor().getAsLong()
+                : 0;
+        BigDecimal carried = Amounts.major(carriedMinor, key.currency());
         Optional<BigDecimal> entered = facts.bankMinor().stream()
                 .mapToObj(minor -> Amounts.major(minor, key.currency()))
                 .findAny();
         Function<Boolean, Payout> payout = isCheckable -> new Payout(
                 key.id(),
                 key.currency(),
-                own.isEmpty() ? days.last() : own.getFirst().day(),
+                payoutRows.isEmpty() ? days.last() : payoutRows.getFirst().day(),
                 days,
-                rows(groups, own),
+                rows(groups, payoutRows),
                 parts,
                 stated,
                 entered,
                 carried,
                 isCheckable);
         // A withdrawal may take any part of the balance, and a manual payout names no rows.
-        Payout checked = payout.apply(isWithdrawn() ? hasBalances : rows(groups, own) > 0);
-        return checked.status() == Payout.Status.DIFFERS && !own.isEmpty() && startsBeforeTheStatements(checked)
+        Payout checked = payout.apply(isWithdrawn() ? hasBalances : rows(groups, payoutRows) > 0);
+        return checked.status() == Payout.Status.DIFFERS && !payoutRows.isEmpty() && startsBeforeTheStatements(checked)
                 ? payout.apply(false)
                 : checked;
     }
 
-    private static long rows(List<RowGroup> groups, List<RowGroup> own) {
+    private static long rows(List<RowGroup> groups, List<RowGroup> payoutRows) {
         return groups.stream()
-                .filter(group -> !own.contains(group))
+                .filter(group -> !payoutRows.contains(group))
                 .mapToLong(RowGroup::count)
                 .sum();
     }

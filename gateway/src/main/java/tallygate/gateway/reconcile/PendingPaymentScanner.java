@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
  * the schedule's first delay, to give the next callback time.
  */
 final class PendingPaymentScanner {
-    private static final int WALK_ROWS = 2_000;
+    private static final int SCAN_ROWS = 2_000;
     private static final int STEPS_MAX = 50;
 
     private final InquiryProcessor.Stores stores;
@@ -36,34 +37,35 @@ final class PendingPaymentScanner {
     }
 
     void find() {
-        InquiryProcessor.Schedule now = schedule.get();
+        InquiryProcessor.Schedule delays = schedule.get();
         Set<String> types = new HashSet<>(providerClients.openTypes());
         Set<String> announcing = new HashSet<>(providerClients.announcingTypes());
         announcing.add(InquiryProcessor.REPORT_TYPE);
         types.addAll(announcing);
         for (int step = 0; step < STEPS_MAX; step++) {
-            Optional<InquiryStore.Scan> walk = stores.inquiries().scan(types, now.after(0), now.until(), WALK_ROWS);
-            if (walk.isEmpty() || walk.get().found().seen() == 0) {
-                walk.ifPresent(stores.inquiries()::advanceCursor);
+            Optional<InquiryStore.Scan> scan =
+                    stores.inquiries().scan(types, delays.after(0), delays.until(), SCAN_ROWS);
+            if (scan.isEmpty() || scan.get().found().seen() == 0) {
+                scan.ifPresent(stores.inquiries()::advanceCursor);
                 return;
             }
-            walk.get().found().candidates().stream()
+            scan.get().found().candidates().stream()
                     .collect(Collectors.groupingBy(InquiryStore.Candidate::source))
-                    .forEach((source, candidates) -> consider(source, candidates, announcing, now));
-            stores.inquiries().advanceCursor(walk.get());
+                    .forEach((source, candidates) -> openInquiries(source, candidates, announcing, delays));
+            stores.inquiries().advanceCursor(scan.get());
         }
     }
 
-    private void consider(
+    private void openInquiries(
             String source,
             List<InquiryStore.Candidate> candidates,
             Set<String> announcing,
-            InquiryProcessor.Schedule now) {
+            InquiryProcessor.Schedule delays) {
         Map<String, LocalPayment> ended = stores.tasks()
                 .byEffects(
                         source,
                         candidates.stream()
-                                .flatMap(candidate -> FinalEffects.of(candidate).stream())
+                                .flatMap(candidate -> finalEffects(candidate).stream())
                                 .collect(Collectors.toSet()));
         for (InquiryStore.Candidate candidate : candidates) {
             if (announcing.contains(candidate.eventType())) {
@@ -74,10 +76,35 @@ final class PendingPaymentScanner {
                     .state(candidate.endpoint())
                     .filter(query -> candidate.isHeld() || query.openTypes().contains(candidate.eventType()))
                     .isPresent();
-            if (isQueryable && FinalEffects.of(candidate).stream().noneMatch(ended::containsKey)) {
+            if (isQueryable && finalEffects(candidate).stream().noneMatch(ended::containsKey)) {
                 // The first delay has already passed, because the scan skips younger tasks.
-                stores.inquiries().open(FinalEffects.inquiry(candidate), Duration.ZERO, now.until());
+                stores.inquiries().open(inquiry(candidate), Duration.ZERO, delays.until());
             }
         }
+    }
+
+    /** The effects that would conclude a pending payment or refund; none if it has no transaction id. */
+    private static List<String> finalEffects(InquiryStore.Candidate candidate) {
+        String id = candidate.transaction();
+        if (id.isEmpty()) {
+            return List.of();
+        }
+        return candidate.bizType().equals("refund")
+                ? List.of("refunded:" + id)
+                : List.of("paid:" + id, "captured:" + id);
+    }
+
+    private static Inquiry inquiry(InquiryStore.Candidate candidate) {
+        List<String> effects = finalEffects(candidate);
+        return new Inquiry(
+                candidate.source(),
+                candidate.isHeld() ? Inquiry.Reason.HELD : Inquiry.Reason.UNFINISHED,
+                effects.isEmpty() ? "task:" + candidate.id() : effects.getFirst(),
+                candidate.endpoint(),
+                candidate.transaction(),
+                candidate.bizId(),
+                candidate.isHeld() ? candidate.amountMinor() : OptionalLong.empty(),
+                candidate.isHeld() ? candidate.currency() : "",
+                Optional.of(candidate.id()));
     }
 }

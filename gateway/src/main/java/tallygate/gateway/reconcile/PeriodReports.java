@@ -3,7 +3,6 @@ package tallygate.gateway.reconcile;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -11,7 +10,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -125,11 +123,12 @@ public final class PeriodReports {
             for (LedgerStore.Sum sum :
                     ledger.sums(account.day(day).from(), account.day(day).to(), false)) {
                 if (names.contains(sum.account())) {
+                    String currency = sum.amount().currency();
                     add(
                             booked,
-                            sum.amount().currency(),
+                            currency,
                             Category.of(sum.kind()),
-                            Amounts.major(sum.amount().minor(), sum.amount().currency()));
+                            Amounts.major(sum.amount().minor(), currency));
                 }
             }
         }
@@ -167,7 +166,7 @@ public final class PeriodReports {
             Account account, Period period, String currency, Optional<LedgerStore.Cursor> after) {
         var filter = new LedgerStore.Filter(
                 account.day(period.first()).from(), account.day(period.last()).to(), names(account), currency, false);
-        return new Pages<>(
+        return pages(
                 last -> ledger.page(filter, last.map(LedgerStore.Cursor::after).or(() -> after), PAGE));
     }
 
@@ -185,14 +184,14 @@ public final class PeriodReports {
                 .filter(StatementStore.StoredFile::isImported)
                 .map(StatementStore.StoredFile::id)
                 .collect(Collectors.toSet());
-        return new Pages<>(last -> {
+        return pages(last -> {
             Position at = last.map(
                             row -> new Position(row.day(), row.file(), row.row().line()))
                     .or(() -> after)
                     .orElse(new Position(period.first(), 0, 0));
             for (LocalDate day : days.tailSet(at.day(), true)) {
-                List<StoredStatementRow> page = stores.statements()
-                        .rows(account.source(), day, day.equals(at.day()) ? at.file() : 0, at.line(), PAGE);
+                long file = day.equals(at.day()) ? at.file() : 0;
+                List<StoredStatementRow> page = stores.statements().rows(account.source(), day, file, at.line(), PAGE);
                 while (!page.isEmpty()) {
                     List<StoredStatementRow> selected = page.stream()
                             .filter(row -> imported.contains(row.file()) && selection.test(RowGroup.of(row)))
@@ -200,13 +199,9 @@ public final class PeriodReports {
                     if (!selected.isEmpty()) {
                         return selected;
                     }
+                    StoredStatementRow end = page.getLast();
                     page = stores.statements()
-                            .rows(
-                                    account.source(),
-                                    day,
-                                    page.getLast().file(),
-                                    page.getLast().row().line(),
-                                    PAGE);
+                            .rows(account.source(), day, end.file(), end.row().line(), PAGE);
                 }
             }
             return List.of();
@@ -214,38 +209,18 @@ public final class PeriodReports {
     }
 
     public Iterator<DiscrepancyRow> discrepancies(DiscrepancyQuery query) {
-        return new Pages<>(last -> stores.discrepancies()
+        return pages(last -> stores.discrepancies()
                 .list(query.page(last.map(DiscrepancyRow::id).orElse(query.before()), PAGE)));
     }
 
-    /** Holds one page at a time, and asks for the page after its last item. */
-    private static final class Pages<T> implements Iterator<T> {
-        private final Function<Optional<T>, List<T>> next;
-        private Iterator<T> page = Collections.emptyIterator();
-        private Optional<T> last = Optional.empty();
-        private boolean hasEnded;
-
-        Pages(Function<Optional<T>, List<T>> next) {
-            this.next = next;
-        }
-
-        @Override
-        public boolean hasNext() {
-            if (!page.hasNext() && !hasEnded) {
-                page = next.apply(last).iterator();
-                hasEnded = !page.hasNext();
-            }
-            return !hasEnded;
-        }
-
-        @Override
-        public T next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException();
-            }
-            T item = page.next();
-            last = Optional.of(item);
-            return item;
-        }
+    /** Reads a page only when it is needed, by asking for what follows the last item. The empty seed stands for the start. */
+    private static <T> Iterator<T> pages(Function<Optional<T>, List<T>> next) {
+        return Stream.iterate(
+                        List.<T>of(),
+                        page -> next.apply(page.isEmpty() ? Optional.empty() : Optional.of(page.getLast())))
+                .skip(1)
+                .takeWhile(page -> !page.isEmpty())
+                .flatMap(List::stream)
+                .iterator();
     }
 }

@@ -93,15 +93,8 @@ final class ReconciliationRun {
             SortedSet<LocalDate> days = unpoolCorrected();
             for (LocalDate day : period.days()) {
                 checkInterrupt();
-                new FundCheck(
-                                store,
-                                stores.funds(),
-                                account,
-                                day,
-                                tracker,
-                                new Findings(account.source(), day),
-                                code -> count(day, code))
-                        .run();
+                var findings = new Findings(account.source(), day);
+                new FundCheck(store, stores.funds(), account, day, tracker, findings, code -> count(day, code)).run();
                 pool(day);
             }
             // Earlier days are certified again if this run has changed them.
@@ -159,12 +152,10 @@ final class ReconciliationRun {
             for (List<StoredStatementRow> rows = read(page); !rows.isEmpty(); rows = read(page)) {
                 checkInterrupt();
                 progress.update(Progress.Phase.MATCHING, done, total);
-                matchPage(
-                        page,
-                        rows.stream()
-                                .filter(row -> imported.contains(row.file()))
-                                .toList(),
-                        dryRun);
+                List<StoredStatementRow> complete = rows.stream()
+                        .filter(row -> imported.contains(row.file()))
+                        .toList();
+                matchPage(page, complete, dryRun);
                 done += rows.size();
                 page = new Page(
                         page.day(), rows.getLast().file(), rows.getLast().row().line());

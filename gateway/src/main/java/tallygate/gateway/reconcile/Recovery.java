@@ -1,6 +1,5 @@
 package tallygate.gateway.reconcile;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,8 +22,6 @@ import tallygate.signature.RawRequest;
  * arrives after all, only the first of the two is delivered.
  */
 public final class Recovery {
-    /** Prefix of a recovered task's origin, which is stored in place of the remote address. */
-    public static final String MARK = RecoveredRequests.MARK;
 
     /** The origin of statement rows whose delivery an operator has asked for. */
     static final String OPERATOR = "operator";
@@ -69,11 +66,11 @@ public final class Recovery {
      *
      * @param origin where the event came from, at most 40 characters
      */
-    public synchronized Result recover(String source, Account.Target at, PaymentEvent event, String origin) {
+    public synchronized Result recover(String source, Account.Target target, PaymentEvent event, String origin) {
         return insertAll(
-                at.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED),
-                at,
-                request(event.content(), at, MARK + origin),
+                target.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED),
+                target,
+                request(event.content(), target, RecoveredRequests.MARK + origin),
                 false,
                 !origin.equals(OPERATOR) && mayBeImported(source, event));
     }
@@ -85,11 +82,11 @@ public final class Recovery {
      * @param canBeSigned whether it can be forwarded to a route with {@code format: original}
      */
     synchronized Result recoverListed(
-            String source, Account.Target at, PaymentEvent event, byte[] body, boolean canBeSigned) {
+            String source, Account.Target target, PaymentEvent event, byte[] body, boolean canBeSigned) {
         return insertAll(
-                at.routing().route(source, event, EventRouting.Origin.SINGLE),
-                at,
-                request(body, at, RecoveredRequests.FROM_EVENT_LIST),
+                target.routing().route(source, event, EventRouting.Origin.SINGLE),
+                target,
+                request(body, target, RecoveredRequests.FROM_EVENT_LIST),
                 canBeSigned,
                 mayBeImported(source, event));
     }
@@ -101,7 +98,7 @@ public final class Recovery {
 
     private Result insertAll(
             List<EventRouting.Routed> tasks,
-            Account.Target at,
+            Account.Target target,
             RawRequest request,
             boolean canBeSigned,
             boolean isInDoubt) {
@@ -109,16 +106,16 @@ public final class Recovery {
                 ? new NewTask.Start.Held("an imported task may have booked it already")
                 : start(task, canBeSigned);
         // The main route's task goes last: once it exists the event counts as known and is not recovered again.
-        tasks.subList(1, tasks.size()).forEach(task -> insert(task, at, request, start.apply(task)));
-        return insert(tasks.getFirst(), at, request, start.apply(tasks.getFirst()));
+        tasks.subList(1, tasks.size()).forEach(task -> insert(task, target, request, start.apply(task)));
+        return insert(tasks.getFirst(), target, request, start.apply(tasks.getFirst()));
     }
 
-    private Result insert(EventRouting.Routed routed, Account.Target at, RawRequest request, NewTask.Start start) {
+    private Result insert(EventRouting.Routed routed, Account.Target target, RawRequest request, NewTask.Start start) {
         NewTask task = new NewTask(
                 ids.get(),
                 routed.source(),
-                at.endpoint(),
-                at.provider(),
+                target.endpoint(),
+                target.provider(),
                 routed.route(),
                 routed.event(),
                 routed.effectKey(),
@@ -129,7 +126,7 @@ public final class Recovery {
             case Insertion.Fresh fresh -> new Result.Fresh(fresh.task());
             case Insertion.Earlier earlier -> new Result.Fresh(earlier.task());
             case Insertion.Unbooked waiting -> new Result.Fresh(waiting.task());
-            case Insertion.EffectTaken leased -> new Result.Known(leased.first());
+            case Insertion.EffectTaken taken -> new Result.Known(taken.first());
             case Insertion.Duplicate duplicate -> new Result.Known(duplicate.task());
             case Insertion.Conflict conflict -> new Result.Known(conflict.task());
             case Insertion.Quarantined quarantined -> new Result.Known(quarantined.task());
@@ -152,11 +149,7 @@ public final class Recovery {
         return routed.hold().isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(routed.hold());
     }
 
-    private static RawRequest request(byte[] body, Account.Target at, String mark) {
-        return new RawRequest("POST", "https", "", "/callbacks/" + at.endpoint(), List.of(), body, mark);
-    }
-
-    static byte[] content(String json) {
-        return json.getBytes(StandardCharsets.UTF_8);
+    private static RawRequest request(byte[] body, Account.Target target, String mark) {
+        return new RawRequest("POST", "https", "", "/callbacks/" + target.endpoint(), List.of(), body, mark);
     }
 }

@@ -13,83 +13,89 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
-/** Decides whether a statement row is certain enough to be delivered in place of its callback. */
+/**
+ * Decides whether a statement row may be delivered in place of its missing callback. That is safe only if the row yields the same
+ * effect key as the callback would, and nothing suggests that its money is already booked. Otherwise it would be booked twice.
+ */
 final class RecoveryPolicy {
+    /** The statuses, an empty one included, that count as success in a custom table. */
     private static final Pattern SUCCESS = Pattern.compile(
             "(?i)|(trade_)?(success|finished)|successful|succeeded|paid|paidout|completed?|settled|settlement|captured|processed|confirmed|refunded|ok|(支付|交易|退款)?成功|已(支付|完成|退款)");
 
     private RecoveryPolicy() {}
 
     /** Why the row must not be recovered; empty if it may be. */
-    static Optional<Sentence> doubt(
+    static Optional<Sentence> check(
             Account account,
             StatementRow row,
             MatchResult result,
             RowMatcher.Context known,
             Supplier<UnlistedAmounts> unlisted) {
-        Optional<Sentence> unidentified = unidentified(account, row, result, known);
-        if (unidentified.isPresent()) {
-            return unidentified;
+        Optional<Sentence> refused = checkEffectKey(account, row, result, known);
+        if (refused.isPresent()) {
+            return refused;
         }
         if (known.voided(row).isPresent()) {
-            return because("voided");
+            return refusal("voided");
         }
         if (row.kind() == RowKind.PAY
                 && row.ids().order().isEmpty()
                 && !account.rules().orderPrefix().isEmpty()) {
-            return because("no-order");
+            return refusal("no-order");
         }
         // Alipay's callbacks carry running totals, so a later one includes the refunds whose callbacks were lost.
         if (account.format() instanceof StatementFormat.Alipay && exceedsListedRefunds(row, known)) {
-            return because("running-total");
+            return refusal("running-total");
         }
         return account.rules().recoveryMode() == Account.RecoveryMode.STATEMENT
-                ? unconfirmedDoubt(account, row, known, unlisted)
+                ? checkWithoutApi(account, row, known, unlisted)
                 : Optional.empty();
     }
 
-    /** Why the row does not give the effect key of its callback, which would then be booked again. Not even an operator overrides this. */
-    static Optional<Sentence> unidentified(
+    /** Refuses a row from which the effect key of its callback cannot be derived. Not even an operator can override this. */
+    static Optional<Sentence> checkEffectKey(
             Account account, StatementRow row, MatchResult result, RowMatcher.Context known) {
-        boolean hasIdOfPayment = row.kind() == RowKind.REFUND
+        boolean isRefundUnderPaymentId = row.kind() == RowKind.REFUND
                 && row.ids().original().isEmpty()
                 && (known.related().paidMinor().isPresent()
                         || !known.link().paymentTasks().isEmpty());
-        if (row.ids().effects().isEmpty()
-                || hasIdOfPayment
-                || (row.kind() == RowKind.PAY && !(result instanceof MatchResult.CallbackMissing))) {
-            return because("no-id");
+        // A payment's row can state a refunded or disputed total, but has no ids for those movements.
+        boolean statesOnlyTotals = row.kind() == RowKind.PAY && !(result instanceof MatchResult.CallbackMissing);
+        if (row.ids().effects().isEmpty() || isRefundUnderPaymentId || statesOnlyTotals) {
+            return refusal("no-id");
         }
         if (row.kind() == RowKind.PAY
                 && RowIds.isStripeCharge(row.ids().transaction())
                 && account.endpoints().getFirst().provider().equals("stripe")) {
-            return because("charge-only");
+            return refusal("charge-only");
         }
-        return row.ids().effects().getFirst().startsWith("authorised:")
-                        && account.rules().recoveryMode() != Account.RecoveryMode.ASK
-                ? because("capture-mode")
-                : Optional.empty();
+        // Which callback books an authorised payment depends on the capture mode, which only the provider's API can
+        // tell.
+        boolean isAuthorisation = row.ids().effects().getFirst().startsWith("authorised:");
+        boolean asksProvider = account.rules().recoveryMode() == Account.RecoveryMode.ASK;
+        return isAuthorisation && !asksProvider ? refusal("capture-mode") : Optional.empty();
     }
 
-    static Optional<Sentence> because(String reason, Object... arguments) {
+    /** The message that tells an operator why a row was not recovered. */
+    static Optional<Sentence> refusal(String reason, Object... arguments) {
         return Optional.of(Sentence.of("not-recovered." + reason, arguments));
     }
 
-    /** What matters only if the provider's API does not confirm the row. */
-    private static Optional<Sentence> unconfirmedDoubt(
+    /** Further checks for an account that recovers from the statement alone, without asking the provider's API. */
+    private static Optional<Sentence> checkWithoutApi(
             Account account, StatementRow row, RowMatcher.Context known, Supplier<UnlistedAmounts> unlisted) {
         boolean succeeded = account.format() instanceof StatementFormat.Mapped
                 ? SUCCESS.matcher(row.status()).matches()
                 : RefundState.of(row.status()) == RefundState.COMPLETED
                         && !row.status().equalsIgnoreCase("reversed");
         if (!succeeded) {
-            return because("status", row.status());
+            return refusal("status", row.status());
         }
         if (PaymentLinks.mayBeChargeback(row) && row.ids().refund().isEmpty()) {
-            return because("kind");
+            return refusal("kind");
         }
         if (account.format() instanceof StatementFormat.Mapped && unlisted.get().mayInclude(row)) {
-            return because("other-id");
+            return refusal("other-id");
         }
         boolean paidUnderAnotherId = row.kind() == RowKind.PAY
                 && !row.details().isRecurring()
@@ -99,9 +105,10 @@ final class RecoveryPolicy {
         // A custom table may not use the ids of the callbacks.
         boolean refundedUnderAnotherId =
                 account.format() instanceof StatementFormat.Mapped && exceedsListedRefunds(row, known);
-        return paidUnderAnotherId || refundedUnderAnotherId ? because("other-id") : Optional.empty();
+        return paidUnderAnotherId || refundedUnderAnotherId ? refusal("other-id") : Optional.empty();
     }
 
+    /** Whether booking this refund would take the booked refunds above the total that the statements list. */
     private static boolean exceedsListedRefunds(StatementRow row, RowMatcher.Context known) {
         long booked = Stream.concat(
                         known.link().paymentTasks().stream(),

@@ -19,14 +19,5 @@ public record RelatedMovements(
      * @param orderMinor the order's payments in this currency that were not reversed
      * @param isUndone another row reverses this one
      */
-    public record Parts(long notCapturedMinor, long capturedMinor, long orderMinor, boolean isUndone) {
-
-        public static final Parts NONE = new Parts(0, 0, 0, false);
-    }
-
-    static final RelatedMovements NOTHING = new RelatedMovements(OptionalLong.empty(), "", OptionalLong.empty(), 0);
-
-    public RelatedMovements(OptionalLong otherAmount, String firstPayment, OptionalLong paidMinor, long refundedMinor) {
-        this(otherAmount, firstPayment, paidMinor, refundedMinor, Parts.NONE);
-    }
+    public record Parts(long notCapturedMinor, long capturedMinor, long orderMinor, boolean isUndone) {}
 }

@@ -94,14 +94,15 @@ final class RowMatcher {
         if (twice.isPresent()) {
             return twice.get();
         }
-        Optional<MatchResult> beyond = OrderMatcher.checkOrder(row, known, local.map(LocalPayment::id), now);
+        Optional<MatchResult> orderProblem = OrderMatcher.checkOrder(row, known, local.map(LocalPayment::id), now);
         if (local.isPresent()) {
             MatchResult compared = captured(row, known, local.get());
             return compared instanceof MatchResult.Matched(TaskId task)
-                    ? beyond.orElseGet(() -> missingAfterPayment(row, known).orElseGet(() -> matched(row, known, task)))
+                    ? orderProblem.orElseGet(
+                            () -> missingAfterPayment(row, known).orElseGet(() -> matched(row, known, task)))
                     : compared;
         }
-        return isOwnOrder(row) ? beyond.orElseGet(MatchResult.CallbackMissing::new) : new MatchResult.Foreign();
+        return isOwnOrder(row) ? orderProblem.orElseGet(MatchResult.CallbackMissing::new) : new MatchResult.Foreign();
     }
 
     /** A payment's row may state what was refunded and charged back since. */
@@ -179,23 +180,15 @@ final class RowMatcher {
         if (related.parts().isUndone()) {
             return new MatchResult.Reversed();
         }
-        switch (RefundState.of(row.status())) {
-            case PENDING -> {
-                return new MatchResult.RefundUnderWay(row.status());
-            }
-            case CLOSED -> {
-                return new MatchResult.Reversed();
-            }
-            case FAILED -> {
-                return new MatchResult.RefundFailed(row.status());
-            }
-            case COMPLETED -> {
-                // Handled below.
-            }
-        }
-        boolean isPaymentKnown =
-                related.paidMinor().isPresent() || original(row, known).isPresent();
-        return isPaymentKnown ? new MatchResult.RefundUnknown() : new MatchResult.RefundWithoutPayment();
+        return switch (RefundState.of(row.status())) {
+            case PENDING -> new MatchResult.RefundUnderWay(row.status());
+            case CLOSED -> new MatchResult.Reversed();
+            case FAILED -> new MatchResult.RefundFailed(row.status());
+            case COMPLETED ->
+                related.paidMinor().isPresent() || original(row, known).isPresent()
+                        ? new MatchResult.RefundUnknown()
+                        : new MatchResult.RefundWithoutPayment();
+        };
     }
 
     /** For a delivered refund. The row's status is a snapshot. */

@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,6 +15,7 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.RecoveredRequests;
 import tallygate.signature.HashAlgorithm;
 
 /**
@@ -45,7 +47,7 @@ final class RowRecovery {
         }
     }
 
-    /** @param isApproved an operator has asked for the delivery, which overrides doubts and the account's mode */
+    /** @param isApproved an operator has asked for the delivery, which overrides the policy's other checks and the account's mode */
     Outcome tryRecover(
             StatementRow listed,
             MatchResult result,
@@ -55,17 +57,7 @@ final class RowRecovery {
             throws InterruptedException {
         long collected =
                 Math.max(0, listed.grossMinor() - known.related().parts().notCapturedMinor());
-        StatementRow row = new StatementRow(
-                listed.line(),
-                listed.kind(),
-                listed.ids(),
-                collected,
-                listed.currency(),
-                listed.fee(),
-                listed.status(),
-                listed.occurredAt(),
-                listed.settlement(),
-                listed.details());
+        StatementRow row = listed.withGross(collected);
         if (isApproved && isDeliverable(row, result, known)) {
             // The voided event may be an earlier recovery of this row, whose id is taken.
             String idSuffix =
@@ -76,11 +68,11 @@ final class RowRecovery {
             return new Outcome(result, Optional.empty());
         }
         if (account.rules().recoveryMode() == Account.RecoveryMode.NEVER) {
-            return new Outcome(result, RecoveryPolicy.because("off"));
+            return new Outcome(result, RecoveryPolicy.refusal("off"));
         }
-        Optional<Sentence> doubt = RecoveryPolicy.doubt(account, row, result, known, unlisted);
-        if (doubt.isPresent()) {
-            return new Outcome(result, doubt);
+        Optional<Sentence> refused = RecoveryPolicy.check(account, row, result, known, unlisted);
+        if (refused.isPresent()) {
+            return new Outcome(result, refused);
         }
         return account.rules().recoveryMode() == Account.RecoveryMode.ASK
                 ? queryProvider(row, result)
@@ -92,7 +84,7 @@ final class RowRecovery {
         return (result instanceof MatchResult.CallbackMissing
                         || result instanceof MatchResult.RefundUnknown
                         || result instanceof MatchResult.DisputeUnknown)
-                && RecoveryPolicy.unidentified(account, row, result, known).isEmpty()
+                && RecoveryPolicy.checkEffectKey(account, row, result, known).isEmpty()
                 && !row.ids().effects().getFirst().startsWith("authorised:");
     }
 
@@ -109,7 +101,7 @@ final class RowRecovery {
                 return handleResponse(row, result, found);
             }
         }
-        return new Outcome(result, RecoveryPolicy.because("no-query"));
+        return new Outcome(result, RecoveryPolicy.refusal("no-query"));
     }
 
     private Outcome handleResponse(StatementRow row, MatchResult result, StateQuery.Found found) {
@@ -118,13 +110,13 @@ final class RowRecovery {
                 List<PaymentEvent> same = known.events().stream()
                         .filter(event -> isSame(row, event))
                         .toList();
-                yield same.isEmpty() ? other(row, result, known) : recover(row, result, same, "query");
+                yield same.isEmpty() ? notReported(row, result, known) : recover(row, result, same, "query");
             }
-            case StateQuery.Found.NoSuch none -> new Outcome(result, RecoveryPolicy.because("unknown", none.detail()));
+            case StateQuery.Found.NoSuch none -> new Outcome(result, RecoveryPolicy.refusal("unknown", none.detail()));
             case StateQuery.Found.NotAskable not ->
-                new Outcome(result, RecoveryPolicy.because("not-askable", not.detail()));
+                new Outcome(result, RecoveryPolicy.refusal("not-askable", not.detail()));
             case StateQuery.Found.Failed failed ->
-                new Outcome(result, RecoveryPolicy.because("query-failed", failed.why()), true);
+                new Outcome(result, RecoveryPolicy.refusal("query-failed", failed.why()), true);
         };
     }
 
@@ -132,8 +124,8 @@ final class RowRecovery {
      * Handles a response that lacks the row's movement. It is a contradiction if it gives the payment another final
      * outcome.
      */
-    private static Outcome other(StatementRow row, MatchResult result, StateQuery.Found.Known known) {
-        Optional<Sentence> stated = RecoveryPolicy.because("api-differs", known.standing());
+    private static Outcome notReported(StatementRow row, MatchResult result, StateQuery.Found.Known known) {
+        Optional<Sentence> stated = RecoveryPolicy.refusal("api-differs", known.standing());
         if (result instanceof MatchResult.RefundUnderWay) {
             return new Outcome(result, stated, true);
         }
@@ -178,7 +170,7 @@ final class RowRecovery {
     private Outcome recover(StatementRow row, MatchResult result, List<PaymentEvent> events, String origin) {
         if (recovered + events.size() > account.rules().recoveredMax()) {
             return new Outcome(
-                    result, RecoveryPolicy.because("limit", account.rules().recoveredMax()));
+                    result, RecoveryPolicy.refusal("limit", account.rules().recoveredMax()));
         }
         // The provider's response may name another order than the row, or none.
         if (Stream.concat(Stream.of(event(row)), events.stream())
@@ -187,7 +179,7 @@ final class RowRecovery {
                         || (row.ids().order().isEmpty()
                                 && events.getFirst().bizId().isEmpty()))
                 .anyMatch(event -> recovery.mayBeImported(account.source(), event))) {
-            return new Outcome(result, RecoveryPolicy.because("imported"));
+            return new Outcome(result, RecoveryPolicy.refusal("imported"));
         }
         return store(events, origin);
     }
@@ -226,9 +218,9 @@ final class RowRecovery {
                 .put("currency", row.currency())
                 .put("status", row.status())
                 .put("occurredAt", row.occurredAt().toString());
-        byte[] bytes = Recovery.content(content.toString());
+        byte[] bytes = content.toString().getBytes(StandardCharsets.UTF_8);
         return new PaymentEvent(
-                Recovery.MARK + effect + idSuffix,
+                RecoveredRequests.MARK + effect + idSuffix,
                 "recovered",
                 RowMatcher.bizType(row.kind()),
                 row.ids().order(),
@@ -243,9 +235,7 @@ final class RowRecovery {
                 bytes,
                 "",
                 new PaymentFacts(
-                        row.ids().original().isEmpty()
-                                ? row.ids().transaction()
-                                : row.ids().original(),
+                        row.ids().payment(),
                         List.of(),
                         false,
                         PaymentFacts.Basis.INCREMENT,
@@ -258,10 +248,9 @@ final class RowRecovery {
 
     /** Stripe and PayPal look up a refund by its own id. The others are queried by its payment. */
     private String querySubject(StatementRow row) {
-        boolean byOwnId = row.kind() != RowKind.REFUND
-                || row.ids().original().isEmpty()
-                || Set.of("stripe", "paypal")
-                        .contains(account.endpoints().getFirst().provider());
-        return byOwnId ? row.ids().transaction() : row.ids().original();
+        String provider = account.endpoints().getFirst().provider();
+        boolean byOwnId =
+                row.kind() != RowKind.REFUND || Set.of("stripe", "paypal").contains(provider);
+        return byOwnId ? row.ids().transaction() : row.ids().payment();
     }
 }

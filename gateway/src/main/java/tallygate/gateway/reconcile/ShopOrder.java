@@ -6,21 +6,12 @@ import java.util.Optional;
 /** An order as reported by the shop. Times are by the shop's clock. */
 public record ShopOrder(State state, Optional<Instant> closedAt, Optional<Due> due) {
 
+    /** The ordinals are stored. */
     public enum State {
-        OPEN(0),
-        PAID(1),
-        CLOSED(2),
-        FAILED(3);
-
-        private final int code;
-
-        State(int code) {
-            this.code = code;
-        }
-
-        public int code() {
-            return code;
-        }
+        OPEN,
+        PAID,
+        CLOSED,
+        FAILED
     }
 
     /**

@@ -192,21 +192,13 @@ public final class StatementFetcher {
         }
         Account account = feed.account();
         LocalDate day = leased.item().day();
-        StatementStore.StoredFile none = parts.statements()
-                .beginImport(new StatementStore.NewFile(
-                        account.source(),
-                        account.format().code(),
-                        day,
-                        "no statement",
-                        sha256("no statement of " + account.source() + " " + day),
-                        "fetch"));
+        byte[] digest = HashAlgorithm.SHA256.of("no statement of " + account.source() + " " + day);
+        var empty = new StatementStore.NewFile(
+                account.source(), account.format().code(), day, "no statement", digest, "fetch");
+        long file = parts.statements().beginImport(empty).id();
+        Instant now = parts.tools().clock().instant();
         parts.statements()
-                .finishImport(Map.of(
-                        none.id(),
-                        !parts.tools()
-                                .clock()
-                                .instant()
-                                .isBefore(account.day(day).to())));
+                .finishImport(Map.of(file, !now.isBefore(account.day(day).to())));
         parts.reconciliation().run(account, day, false);
         parts.wanted().end(leased, Outcome.NONE, detail);
         log.info("account={} day={} {}", account.source(), day, detail);
@@ -241,9 +233,5 @@ public final class StatementFetcher {
     private static Duration pause(Leased leased) {
         Duration pause = MIN_RETRY_DELAY.multipliedBy(1L << Math.min(Math.max(0, leased.attempts() - 1), 6));
         return pause.compareTo(MAX_RETRY_DELAY) < 0 ? pause : MAX_RETRY_DELAY;
-    }
-
-    private static byte[] sha256(String text) {
-        return HashAlgorithm.SHA256.of(text);
     }
 }

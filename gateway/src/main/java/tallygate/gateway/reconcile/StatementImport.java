@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -95,7 +96,21 @@ public final class StatementImport {
             byte[] sha256,
             long rows,
             StatementPreview preview,
-            StatementCoverage coverage) {}
+            StatementCoverage coverage) {
+        Imported imported(Request request, Collection<StoredFile> parts, boolean wasKnown, boolean dryRun) {
+            return new Imported(
+                    request.name(),
+                    HexFormat.of().formatHex(sha256),
+                    rows,
+                    parts.stream().mapToLong(StoredFile::rowsNew).sum(),
+                    parts.stream().mapToLong(StoredFile::rowsKnown).sum(),
+                    wasKnown,
+                    dryRun,
+                    preview,
+                    coverage.period(),
+                    coverage.span());
+        }
+    }
 
     public Imported importFile(Account account, Request request, boolean dryRun) throws IOException {
         return importFile(account, request, dryRun, Progress.NONE);
@@ -116,20 +131,10 @@ public final class StatementImport {
         } catch (BadStatementException.NotationFoundException e) {
             file = validate(account, request, expected.with(e.notation()), progress);
         }
-        String sha256 = HexFormat.of().formatHex(file.sha256());
+
         StatementCoverage coverage = file.coverage();
         if (dryRun) {
-            return new Imported(
-                    request.name(),
-                    sha256,
-                    file.rows(),
-                    0,
-                    0,
-                    false,
-                    true,
-                    file.preview(),
-                    coverage.period(),
-                    coverage.span());
+            return file.imported(request, List.of(), false, true);
         }
         if (request.replace()) {
             // Newest first: later files rely on earlier ones for the rows they share.
@@ -147,32 +152,21 @@ public final class StatementImport {
         Instant now = clock.instant();
         store.finishImport(
                 stored.values().stream().collect(Collectors.toMap(StoredFile::id, part -> coverage.covers(part, now))));
-        return new Imported(
-                request.name(),
-                sha256,
-                file.rows(),
-                stored.values().stream().mapToLong(StoredFile::rowsNew).sum(),
-                stored.values().stream().mapToLong(StoredFile::rowsKnown).sum(),
-                wasKnown,
-                false,
-                file.preview(),
-                coverage.period(),
-                coverage.span());
+        return file.imported(request, stored.values(), wasKnown, false);
     }
 
     /** The upload is stored as one file per day. */
     private Map<LocalDate, StoredFile> begin(Account account, Request request, Validated file) {
         Map<LocalDate, StoredFile> stored = new TreeMap<>();
         for (LocalDate day : file.coverage().days()) {
-            stored.put(
+            var part = new NewFile(
+                    account.source(),
+                    account.format().code(),
                     day,
-                    store.beginImport(new NewFile(
-                            account.source(),
-                            account.format().code(),
-                            day,
-                            request.name(),
-                            file.sha256(),
-                            request.importedBy())));
+                    request.name(),
+                    file.sha256(),
+                    request.importedBy());
+            stored.put(day, store.beginImport(part));
         }
         return stored;
     }

@@ -26,7 +26,6 @@ public interface StatementStore {
      * A stored file.
      *
      * @param isImported false while its import is running or interrupted
-     * @param linesDone the last committed line
      * @param rowsKnown rows that the account already had
      * @param coversDay false if it shows only a part of its day
      */
@@ -36,7 +35,7 @@ public interface StatementStore {
             String name,
             LocalDate day,
             boolean isImported,
-            long linesDone,
+
             long rowsNew,
             long rowsKnown,
             boolean coversDay,
@@ -120,7 +119,7 @@ public interface StatementStore {
     List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows);
 
     /** Stores results, which must be ordered by line. */
-    void saveResults(List<RowResult> saveResults);
+    void saveResults(List<RowResult> results);
 
     /** Streams the day's payments, refunds and chargebacks that no statement row lists. */
     void unlisted(String source, StatementFormat.Day day, Consumer<List<LocalPayment>> batches);

@@ -1,6 +1,7 @@
 package tallygate.gateway.saga;
 
 import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class DefinitionText {
                     Duration.parse(all.scalarAt("/timeLimit")),
                     SagaDefinition.Lock.valueOf(all.scalarAt("/lock")),
                     steps);
-        } catch (UnreadableException | java.time.format.DateTimeParseException e) {
+        } catch (UnreadableException | DateTimeParseException e) {
             throw new IllegalArgumentException("a stored saga definition cannot be read", e);
         }
     }

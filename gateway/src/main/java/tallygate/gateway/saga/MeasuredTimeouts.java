@@ -89,9 +89,7 @@ public final class MeasuredTimeouts implements StepTimeouts {
             learned = Collections.max(List.of(learned, window.minTimeout));
         }
         // The rule may have changed since.
-        return learned.compareTo(rule.floor()) < 0
-                ? rule.floor()
-                : learned.compareTo(rule.ceiling()) > 0 ? rule.ceiling() : learned;
+        return rule.clamp(learned);
     }
 
     @Override

@@ -134,10 +134,7 @@ final class PlanBuilder {
 
     private void write(SagaLogEntry after, Step step) {
         Optional<SagaLogEntry> before = Optional.ofNullable(saga.entries().get(after.requestId()));
-        writes.merge(
-                after.requestId(),
-                new Transition.Write(before, after, step.name()),
-                (first, next) -> new Transition.Write(first.before(), next.after(), next.stepName()));
+        writes.merge(after.requestId(), new Transition.Write(before, after, step.name()), Transition.Write::then);
         saga = saga.with(after);
     }
 

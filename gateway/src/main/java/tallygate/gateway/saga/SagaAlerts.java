@@ -16,13 +16,23 @@ final class SagaAlerts {
                 Map.of("saga", saga.type(), "biz_id", saga.bizId(), "error", saga.error()));
     }
 
-    static Alert held(SagaAdminStore.Row saga) {
+    static Alert held(long row, String type, String bizId, String why) {
+        var facts = Map.of("saga", type, "biz_id", bizId, "why", why);
         return new Alert(
                 "saga-held",
-                "row " + saga.row(),
+                "row " + row,
                 Alert.Severity.CRITICAL,
                 "a saga is suspended until an operator decides",
-                Map.of("saga", saga.type(), "biz_id", saga.bizId(), "why", saga.error()));
+                facts);
+    }
+
+    static Alert deadLetter(String requestId, Map<String, String> facts) {
+        return new Alert(
+                "saga-dead-letter",
+                requestId,
+                Alert.Severity.CRITICAL,
+                "a saga step failed and needs an operator",
+                facts);
     }
 
     static Alert stalled(SagaMonitorStore.Stalled sagas) {

@@ -1,9 +1,11 @@
 package tallygate.gateway.saga;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.callback.saga.Participant;
 
 /**
@@ -27,7 +29,7 @@ public record SagaCatalog(Map<NewSaga.Kind, SagaDefinition> definitions, Map<Str
                         .allMatch(step ->
                                 participants.containsKey(step.operations().participant())))
                 .map(Map.Entry::getKey)
-                .collect(java.util.stream.Collectors.toUnmodifiableSet());
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** A lease duration that outlasts the definition's longest call. */
@@ -49,6 +51,6 @@ public record SagaCatalog(Map<NewSaga.Kind, SagaDefinition> definitions, Map<Str
     public Optional<SagaDefinition> newest(String type) {
         return definitions.values().stream()
                 .filter(definition -> definition.name().equals(type))
-                .max(java.util.Comparator.comparingInt(SagaDefinition::version));
+                .max(Comparator.comparingInt(SagaDefinition::version));
     }
 }

@@ -15,7 +15,7 @@ final class SagaExecution {
     private static final int ROUNDS_MAX = 8;
 
     private final SagaExecutionState executionState;
-    private final SagaStore store;
+    private final SagaTransitionStore store;
     private final Sender sender;
     private final LongSupplier nanos;
     private long plannedNanos;
@@ -42,7 +42,7 @@ final class SagaExecution {
     /** @param heldSince monotonic time from before the lease was requested */
     SagaExecution(
             SagaExecutionState executionState,
-            SagaStore store,
+            SagaTransitionStore store,
             Sender sender,
             LongSupplier nanos,
             long heldSince,

@@ -42,10 +42,7 @@ final class SagaExecutionState {
         Plan next = SagaPlanner.next(definition, saga, inFlight.keySet(), lease, crashesMax);
         Map<String, Transition.Write> writes = new LinkedHashMap<>(unwritten);
         for (Transition.Write write : next.transition().writes()) {
-            writes.merge(
-                    write.after().requestId(),
-                    write,
-                    (first, then) -> new Transition.Write(first.before(), then.after(), then.stepName()));
+            writes.merge(write.after().requestId(), write, Transition.Write::then);
         }
         Transition decided = next.transition();
         var details = new Transition.Details(
@@ -90,10 +87,8 @@ final class SagaExecutionState {
         SagaLogEntry after = ReplyClassifier.after(
                 new PlannedCall(call.kind(), call.step(), before), reply, saga.age(), definition.timeLimit());
         note(call, reply, took);
-        unwritten.merge(
-                request,
-                new Transition.Write(Optional.of(before), after, call.step().name()),
-                (first, next) -> new Transition.Write(first.before(), next.after(), next.stepName()));
+        var write = new Transition.Write(Optional.of(before), after, call.step().name());
+        unwritten.merge(request, write, Transition.Write::then);
         saga = saga.with(after);
     }
 

@@ -45,19 +45,7 @@ public record SagaLogEntry(
 
     /** Takes back the last send, which had no effect. It counts as queried, since there is no outcome to ask for. */
     SagaLogEntry parked(Duration nextDue, String why) {
-        return new SagaLogEntry(
-                requestId,
-                seq,
-                direction,
-                StepStatus.UNKNOWN,
-                attempts - 1,
-                misses,
-                1,
-                sequence,
-                nextDue,
-                statusUrl,
-                response,
-                why);
+        return withCounts(attempts - 1, misses, 1, sequence).unknown(nextDue, why);
     }
 
     boolean isDue() {
@@ -76,115 +64,43 @@ public record SagaLogEntry(
     }
 
     SagaLogEntry sentAgain(int nextSequence, Duration nextDue) {
-        return new SagaLogEntry(
-                requestId,
-                seq,
-                direction,
-                StepStatus.SENT,
-                attempts + 1,
-                misses,
-                0,
-                nextSequence,
-                nextDue,
-                statusUrl,
-                response,
-                error);
+        return withCounts(attempts + 1, misses, 0, nextSequence)
+                .withState(StepStatus.SENT, nextDue, statusUrl, response, error);
     }
 
     SagaLogEntry queried(Duration nextDue) {
-        return new SagaLogEntry(
-                requestId,
-                seq,
-                direction,
-                status,
-                attempts,
-                misses,
-                queries + 1,
-                sequence,
-                nextDue,
-                statusUrl,
-                response,
-                error);
+        return withCounts(attempts, misses, queries + 1, sequence)
+                .withState(status, nextDue, statusUrl, response, error);
     }
 
     SagaLogEntry settled(StepStatus to, String answer, String why) {
-        return new SagaLogEntry(
-                requestId,
-                seq,
-                direction,
-                to,
-                attempts,
-                misses,
-                queries,
-                sequence,
-                Duration.ZERO,
-                statusUrl,
-                answer,
-                why);
+        return withState(to, Duration.ZERO, statusUrl, answer, why);
     }
 
     SagaLogEntry unknown(Duration nextDue, String why) {
-        return new SagaLogEntry(
-                requestId,
-                seq,
-                direction,
-                StepStatus.UNKNOWN,
-                attempts,
-                misses,
-                queries,
-                sequence,
-                nextDue,
-                statusUrl,
-                response,
-                why);
+        return withState(StepStatus.UNKNOWN, nextDue, statusUrl, response, why);
     }
 
     SagaLogEntry missed(Duration nextDue, String why) {
-        return new SagaLogEntry(
-                requestId,
-                seq,
-                direction,
-                StepStatus.UNKNOWN,
-                attempts,
-                misses + 1,
-                queries,
-                sequence,
-                nextDue,
-                statusUrl,
-                response,
-                why);
+        return withCounts(attempts, misses + 1, queries, sequence).unknown(nextDue, why);
     }
 
     SagaLogEntry accepted(Duration nextDue, String url) {
-        return new SagaLogEntry(
-                requestId,
-                seq,
-                direction,
-                StepStatus.SENT,
-                attempts,
-                misses,
-                queries,
-                sequence,
-                nextDue,
-                url.isEmpty() ? statusUrl : url,
-                response,
-                error);
+        return withState(StepStatus.SENT, nextDue, url.isEmpty() ? statusUrl : url, response, error);
     }
 
     SagaLogEntry advancedBy(Duration elapsed) {
+        return withState(status, due.minus(elapsed), statusUrl, response, error);
+    }
+
+    private SagaLogEntry withCounts(int sent, int missed, int queried, int position) {
         return new SagaLogEntry(
-                requestId,
-                seq,
-                direction,
-                status,
-                attempts,
-                misses,
-                queries,
-                sequence,
-                due.minus(elapsed),
-                statusUrl,
-                response,
-                error);
+                requestId, seq, direction, status, sent, missed, queried, position, due, statusUrl, response, error);
+    }
+
+    private SagaLogEntry withState(StepStatus to, Duration nextDue, String url, String answer, String why) {
+        return new SagaLogEntry(
+                requestId, seq, direction, to, attempts, misses, queries, sequence, nextDue, url, answer, why);
     }
 
     /** Omits the response, which may contain personal data. */

@@ -26,10 +26,8 @@ public final class SagaMaintenance {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final Duration DUTY_LEASE = Duration.ofSeconds(90);
     private static final Duration OVERDUE_MIN = Duration.ofMinutes(1);
-    private static final String DEAD_LETTER = "saga-dead-letter";
     private static final Duration STALLED_AFTER = Duration.ofSeconds(30);
     private static final int MAX_ROLLBACK_ALERTS = 100;
-    private static final String UNKNOWN = "saga-unknown-kind";
 
     private final SagaAdminStore sagaAdmin;
     private final SagaMonitorStore monitor;
@@ -87,14 +85,15 @@ public final class SagaMaintenance {
                 .filter(overdue -> !known.get().contains(overdue.kind()))
                 .toList();
         remind(open);
-        Set<AlertKey> active = new HashSet<>();
-        open.letters().forEach(letter -> active.add(new AlertKey(DEAD_LETTER, letter.requestId())));
         List<Alert> current = new ArrayList<>();
-        open.held().forEach(saga -> current.add(SagaAlerts.held(saga)));
+        open.letters().forEach(letter -> current.add(deadLetter(letter)));
+        unknown.forEach(overdue -> current.add(unclaimed(overdue)));
+        open.held().forEach(saga -> current.add(SagaAlerts.held(saga.row(), saga.type(), saga.bizId(), saga.error())));
         sagaAdmin.unreviewedRollbacks(MAX_ROLLBACK_ALERTS).forEach(saga -> current.add(SagaAlerts.rolledBack(saga)));
         monitor.stalled(STALLED_AFTER).forEach(sagas -> current.add(SagaAlerts.stalled(sagas)));
+        Set<AlertKey> active = new HashSet<>();
         current.forEach(alert -> active.add(new AlertKey(alert.kind(), alert.subject())));
-        unknown.forEach(overdue -> active.add(new AlertKey(UNKNOWN, subject(overdue))));
+
         raised.stream()
                 .filter(each -> !active.contains(each))
                 .forEach(gone -> alerts.resolve(gone.alert(), gone.subject()));
@@ -102,14 +101,9 @@ public final class SagaMaintenance {
         // Track alerts even when another node has the duty: this node may have raised them originally.
         raised.addAll(active);
         if (monitor.tryLease("saga-upkeep", owner, DUTY_LEASE)) {
-            open.letters().forEach(this::raise);
-            unknown.forEach(this::raise);
+
             current.forEach(alerts::raise);
         }
-    }
-
-    private static String subject(SagaMonitorStore.Overdue overdue) {
-        return overdue.kind().type() + " version " + overdue.kind().version();
     }
 
     /** The latest reminder time since the previous run, if any. */
@@ -155,29 +149,18 @@ public final class SagaMaintenance {
                         "requests", String.join(" ", ids))));
     }
 
-    private void raise(SagaAdminStore.Letter letter) {
-        alerts.raise(new Alert(
-                DEAD_LETTER,
-                letter.requestId(),
-                Alert.Severity.CRITICAL,
-                "a saga step failed and needs an operator",
-                Map.of(
-                        "saga",
-                        letter.saga().value(),
-                        "biz_id",
-                        letter.bizId(),
-                        "step",
-                        letter.step(),
-                        "tries",
-                        Integer.toString(letter.tries()),
-                        "error",
-                        letter.error())));
+    private static Alert deadLetter(SagaAdminStore.Letter letter) {
+        String saga = letter.saga().value();
+        String tries = Integer.toString(letter.tries());
+        var facts = Map.of(
+                "saga", saga, "biz_id", letter.bizId(), "step", letter.step(), "tries", tries, "error", letter.error());
+        return SagaAlerts.deadLetter(letter.requestId(), facts);
     }
 
-    private void raise(SagaMonitorStore.Overdue overdue) {
-        alerts.raise(new Alert(
-                UNKNOWN,
-                subject(overdue),
+    private static Alert unclaimed(SagaMonitorStore.Overdue overdue) {
+        return new Alert(
+                "saga-unknown-kind",
+                overdue.kind().type() + " version " + overdue.kind().version(),
                 Alert.Severity.CRITICAL,
                 "no node claims these due sagas: configure the participants that this version calls, or start a node"
                         + " that has them",
@@ -185,6 +168,6 @@ public final class SagaMaintenance {
                         "saga", overdue.kind().type(),
                         "version", Integer.toString(overdue.kind().version()),
                         "sagas", Long.toString(overdue.count()),
-                        "due_for", overdue.longest().toString())));
+                        "due_for", overdue.longest().toString()));
     }
 }

@@ -3,6 +3,7 @@ package tallygate.gateway.saga;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
+import java.util.Locale;
 
 /** Saga metrics. Label values come from the configuration, so their cardinality is bounded. */
 public final class SagaMetrics {
@@ -21,8 +22,8 @@ public final class SagaMetrics {
     }
 
     void reached(String type, SagaStatus status) {
-        meters.counter("tallygate.saga.reached", "saga", type, "status", label(status))
-                .increment();
+        String label = status.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        meters.counter("tallygate.saga.reached", "saga", type, "status", label).increment();
     }
 
     void called(String type, PlannedCall call, String outcome, Duration took) {
@@ -47,17 +48,5 @@ public final class SagaMetrics {
 
     void leaseLost(String type) {
         meters.counter("tallygate.saga.lease.lost", "saga", type).increment();
-    }
-
-    /** The state as one word, as pages and labels show it. */
-    static String label(SagaStatus status) {
-        return switch (status) {
-            case CREATED -> "created";
-            case RUNNING -> "running";
-            case COMPLETED -> "completed";
-            case COMPENSATING -> "compensating";
-            case COMPENSATED -> "compensated";
-            case COMPENSATION_FAILED -> "compensation-failed";
-        };
     }
 }

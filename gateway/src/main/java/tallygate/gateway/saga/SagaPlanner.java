@@ -59,10 +59,7 @@ final class SagaPlanner {
     private static List<Step> open(PlanBuilder builder, int stage) {
         return builder.definition().steps().stream()
                 .filter(step -> step.stage() == stage)
-                .filter(step -> builder.saga()
-                        .entry(Direction.FORWARD, step.seq())
-                        .map(entry -> entry.status() != StepStatus.DONE)
-                        .orElse(true))
+                .filter(step -> !builder.saga().hasStatus(Direction.FORWARD, step, StepStatus.DONE))
                 .toList();
     }
 
@@ -89,10 +86,7 @@ final class SagaPlanner {
 
     private static boolean isAllDone(PlanBuilder builder) {
         return builder.definition().steps().stream()
-                .allMatch(step -> builder.saga()
-                        .entry(Direction.FORWARD, step.seq())
-                        .map(entry -> entry.status() == StepStatus.DONE)
-                        .orElse(false));
+                .allMatch(step -> builder.saga().hasStatus(Direction.FORWARD, step, StepStatus.DONE));
     }
 
     private static boolean mayPivotHaveRun(PlanBuilder builder) {
@@ -154,10 +148,7 @@ final class SagaPlanner {
             from += together.size();
         }
         boolean isFullyCompensated = toCompensate.stream()
-                .allMatch(step -> builder.saga()
-                        .entry(Direction.COMPENSATION, step.seq())
-                        .map(entry -> entry.status() == StepStatus.COMPENSATED)
-                        .orElse(false));
+                .allMatch(step -> builder.saga().hasStatus(Direction.COMPENSATION, step, StepStatus.COMPENSATED));
         return builder.end(isFullyCompensated ? SagaStatus.COMPENSATED : SagaStatus.COMPENSATION_FAILED, lease);
     }
 

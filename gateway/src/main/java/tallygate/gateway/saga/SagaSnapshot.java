@@ -34,6 +34,13 @@ public record SagaSnapshot(
         return Optional.ofNullable(entries.get(id.request(direction, seq)));
     }
 
+    /** False also if the request has not been sent. */
+    boolean hasStatus(Direction direction, Step step, StepStatus wanted) {
+        return entry(direction, step.seq())
+                .filter(entry -> entry.status() == wanted)
+                .isPresent();
+    }
+
     SagaSnapshot with(SagaLogEntry entry) {
         Map<String, SagaLogEntry> all = new LinkedHashMap<>(entries);
         all.put(entry.requestId(), entry);

@@ -1,5 +1,6 @@
 package tallygate.gateway.saga;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -98,14 +99,14 @@ public final class SagaStartHandler implements LeasedHandler {
         SequencedMap<String, JsonValue> fields = new LinkedHashMap<>();
         fields.put("event", event);
         fields.put("payload", content);
-        return JsonWriter.write(new JsonValue.Fields(fields)).getBytes(java.nio.charset.StandardCharsets.UTF_8);
+        return JsonWriter.write(new JsonValue.Fields(fields)).getBytes(StandardCharsets.UTF_8);
     }
 
     private static JsonValue content(byte[] content) {
         try {
             return JsonReader.read(content);
         } catch (UnreadableException _) {
-            return new JsonValue.Text(new String(content, java.nio.charset.StandardCharsets.UTF_8));
+            return new JsonValue.Text(new String(content, StandardCharsets.UTF_8));
         }
     }
 

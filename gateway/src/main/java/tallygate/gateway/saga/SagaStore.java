@@ -8,7 +8,7 @@ import tallygate.callback.saga.Reply;
 import tallygate.gateway.task.Lease;
 
 /** Stores sagas. Each method is one transaction; due times and leases use the database's clock. */
-public interface SagaStore {
+public interface SagaStore extends SagaTransitionStore {
     /**
      * Stores a saga as CREATED, or returns the existing one.
      *
@@ -23,12 +23,6 @@ public interface SagaStore {
      * @param limit 1..200
      */
     List<SagaSnapshot> claim(Set<NewSaga.Kind> known, int limit, long owner, Duration lease);
-
-    /** Applies a transition atomically. Its calls may be sent only if the result is APPLIED. */
-    TransitionResult apply(Transition transition);
-
-    /** Reloads the saga after an unknown commit or a stale transition. Empty if the lease is lost. */
-    Optional<SagaSnapshot> reread(SagaLease lease);
 
     /**
      * Stores an asynchronous result of an open request and makes the saga due. Idempotent. A rejected compensation is

@@ -210,7 +210,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         running.add(saga.id());
         inUse.acquire(now);
         var run = new Run(definition, now);
-        run.begin(new SagaExecution(
+        run.proceed(new SagaExecution(
                 new SagaExecutionState(definition, saga, now.lease(definition, lease), crashesMax),
                 new MeteredSagaStore(store, alerts, metrics, definition.name(), saga.bizId()),
                 run::send,
@@ -228,10 +228,6 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         Run(SagaDefinition definition, SagaCatalog runCatalog) {
             this.definition = definition;
             this.runCatalog = runCatalog;
-        }
-
-        void begin(SagaExecution execution) {
-            proceed(execution);
         }
 
         private synchronized void proceed(SagaExecution execution) {

@@ -22,11 +22,8 @@ final class StepInput {
         JsonValue context = context(definition, saga);
         SequencedMap<String, JsonValue> input = new LinkedHashMap<>();
         if (step.mapping().input().isEmpty()) {
-            context.members().forEach((name, value) -> {
-                if (!name.equals("steps")) {
-                    input.put(name, value);
-                }
-            });
+            input.putAll(context.members());
+            input.remove("steps");
         }
         new TreeMap<>(step.mapping().input()).forEach((name, from) -> input.put(name, value(context, from)));
         if (direction == Direction.COMPENSATION) {
@@ -46,10 +43,7 @@ final class StepInput {
         read(new String(saga.payload(), StandardCharsets.UTF_8)).members().forEach(context::put);
         SequencedMap<String, JsonValue> steps = new LinkedHashMap<>();
         for (Step step : definition.steps()) {
-            boolean isDone = saga.entry(Direction.FORWARD, step.seq())
-                    .map(entry -> entry.status() == StepStatus.DONE)
-                    .orElse(false);
-            if (isDone) {
+            if (saga.hasStatus(Direction.FORWARD, step, StepStatus.DONE)) {
                 steps.put(step.name(), output(step, response(saga, step)));
             }
         }

@@ -28,7 +28,10 @@ public record TimeoutRule(Duration initial, Duration floor, Duration ceiling, do
 
     /** The timeout for a measured 99th percentile. */
     Duration of(Duration p99) {
-        Duration wanted = Duration.ofNanos((long) (p99.toNanos() * factor));
+        return clamp(Duration.ofNanos((long) (p99.toNanos() * factor)));
+    }
+
+    Duration clamp(Duration wanted) {
         return wanted.compareTo(floor) < 0 ? floor : wanted.compareTo(ceiling) > 0 ? ceiling : wanted;
     }
 

@@ -24,7 +24,12 @@ public record Transition(
     }
 
     /** @param before empty: the request is new */
-    public record Write(Optional<SagaLogEntry> before, SagaLogEntry after, String stepName) {}
+    public record Write(Optional<SagaLogEntry> before, SagaLogEntry after, String stepName) {
+        /** One write with the effect of this one and a later one of the same request. */
+        Write then(Write next) {
+            return new Write(before, next.after, next.stepName);
+        }
+    }
 
     /**
      * @param notes results of calls, except first attempts that succeeded

@@ -1,10 +1,8 @@
 package tallygate.gateway.task;
 
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
-import tallygate.signature.Reason;
 
 /** Stores rejected requests in full, for diagnosis and for reverification after a key or proxy fix. */
 public interface RejectedStore {
@@ -23,9 +21,6 @@ public interface RejectedStore {
         /** Over quota: counted but not stored. */
         record Capped() implements StoreResult {}
     }
-
-    /** One day's rejections for an endpoint, address and reason. */
-    record Tally(LocalDate day, String endpoint, String address, Reason reason, long kept, long capped) {}
 
     /** @return one result per rejection, in order */
     List<StoreResult> record(List<Rejection> batch, Quotas caps);
@@ -47,8 +42,6 @@ public interface RejectedStore {
      * @return false when there is no such request
      */
     boolean markVerifiedAgain(long id, String result, Actor actor);
-
-    List<Tally> tallies(LocalDate day);
 
     /**
      * Deletes a limited number of expired requests.

@@ -62,8 +62,4 @@ public final class TaskIds {
     public static Instant instantOf(TaskId id) {
         return Instant.ofEpochMilli((id.value() >>> (NODE_BITS + SEQUENCE_BITS)) + EPOCH_MILLIS);
     }
-
-    public static int nodeOf(TaskId id) {
-        return (int) (id.value() >>> SEQUENCE_BITS) & ((1 << NODE_BITS) - 1);
-    }
 }

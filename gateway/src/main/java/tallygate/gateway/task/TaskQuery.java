@@ -50,14 +50,6 @@ public record TaskQuery(
                 limit);
     }
 
-    public TaskQuery inStatus(TaskStatus... value) {
-        return new TaskQuery(Set.of(value), route, endpoint, bizId, eventId, before, from, to, limit);
-    }
-
-    public TaskQuery ofRoute(String value) {
-        return new TaskQuery(statuses, Optional.of(value), endpoint, bizId, eventId, before, from, to, limit);
-    }
-
     public TaskQuery ofBizId(String value) {
         return new TaskQuery(statuses, route, endpoint, Optional.of(value), eventId, before, from, to, limit);
     }

@@ -3,6 +3,7 @@ package tallygate.gateway.task;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +50,7 @@ public final class TaskSubmissionService {
 
     /** @throws StoreException if the task may not be stored; retrying is safe */
     public Result submit(SubmittedTask submitted) {
-        List<SubmittedTask.Problem> problems = new java.util.ArrayList<>(submitted.problems());
+        List<SubmittedTask.Problem> problems = new ArrayList<>(submitted.problems());
         if (!submitted.route().isEmpty() && !routes.get().contains(submitted.route())) {
             problems.add(new SubmittedTask.Problem(
                     "route",

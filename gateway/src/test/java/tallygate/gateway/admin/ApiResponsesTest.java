@@ -29,10 +29,9 @@ import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.StatementFormat;
-import tallygate.gateway.reconcile.statement.StatementLimits;
-import tallygate.gateway.reconcile.statement.StatementReader;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.Header;
 
@@ -98,19 +97,16 @@ class ApiResponsesTest {
     }
 
     private void reconcileADay() {
-        Account account = new Account(
+        Account account = SampleAccounts.account(
                 "stripe-eu",
                 new StatementFormat.Stripe(),
                 ZoneOffset.UTC,
                 Set.of(),
-                new Account.Rules("", 3, Account.RecoveryMode.NEVER, 0),
-                List.of(new Account.Target("shop-stripe", "stripe", "orders", false, false)));
+                SampleAccounts.rules("", 3, Account.RecoveryMode.NEVER, 0),
+                List.of(SampleAccounts.target("shop-stripe", "stripe")));
         try {
             Path file = Files.writeString(folder.resolve("may.csv"), STATEMENT);
-            new StatementImport(
-                            rig.stores().statements(),
-                            new StatementReader(StatementLimits.standard()),
-                            Clock.systemUTC())
+            new StatementImport(rig.stores().statements(), SampleAccounts.statementReader(), Clock.systemUTC())
                     .importFile(
                             account,
                             new StatementImport.Request(file, LocalDate.parse("2026-05-02"), "", "test"),

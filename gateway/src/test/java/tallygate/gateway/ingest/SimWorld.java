@@ -200,7 +200,7 @@ final class SimWorld {
                     && alive.contains(row.leaseOwner())
                     && row.nextRetryTime().isAfter(clock.instant());
             // An id fault is repaired inside the store; its unknown end is left to the end of the lease.
-            if (isForgotten && TaskIds.nodeOf(row.id()) != TaskIds.NODE_MAX && !plan.areIdsShared()) {
+            if (isForgotten && (row.id().value() >>> 12 & 1023) != TaskIds.NODE_MAX && !plan.areIdsShared()) {
                 throw new AssertionError("leased and with nobody: " + row.eventId());
             }
         }

@@ -243,7 +243,7 @@ class InquirySimulationTest {
 
         @Override
         public Optional<Account.Target> target(String endpoint) {
-            return Optional.of(new Account.Target("shop", "stripe", "orders", false, false));
+            return Optional.of(SampleAccounts.target("shop", "stripe"));
         }
 
         @Override

@@ -77,7 +77,7 @@ final class MemoryInquiries implements InquiryStore {
         if (!isMine(leased)) {
             return false;
         }
-        row.status = end.code();
+        row.status = end == Outcome.ANSWERED ? 1 : 2;
         row.ends++;
         return true;
     }

@@ -21,6 +21,9 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 class RowMatcherTest {
+    private static final RelatedMovements.Parts NO_PARTS = new RelatedMovements.Parts(0, 0, 0, false);
+    private static final RelatedMovements NOTHING = related("", -1, 0);
+
     private static final TaskId TASK = new TaskId(7);
     private final RowMatcher judge = new RowMatcher("PG-", Optional.empty(), Instant.MIN, Instant.EPOCH);
 
@@ -56,66 +59,60 @@ class RowMatcherTest {
 
     private static RelatedMovements related(String first, long paid, long refunded) {
         return new RelatedMovements(
-                OptionalLong.empty(), first, paid < 0 ? OptionalLong.empty() : OptionalLong.of(paid), refunded);
+                OptionalLong.empty(),
+                first,
+                paid < 0 ? OptionalLong.empty() : OptionalLong.of(paid),
+                refunded,
+                NO_PARTS);
     }
 
     @Test
     void matchesByEffectKey() {
-        assertThat(judge.match(
-                        paid(100), known(RelatedMovements.NOTHING, local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
+        assertThat(judge.match(paid(100), known(NOTHING, local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
                 .isEqualTo(new MatchResult.Matched(TASK));
     }
 
     @Test
     void checksTheAmountBeforeTheTaskState() {
         for (TaskStatus status : TaskStatus.values()) {
-            assertThat(judge.match(paid(90), known(RelatedMovements.NOTHING, local("paid:T1", 100, "CNY", status))))
+            assertThat(judge.match(paid(90), known(NOTHING, local("paid:T1", 100, "CNY", status))))
                     .isEqualTo(new MatchResult.AmountShort(TASK, 100));
-            assertThat(judge.match(paid(110), known(RelatedMovements.NOTHING, local("paid:T1", 100, "CNY", status))))
+            assertThat(judge.match(paid(110), known(NOTHING, local("paid:T1", 100, "CNY", status))))
                     .isEqualTo(new MatchResult.AmountOver(TASK, 100));
         }
     }
 
     @Test
     void reportsAPowerOfTenAsAUnitError() {
-        assertThat(judge.match(
-                        paid(12_300),
-                        known(RelatedMovements.NOTHING, local("paid:T1", 123, "CNY", TaskStatus.SUCCESS))))
+        assertThat(judge.match(paid(12_300), known(NOTHING, local("paid:T1", 123, "CNY", TaskStatus.SUCCESS))))
                 .isInstanceOf(MatchResult.CurrencyOrUnit.class);
-        assertThat(judge.match(
-                        paid(246), known(RelatedMovements.NOTHING, local("paid:T1", 123, "CNY", TaskStatus.SUCCESS))))
+        assertThat(judge.match(paid(246), known(NOTHING, local("paid:T1", 123, "CNY", TaskStatus.SUCCESS))))
                 .isInstanceOf(MatchResult.AmountOver.class);
-        assertThat(judge.match(
-                        paid(123), known(RelatedMovements.NOTHING, local("paid:T1", 123, "USD", TaskStatus.SUCCESS))))
+        assertThat(judge.match(paid(123), known(NOTHING, local("paid:T1", 123, "USD", TaskStatus.SUCCESS))))
                 .isInstanceOf(MatchResult.CurrencyOrUnit.class);
     }
 
     @Test
     void mapsEveryTaskStateToAResult() {
         assertThat(Arrays.stream(TaskStatus.values())
-                        .map(status -> judge.match(
-                                        paid(100),
-                                        known(RelatedMovements.NOTHING, local("paid:T1", 100, "CNY", status)))
+                        .map(status -> judge.match(paid(100), known(NOTHING, local("paid:T1", 100, "CNY", status)))
                                 .code()))
                 .containsExactly("task-open", "task-open", "matched", "task-failed", "matched");
     }
 
     @Test
     void reportsMissingCallbacksOnlyForOwnOrders() {
-        assertThat(judge.match(paid(100), known(RelatedMovements.NOTHING)))
-                .isEqualTo(new MatchResult.CallbackMissing());
+        assertThat(judge.match(paid(100), known(NOTHING))).isEqualTo(new MatchResult.CallbackMissing());
         StatementRow other = row(RowKind.PAY, new RowIds("T1", "", "SHOP2-1", "", List.of("paid:T1")), 100);
-        assertThat(judge.match(other, known(RelatedMovements.NOTHING))).isEqualTo(new MatchResult.Foreign());
+        assertThat(judge.match(other, known(NOTHING))).isEqualTo(new MatchResult.Foreign());
     }
 
     @Test
     void matchesByOrderAndTransactionWithoutAnEffectKey() {
         LocalPayment same = local("", 100, "CNY", TaskStatus.SUCCESS);
-        assertThat(judge.match(paid(100), known(RelatedMovements.NOTHING, same)))
-                .isEqualTo(new MatchResult.Matched(TASK));
+        assertThat(judge.match(paid(100), known(NOTHING, same))).isEqualTo(new MatchResult.Matched(TASK));
         StatementRow second = row(RowKind.PAY, new RowIds("T2", "", "PG-1", "", List.of("paid:T2")), 100);
-        assertThat(judge.match(second, known(RelatedMovements.NOTHING, same)))
-                .isEqualTo(new MatchResult.CallbackMissing());
+        assertThat(judge.match(second, known(NOTHING, same))).isEqualTo(new MatchResult.CallbackMissing());
     }
 
     @Test
@@ -151,19 +148,16 @@ class RowMatcherTest {
     @Test
     void reportsTheReversalOfADeliveredPayment() {
         StatementRow undone = row(RowKind.REVERSED, new RowIds("T1:revoked", "T1", "PG-1", "", List.of()), 100);
-        assertThat(judge.match(
-                        undone, known(RelatedMovements.NOTHING, local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
+        assertThat(judge.match(undone, known(NOTHING, local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
                 .isEqualTo(new MatchResult.StatusOver(TASK));
-        assertThat(judge.match(
-                        undone, known(RelatedMovements.NOTHING, local("paid:T1", 100, "CNY", TaskStatus.PENDING))))
+        assertThat(judge.match(undone, known(NOTHING, local("paid:T1", 100, "CNY", TaskStatus.PENDING))))
                 .isEqualTo(new MatchResult.TaskOpen(TASK));
-        assertThat(judge.match(undone, known(RelatedMovements.NOTHING)))
-                .isEqualTo(new MatchResult.RefundWithoutPayment());
+        assertThat(judge.match(undone, known(NOTHING))).isEqualTo(new MatchResult.RefundWithoutPayment());
     }
 
     @Test
     void reportsTwoAmountsForOneMovement() {
-        RelatedMovements other = new RelatedMovements(OptionalLong.of(99), "T1", OptionalLong.empty(), 0);
+        RelatedMovements other = new RelatedMovements(OptionalLong.of(99), "T1", OptionalLong.empty(), 0, NO_PARTS);
         assertThat(judge.match(paid(100), known(other, local("paid:T1", 100, "CNY", TaskStatus.SUCCESS))))
                 .isEqualTo(new MatchResult.Contradiction(Sentence.of("contradiction.row", "0.99 CNY")));
     }
@@ -171,9 +165,9 @@ class RowMatcherTest {
     @Test
     void reportsUnknownChargebacksAndOnlyCountsFees() {
         StatementRow dispute = row(RowKind.CHARGEBACK, new RowIds("D1", "T1", "", "", List.of("charged-back:D1")), 100);
-        assertThat(judge.match(dispute, known(RelatedMovements.NOTHING))).isEqualTo(new MatchResult.DisputeUnknown());
+        assertThat(judge.match(dispute, known(NOTHING))).isEqualTo(new MatchResult.DisputeUnknown());
         StatementRow fee = row(RowKind.FEE, new RowIds("F1", "", "", "", List.of()), 1);
-        assertThat(judge.match(fee, known(RelatedMovements.NOTHING))).isEqualTo(new MatchResult.Noted());
+        assertThat(judge.match(fee, known(NOTHING))).isEqualTo(new MatchResult.Noted());
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
@@ -130,20 +132,19 @@ interface AdminContract extends StoreContract {
         assertThat(first).extracting(TaskRow::id).containsExactlyElementsOf(ids.subList(0, 3));
         assertThat(second).extracting(TaskRow::id).containsExactlyElementsOf(ids.subList(3, 6));
 
-        assertThat(rig().admin().list(TaskQuery.newest(10).ofRoute("odd"))).hasSize(3);
+        assertThat(rig().admin().list(query(Optional.of("odd")))).hasSize(3);
         assertThat(rig().admin().list(TaskQuery.newest(10).ofBizId("order-1"))).hasSize(3);
         assertThat(rig().admin().list(TaskQuery.newest(10).ofEventId("evt_3"))).hasSize(1);
-        assertThat(rig().admin().scan(TaskQuery.newest(10).ofRoute("odd")).tasks())
-                .hasSize(3);
+        assertThat(rig().admin().scan(query(Optional.of("odd"))).tasks()).hasSize(3);
         assertThat(rig().admin().scan(TaskQuery.newest(10).ofEventId("evt_3")).tasks())
                 .hasSize(1);
         assertThat(rig().admin()
                         .scan(TaskQuery.newest(10).ofEventId("evt_none"))
                         .tasks())
                 .isEmpty();
-        assertThat(rig().admin().list(TaskQuery.newest(10).inStatus(TaskStatus.PENDING, TaskStatus.FAILED)))
+        assertThat(rig().admin().list(query(Optional.empty(), TaskStatus.PENDING, TaskStatus.FAILED)))
                 .hasSize(7);
-        assertThat(rig().admin().list(TaskQuery.newest(10).inStatus(TaskStatus.SUCCESS)))
+        assertThat(rig().admin().list(query(Optional.empty(), TaskStatus.SUCCESS)))
                 .isEmpty();
     }
 
@@ -177,5 +178,18 @@ interface AdminContract extends StoreContract {
         assertThat(rig().admin().auditLog(log.getLast().id(), 10))
                 .extracting(AuditRow::action)
                 .containsExactly("config-reload");
+    }
+
+    private static TaskQuery query(Optional<String> route, TaskStatus... statuses) {
+        return new TaskQuery(
+                Set.of(statuses),
+                route,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                10);
     }
 }

@@ -2,7 +2,6 @@ package tallygate.gateway.task;
 
 import java.time.Duration;
 import java.time.InstantSource;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -270,11 +269,6 @@ public final class InMemoryStore
     @Override
     public synchronized boolean markVerifiedAgain(long id, String result, Actor actor) {
         return rejected.markVerifiedAgain(id, result, actor);
-    }
-
-    @Override
-    public synchronized List<Tally> tallies(LocalDate day) {
-        return rejected.tallies(day);
     }
 
     @Override

@@ -16,7 +16,6 @@ final class MemoryRejected implements RejectedStore {
 
     private static final class Tallied {
         long kept;
-        long capped;
     }
 
     private final InstantSource clock;
@@ -48,7 +47,7 @@ final class MemoryRejected implements RejectedStore {
                     .mapToLong(entry -> entry.getValue().kept)
                     .sum();
             if (tally.kept >= caps.perSender() || ofEndpoint >= caps.perEndpoint()) {
-                tally.capped++;
+
                 answers.add(new StoreResult.Capped());
             } else {
                 tally.kept++;
@@ -83,20 +82,6 @@ final class MemoryRejected implements RejectedStore {
         kept.put(id, new RejectedRequest(id, row.rejection(), stays, row.isIntact()));
         admin.audit(actor, "rejected-verify", "rejected_callback", Long.toString(id), result);
         return true;
-    }
-
-    @Override
-    public List<Tally> tallies(LocalDate day) {
-        return tallies.entrySet().stream()
-                .filter(entry -> entry.getKey().day().equals(day))
-                .map(entry -> new Tally(
-                        day,
-                        entry.getKey().endpoint(),
-                        entry.getKey().address(),
-                        entry.getKey().reason(),
-                        entry.getValue().kept,
-                        entry.getValue().capped))
-                .toList();
     }
 
     @Override

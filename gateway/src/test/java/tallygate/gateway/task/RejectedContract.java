@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
@@ -63,14 +61,6 @@ interface RejectedContract extends StoreContract {
                 .as("another reason has a cap of its own")
                 .first()
                 .isInstanceOf(RejectedStore.StoreResult.Stored.class);
-        assertThat(rig().rejected().tallies(LocalDate.ofInstant(now(), ZoneOffset.UTC)))
-                .contains(new RejectedStore.Tally(
-                        LocalDate.ofInstant(now(), ZoneOffset.UTC),
-                        "shop",
-                        "203.0.113.1",
-                        Reason.SIGNATURE_MISMATCH,
-                        3,
-                        2));
     }
 
     @Test

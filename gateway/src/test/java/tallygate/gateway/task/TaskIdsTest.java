@@ -13,6 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TaskIdsTest {
+    private static long nodeOf(TaskId id) {
+        return id.value() >>> 12 & 1023;
+    }
+
     private static final Instant NOON = Instant.parse("2026-11-30T12:00:00Z");
     private final AtomicReference<Instant> now = new AtomicReference<>(NOON);
     private final InstantSource clock = now::get;
@@ -21,7 +25,7 @@ class TaskIdsTest {
     void encodesTimeAndNode() {
         TaskId id = new TaskIds(37, 0, clock).next();
         assertThat(TaskIds.instantOf(id)).isEqualTo(NOON);
-        assertThat(TaskIds.nodeOf(id)).isEqualTo(37);
+        assertThat(nodeOf(id)).isEqualTo(37);
     }
 
     @Test
@@ -43,7 +47,7 @@ class TaskIdsTest {
         for (int i = 0; i < 10_000; i++) {
             TaskId next = ids.next();
             assertThat(next).isGreaterThan(last);
-            assertThat(TaskIds.nodeOf(next)).isEqualTo(1022);
+            assertThat(nodeOf(next)).isEqualTo(1022);
             made.add(next);
             last = next;
         }

@@ -1,7 +1,6 @@
 package tallygate.gateway.cli.warmup;
 
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -95,11 +94,6 @@ final class DiscardingStore implements IntakeStore, WorkStore, RejectedStore {
     @Override
     public boolean markVerifiedAgain(long id, String result, Actor actor) {
         return false;
-    }
-
-    @Override
-    public List<Tally> tallies(LocalDate day) {
-        return List.of();
     }
 
     @Override

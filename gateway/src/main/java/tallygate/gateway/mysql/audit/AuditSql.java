@@ -12,15 +12,6 @@ public final class AuditSql {
         VALUES (?, ?, ?, ?, ?, ?, ?, ?)
         """;
 
-    public static final String LIST = """
-        SELECT id, at, actor, origin, action, object_type, object_id, before_state, after_state, reason,
-               row_hash IS NOT NULL AS is_chained
-          FROM audit_log
-         WHERE id < ?
-         ORDER BY id DESC
-         LIMIT ?
-        """;
-
     private AuditSql() {}
 
     public record Entry(

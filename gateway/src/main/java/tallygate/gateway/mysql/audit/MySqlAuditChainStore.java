@@ -46,7 +46,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
           FROM (SELECT 1 AS one) d
          WHERE NOT EXISTS (SELECT 1 FROM audit_head WHERE at > UTC_TIMESTAMP(3) - INTERVAL 1 HOUR)
         """;
-    private static final String HEADS = """
+    private static final String BROKEN_CHECKPOINT = """
         SELECT h.chain_seq
           FROM audit_head h
           LEFT JOIN audit_log a ON a.chain_seq = h.chain_seq
@@ -193,7 +193,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
                 last = link.own();
             }
             if (page.size() < PAGE) {
-                return verdict(seq, heads());
+                return verdict(seq, firstBrokenCheckpoint());
             }
         }
     }
@@ -213,11 +213,11 @@ public final class MySqlAuditChainStore implements AuditChainStore {
     }
 
     /** Finds an hourly checkpoint that is missing from the chain, which means truncation or rewriting. */
-    private Optional<Break> heads() {
+    private Optional<Break> firstBrokenCheckpoint() {
         return transactor.first(
                 "verify heads",
                 row -> new Break(row.getLong("chain_seq"), "the chain differs from its hourly checkpoint"),
-                HEADS);
+                BROKEN_CHECKPOINT);
     }
 
     private Verdict verdict(long chained, Optional<Break> firstBreak) {

@@ -12,6 +12,9 @@ import tallygate.signature.RawRequest;
 public final class RequestBytes {
     private static final byte VERSION = 1;
 
+    /** What is left of a request that was erased or cannot be read. */
+    public static final RawRequest NO_REQUEST = new RawRequest("", "", "", "", List.of(), new byte[0], "");
+
     private RequestBytes() {}
 
     /** {@code Name: value} lines, each ended by a line feed. */

@@ -19,11 +19,13 @@ public final class MySqlIdempotencyStore implements IdempotencyStore {
     private static final String FIND = """
         SELECT digest, status, content_type, body FROM api_repeat WHERE caller = ? AND repeat_key = ?
         """;
+    /** {@code status} is the HTTP status of the stored response, and 0 until there is one. */
     private static final String END = """
         UPDATE api_repeat
            SET status = ?, content_type = ?, body = ?
          WHERE caller = ? AND repeat_key = ? AND status = 0
         """;
+
     private static final String FREE = "DELETE FROM api_repeat WHERE caller = ? AND repeat_key = ? AND status = 0";
 
     private final Transactor transactor;

@@ -185,10 +185,8 @@ public final class MySqlIdentityStore implements IdentityStore {
         return transactor.transaction("end session", session -> {
             boolean isEnded = session.update(IdentitySql.END_SESSION, key) == 1;
             if (isEnded) {
-                AuditSql.write(
-                        session,
-                        actor,
-                        new AuditSql.Entry("session-end", "session", key.substring(0, 12), "", "", reason));
+                var entry = new AuditSql.Entry("session-end", "session", key.substring(0, 12), "", "", reason);
+                AuditSql.write(session, actor, entry);
             }
             return isEnded;
         });

@@ -37,22 +37,18 @@ public final class MySqlLoginAttemptStore implements LoginAttemptStore {
     @Override
     public Optional<Attempt> take(String stateDigest, Instant now) {
         return transactor.transaction("take sign-in", session -> {
-            Optional<Attempt> found = read(session, stateDigest);
+            Optional<Attempt> found = session.prepare(IdentitySql.ATTEMPT, stateDigest)
+                    .first(row -> new Attempt(
+                            stateDigest,
+                            row.getString("return_to"),
+                            row.getString("session_key"),
+                            row.instant("begun_at"),
+                            row.instant("ends_at")));
             if (found.isPresent() && session.update(IdentitySql.TAKE, stateDigest) != 1) {
                 throw new IllegalStateException("a sign-in vanished under its lock");
             }
             return found.filter(attempt -> now.isBefore(attempt.endsAt()));
         });
-    }
-
-    private static Optional<Attempt> read(JdbcSession session, String stateDigest) throws SQLException {
-        return session.prepare(IdentitySql.ATTEMPT, stateDigest)
-                .first(row -> new Attempt(
-                        stateDigest,
-                        row.getString("return_to"),
-                        row.getString("session_key"),
-                        row.instant("begun_at"),
-                        row.instant("ends_at")));
     }
 
     @Override
@@ -103,9 +99,7 @@ public final class MySqlLoginAttemptStore implements LoginAttemptStore {
             JdbcSession session, Actor actor, String action, String name, String before, VerifiedIdentity identity)
             throws SQLException {
         String after = "role=" + identity.role().word();
-        AuditSql.write(
-                session,
-                actor,
-                new AuditSql.Entry(action, "user", name, before, after, "groups at " + identity.issuer()));
+        var entry = new AuditSql.Entry(action, "user", name, before, after, "groups at " + identity.issuer());
+        AuditSql.write(session, actor, entry);
     }
 }

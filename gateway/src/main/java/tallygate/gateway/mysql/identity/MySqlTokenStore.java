@@ -27,10 +27,8 @@ public final class MySqlTokenStore implements TokenStore {
             session.update(IdentitySql.ADD_TOKEN, token.name(), token.digest(), permissions, actor.name(), life, life);
             long id = session.prepare(IdentitySql.TOKEN_ID, token.digest()).number();
             String after = "permissions=" + permissions;
-            AuditSql.write(
-                    session,
-                    actor,
-                    new AuditSql.Entry("token-add", "token", Long.toString(id), "", after, token.name()));
+            var entry = new AuditSql.Entry("token-add", "token", Long.toString(id), "", after, token.name());
+            AuditSql.write(session, actor, entry);
             return id;
         });
     }
@@ -50,10 +48,9 @@ public final class MySqlTokenStore implements TokenStore {
         return transactor.transaction("revoke token", session -> {
             boolean isRevoked = session.update(IdentitySql.REVOKE, token) == 1;
             if (isRevoked) {
-                AuditSql.write(
-                        session,
-                        actor,
-                        new AuditSql.Entry("token-revoke", "token", Long.toString(token), "good", "revoked", reason));
+                var entry =
+                        new AuditSql.Entry("token-revoke", "token", Long.toString(token), "good", "revoked", reason);
+                AuditSql.write(session, actor, entry);
             }
             return isRevoked;
         });

@@ -32,8 +32,6 @@ final class RejectedSql {
         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """;
 
-    static final String LAST_ID = "SELECT LAST_INSERT_ID()";
-
     private static final String COLUMNS = """
         SELECT id, endpoint, provider, reason, detail, arrived_at, keep_until, request, request_digest, result,
                payload_key
@@ -57,13 +55,6 @@ final class RejectedSql {
         UPDATE rejected_callback
            SET result = IF(result LIKE 'genuine%', result, ?), verified_at = UTC_TIMESTAMP(3)
          WHERE id = ?
-        """;
-
-    static final String TALLIES = """
-        SELECT endpoint, remote_address, reason, kept, capped
-          FROM rejected_tally
-         WHERE day = ? AND remote_address <> '*'
-         ORDER BY endpoint, reason, remote_address
         """;
 
     static final String PURGE = """

@@ -40,9 +40,10 @@ public final class Codes {
         REPLACED
     }
 
-    private enum Fetch {
+    /** {@code statement_fetch.status}. */
+    public enum Fetch {
         WANTED,
-        IMPORTED,
+        TAKEN,
         NONE,
         GIVEN_UP
     }

@@ -46,6 +46,11 @@ public final class JdbcSession implements AutoCloseable {
         return prepare(sql, values).update();
     }
 
+    /** The key that this connection's last insert generated. */
+    public long lastInsertId() throws SQLException {
+        return prepare("SELECT LAST_INSERT_ID()").number();
+    }
+
     /** Prepares a single-row insert whose generated key {@link Params#key} returns. */
     public Params prepareForKey(String sql) throws SQLException {
         return cached(sql, Statement.RETURN_GENERATED_KEYS);

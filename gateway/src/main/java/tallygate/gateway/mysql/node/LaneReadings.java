@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.node;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +23,7 @@ final class LaneReadings {
 
     private static String line(LaneReading lane) {
         return "running=" + lane.running() + " waiting=" + lane.waiting() + " limit=" + lane.limit() + " breaker="
-                + lane.breaker().name().toLowerCase(java.util.Locale.ROOT) + " route=" + lane.route();
+                + lane.breaker().name().toLowerCase(Locale.ROOT) + " route=" + lane.route();
     }
 
     static List<LaneReading> of(@Nullable String text) {

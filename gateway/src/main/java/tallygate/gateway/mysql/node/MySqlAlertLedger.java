@@ -28,6 +28,47 @@ public final class MySqlAlertLedger implements AlertLedger {
     private static final int SUMMARY_MAX = 1_000;
     private static final int FACT_MAX = 2_000;
 
+    private static final String LEASE = """
+        UPDATE alert_teller
+           SET owner = ?, lease_until = UTC_TIMESTAMP(3) + INTERVAL 15 SECOND
+         WHERE id = 1 AND (owner = ? OR lease_until <= UTC_TIMESTAMP(3))
+        """;
+
+    private static final String NOTIFIER = "SELECT owner FROM alert_teller WHERE id = 1";
+
+    private static final String SEEN = """
+        INSERT INTO alert_open (kind, subject, incarnation, severity, summary, facts, since, round)
+        VALUES (?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND, ?)
+            ON DUPLICATE KEY UPDATE severity = VALUES(severity), summary = VALUES(summary), facts = VALUES(facts),
+               seen_at = UTC_TIMESTAMP(3), round = VALUES(round)
+        """;
+
+    private static final String ENDED = "DELETE FROM alert_open WHERE incarnation = ? AND round <> ?";
+
+    /** Deletes the alerts of nodes that are gone. */
+    private static final String SWEEP = "DELETE FROM alert_open WHERE seen_at < UTC_TIMESTAMP(3) - INTERVAL 1 MINUTE";
+
+    /** Live nodes refresh their alerts every three seconds. */
+    private static final String ACTIVE = """
+        SELECT kind, subject, severity, summary, facts, TIMESTAMPDIFF(MICROSECOND, since, UTC_TIMESTAMP(3)) AS age_micros
+          FROM alert_open
+         WHERE seen_at >= UTC_TIMESTAMP(3) - INTERVAL 20 SECOND
+         ORDER BY since, incarnation
+        """;
+
+    private static final String SENT = """
+        SELECT channel, kind, subject, severity, summary, TIMESTAMPDIFF(MICROSECOND, told_at, UTC_TIMESTAMP(3)) AS age_micros
+          FROM alert_told
+        """;
+
+    private static final String RECORD_SENT = """
+        INSERT INTO alert_told (channel, kind, subject, severity, summary)
+        VALUES (?, ?, ?, ?, ?)
+            ON DUPLICATE KEY UPDATE severity = VALUES(severity), summary = VALUES(summary), told_at = UTC_TIMESTAMP(3)
+        """;
+
+    private static final String DELETE_SENT = "DELETE FROM alert_told WHERE channel = ? AND kind = ? AND subject = ?";
+
     private final Transactor transactor;
     private final long incarnation;
     private long round;
@@ -56,7 +97,7 @@ public final class MySqlAlertLedger implements AlertLedger {
             return transactor.transaction("record sent alerts", session -> {
                 for (Alert alert : raised) {
                     session.update(
-                            AlertSql.RECORD_SENT,
+                            RECORD_SENT,
                             channel,
                             alert.kind(),
                             TextColumns.truncate(alert.subject(), SUBJECT_MAX),
@@ -65,10 +106,7 @@ public final class MySqlAlertLedger implements AlertLedger {
                 }
                 for (Alert alert : ended) {
                     session.update(
-                            AlertSql.DELETE_SENT,
-                            channel,
-                            alert.kind(),
-                            TextColumns.truncate(alert.subject(), SUBJECT_MAX));
+                            DELETE_SENT, channel, alert.kind(), TextColumns.truncate(alert.subject(), SUBJECT_MAX));
                 }
                 return true;
             });
@@ -86,15 +124,15 @@ public final class MySqlAlertLedger implements AlertLedger {
     }
 
     private ClusterState exchange(JdbcSession session, List<Aged> own) throws SQLException {
-        session.update(AlertSql.LEASE, incarnation, incarnation);
-        boolean isLeader = session.prepare(AlertSql.NOTIFIER)
+        session.update(LEASE, incarnation, incarnation);
+        boolean isLeader = session.prepare(NOTIFIER)
                 .first(row -> row.getLong("owner") == incarnation)
                 .orElse(false);
         round++;
         for (Aged aged : own) {
             Alert alert = aged.alert();
             session.update(
-                    AlertSql.SEEN,
+                    SEEN,
                     alert.kind(),
                     TextColumns.truncate(alert.subject(), SUBJECT_MAX),
                     incarnation,
@@ -104,13 +142,12 @@ public final class MySqlAlertLedger implements AlertLedger {
                     aged.age().toNanos() / 1_000,
                     round);
         }
-        session.update(AlertSql.ENDED, incarnation, round);
+        session.update(ENDED, incarnation, round);
         if (isLeader) {
-            session.update(AlertSql.SWEEP);
+            session.update(SWEEP);
         }
         List<Aged> active = active(session);
-        List<Sent> sent =
-                session.prepare(AlertSql.SENT).list(row -> new Sent(row.getString("channel"), aged(row, Map.of())));
+        List<Sent> sent = session.prepare(SENT).list(row -> new Sent(row.getString("channel"), aged(row, Map.of())));
         return new ClusterState(isLeader, active, sent);
     }
 
@@ -122,7 +159,7 @@ public final class MySqlAlertLedger implements AlertLedger {
     private static List<Aged> active(JdbcSession session) throws SQLException {
         List<Aged> active = new ArrayList<>();
         Set<String> seen = new HashSet<>();
-        session.prepare(AlertSql.ACTIVE).forEach(row -> {
+        session.prepare(ACTIVE).forEach(row -> {
             if (seen.add(row.getString("kind") + '\n' + row.getString("subject"))) {
                 active.add(aged(row, facts(row.getString("facts"))));
             }

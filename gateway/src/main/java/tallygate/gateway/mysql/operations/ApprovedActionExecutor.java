@@ -263,12 +263,12 @@ final class ApprovedActionExecutor {
             eraseBatchRequest(other, found.get().content().content());
         }
         new BatchRequests(session, cipher).delete(id);
-        RawRequest nothing = new RawRequest("", "", "", "", List.of(), new byte[0], "");
+
         session.update(ERASE_HISTORY, id);
         session.update(ERASE_RESPONSES, id);
         session.update(ERASE_SAGAS, id);
         session.update(ERASE_SENDERS, id);
-        session.update(EMPTY_CONFLICTS, RequestBytes.whole(nothing), id);
+        session.update(EMPTY_CONFLICTS, RequestBytes.whole(RequestBytes.NO_REQUEST), id);
         String before = "content_sha256=" + HexFormat.of().formatHex(found.get().digest());
         return updateOne(session.prepare(ERASE_PAYLOAD, id), before, "erased");
     }

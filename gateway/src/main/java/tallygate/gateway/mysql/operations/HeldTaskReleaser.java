@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.task.WorkSql;
+import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.TaskRow;
@@ -21,11 +21,8 @@ final class HeldTaskReleaser {
     /** Task ids named in the approval's summary. The detail lists all of them. */
     private static final int NAMED_MAX = 10;
 
-    private static final String RELEASE = """
-        UPDATE async_task
-           SET wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
-         WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = {task.pending} AND wait_reason = {wait.held}
-        """.formatted(WorkSql.RECHECK);
+    private static final String RELEASE =
+            AdminSql.RELEASE + " AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ?";
     private static final String BEFORE = "on hold";
     private static final String AFTER = "due at once";
 

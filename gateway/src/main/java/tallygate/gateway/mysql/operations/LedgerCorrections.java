@@ -90,7 +90,7 @@ final class LedgerCorrections {
         }
     }
 
-    private static StoreException refused(TaskId task, String why) {
+    static StoreException refused(TaskId task, String why) {
         return new StoreException(StoreException.Kind.REFUSED, "task " + task + " " + why + "; nothing was done");
     }
 }

@@ -215,7 +215,8 @@ public final class MySqlAdminStore implements AdminStore {
 
     @Override
     public List<AuditRow> auditLog(long before, int limit) {
-        return transactor.list("audit log", MySqlAdminStore::auditRow, AuditSql.LIST, before, limit);
+        return transactor.list(
+                "audit log", MySqlAdminStore::auditRow, OperationsSql.AUDIT.formatted(""), before, limit);
     }
 
     static AuditRow auditRow(Row row) throws SQLException {

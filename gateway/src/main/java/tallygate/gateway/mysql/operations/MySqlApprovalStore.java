@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.operations;
 
+import static tallygate.gateway.mysql.operations.LedgerCorrections.refused;
+
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -9,6 +11,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.operations.Approval;
@@ -27,7 +30,6 @@ public final class MySqlApprovalStore implements ApprovalStore {
                               detail_digest, arguments)
         VALUES (?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? HOUR, ?, ?)
         """;
-    private static final String LAST = "SELECT LAST_INSERT_ID()";
     private static final String LOCK = """
         SELECT action, object_type, object_id, detail, requested_by, reason,
                status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) AS is_open, effect, detail_digest
@@ -47,6 +49,15 @@ public final class MySqlApprovalStore implements ApprovalStore {
         DELETE d FROM payload_draft d JOIN approval a ON a.id = d.approval_id
          WHERE a.id = ? OR a.expires_at < UTC_TIMESTAMP(3)
         """;
+
+    private static final String SELECT = """
+        SELECT id, action, object_type, object_id, effect, requested_by, reason, requested_at, status, expires_at,
+               decided_by, decided_at, note, IF(object_type = 'tasks', detail, '') AS task_lines, arguments
+          FROM approval
+        """;
+
+    private static final String BY_ID = SELECT + " WHERE id = ?";
+    private static final String NEWEST = SELECT + " ORDER BY id DESC LIMIT ?";
 
     private final Transactor transactor;
     private final PayloadCipher cipher;
@@ -208,10 +219,6 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 .orElseThrow(() -> refused(task, "does not exist, or its payload is gone"));
     }
 
-    private static StoreException refused(TaskId task, String why) {
-        return new StoreException(StoreException.Kind.REFUSED, "task " + task + " " + why + "; nothing was done");
-    }
-
     private long request(Approval.Action action, String detail, LocalizedText effect, Actor actor, String reason) {
         return transactor.transaction(
                 "request approval",
@@ -249,7 +256,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 HOURS,
                 ApprovedActionExecutor.digest(action, detail, effect),
                 TextColumns.truncate(description.encode(), 16_000));
-        long id = session.prepare(LAST).number();
+        long id = session.lastInsertId();
         AuditSql.write(session, actor, entry("approval-ask", action, "", effect, reason));
         return id;
     }
@@ -331,11 +338,27 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     @Override
     public Optional<Approval> find(long id) {
-        return transactor.first("find approval", ApprovalRows::read, ApprovalRows.BY_ID, id);
+        return transactor.first("find approval", MySqlApprovalStore::read, BY_ID, id);
     }
 
     @Override
     public List<Approval> list(int limit) {
-        return transactor.list("list approvals", ApprovalRows::read, ApprovalRows.NEWEST, limit);
+        return transactor.list("list approvals", MySqlApprovalStore::read, NEWEST, limit);
+    }
+
+    private static Approval read(Row row) throws SQLException {
+        String decidedBy = row.getString("decided_by");
+
+        return new Approval(
+                row.getLong("id"),
+                new Approval.Action(row.getString("action"), row.getString("object_type"), row.getString("object_id")),
+                LocalizedText.decode(row.getString("arguments"), row.getString("effect")),
+                HeldTaskReleaser.tasks(row.getString("task_lines")),
+                new Approval.Request(
+                        row.getString("requested_by"), row.getString("reason"), row.instant("requested_at")),
+                Approval.State.values()[row.getInt("status")],
+                row.instant("expires_at"),
+                row.optionalInstant("decided_at").map(at -> new Approval.Decided(decidedBy, at)),
+                row.getString("note"));
     }
 }

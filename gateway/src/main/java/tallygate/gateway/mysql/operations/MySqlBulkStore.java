@@ -22,6 +22,67 @@ import tallygate.gateway.task.TaskStatus;
 
 /** Stores bulk jobs and requeues their tasks. */
 public final class MySqlBulkStore implements BulkStore {
+    private static final String PLAN =
+            "INSERT INTO bulk_job (action, selection, cause, requested_by, origin, total) VALUES (?, ?, ?, ?, ?, ?)";
+    private static final String ITEM = "INSERT INTO bulk_item (job_id, seq, task_id, lease_epoch) VALUES (?, ?, ?, ?)";
+
+    private static final String JOB = """
+        SELECT id, cause, requested_by, reason, per_second, canary, status, note, created_at, selection, action
+          FROM bulk_job
+        """;
+
+    private static final String BY_ID = JOB + " WHERE id = ?";
+    private static final String LIST = JOB + " ORDER BY id DESC LIMIT ?";
+    private static final String IN_FLIGHT =
+            "SELECT task_id FROM bulk_item WHERE job_id = ? AND state = {item.sent} ORDER BY seq LIMIT 10";
+    private static final String COUNT =
+            "SELECT state, COUNT(*) AS total FROM bulk_item WHERE job_id = ? GROUP BY state";
+
+    private static final String START = """
+        UPDATE bulk_job
+           SET status = ?, reason = ?, per_second = ?, canary = ?, updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND status = {job.planned}
+        """;
+
+    private static final String SET_STATUS =
+            "UPDATE bulk_job SET status = ?, note = ?, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status = ?";
+
+    private static final String LEASABLE = """
+        SELECT id
+          FROM bulk_job
+         WHERE status = {job.runs} AND (lease_owner = ? OR lease_until < UTC_TIMESTAMP(3))
+         ORDER BY id
+           FOR UPDATE
+        """;
+
+    private static final String LEASE = """
+        UPDATE bulk_job SET lease_owner = ?, lease_until = UTC_TIMESTAMP(3) + INTERVAL 30 SECOND WHERE id = ?
+        """;
+
+    /** Records the results of requeued tasks. A compensated one was resolved manually meanwhile. */
+    private static final String SETTLE = """
+        UPDATE bulk_item i
+          JOIN async_task t ON t.id = i.task_id
+           SET i.state = CASE t.status WHEN {task.success} THEN {item.done} WHEN {task.failed} THEN {item.failed} ELSE {item.skipped} END
+         WHERE i.job_id = ? AND i.state = {item.sent} AND t.status IN ({task.success}, {task.failed}, {task.compensated})
+        """;
+
+    private static final String RUNNING =
+            "SELECT requested_by, origin, reason FROM bulk_job WHERE id = ? AND status = {job.runs} FOR UPDATE";
+    private static final String NEXT =
+            "SELECT seq, task_id, COALESCE(lease_epoch, -1) AS lease_epoch FROM bulk_item WHERE job_id = ? AND state ="
+                    + " {item.waiting} ORDER BY seq LIMIT 1 FOR UPDATE";
+    /** An epoch of -1 stands for a bulk retry, which takes failed tasks only. */
+    private static final String LOCK_TASK = """
+        SELECT status
+          FROM async_task
+         WHERE id = ? AND payload IS NOT NULL AND IF(? < 0, status = {task.failed}, status IN ({task.success}, {task.failed}) AND lease_epoch = ?)
+           FOR UPDATE
+        """;
+
+    private static final String SET_ITEM_STATE =
+            "UPDATE bulk_item SET state = ? WHERE job_id = ? AND seq = ? AND state = {item.waiting}";
+
     private final Transactor transactor;
 
     public MySqlBulkStore(Transactor transactor) {
@@ -55,17 +116,17 @@ public final class MySqlBulkStore implements BulkStore {
         String cause = TextColumns.truncate(selection.english(), 1000);
         return transactor.transaction("plan job", session -> {
             session.update(
-                    BulkSql.PLAN,
+                    PLAN,
                     action,
                     TextColumns.truncate(selection.encode(), 16_000),
                     cause,
                     actor.name(),
                     actor.origin(),
                     tasks.size());
-            long job = session.prepare(BulkSql.LAST).number();
+            long job = session.lastInsertId();
             int seq = 0;
             for (Selected task : tasks) {
-                session.update(BulkSql.ITEM, job, ++seq, task.id(), task.epoch());
+                session.update(ITEM, job, ++seq, task.id(), task.epoch());
             }
             audit(session, actor, "job-plan", job, "tasks=" + tasks.size(), cause);
             return job;
@@ -81,13 +142,12 @@ public final class MySqlBulkStore implements BulkStore {
     public Optional<BulkJob> find(long job) {
         return transactor.read(
                 "find job",
-                session -> read(session, session.prepare(BulkSql.BY_ID, job)).stream()
-                        .findFirst());
+                session -> read(session, session.prepare(BY_ID, job)).stream().findFirst());
     }
 
     @Override
     public List<BulkJob> list(int limit) {
-        return transactor.read("list jobs", session -> read(session, session.prepare(BulkSql.LIST, limit)));
+        return transactor.read("list jobs", session -> read(session, session.prepare(LIST, limit)));
     }
 
     @Override
@@ -95,8 +155,7 @@ public final class MySqlBulkStore implements BulkStore {
         return transactor.transaction("start job", session -> {
             BulkJob.State to = needsApproval ? BulkJob.State.WAITS_FOR_APPROVAL : BulkJob.State.RUNS;
             String reason = TextColumns.truncate(plan.reason(), 1000);
-            boolean isStarted =
-                    session.update(BulkSql.START, to.ordinal(), reason, plan.pace(), plan.hasCanary(), job) == 1;
+            boolean isStarted = session.update(START, to.ordinal(), reason, plan.pace(), plan.hasCanary(), job) == 1;
             if (isStarted) {
                 audit(session, actor, "job-start", job, "state=" + to, plan.reason());
             }
@@ -108,7 +167,7 @@ public final class MySqlBulkStore implements BulkStore {
     public boolean move(long job, BulkJob.State from, BulkJob.State to, Actor actor, String note) {
         return transactor.transaction("change job state", session -> {
             String stored = TextColumns.truncate(note, 1000);
-            boolean isMoved = session.update(BulkSql.SET_STATUS, to.ordinal(), stored, job, from.ordinal()) == 1;
+            boolean isMoved = session.update(SET_STATUS, to.ordinal(), stored, job, from.ordinal()) == 1;
             if (isMoved) {
                 audit(session, actor, "job-" + to.name().toLowerCase(Locale.ROOT), job, "state=" + to, note);
             }
@@ -119,9 +178,9 @@ public final class MySqlBulkStore implements BulkStore {
     @Override
     public List<Long> lease(long owner) {
         return transactor.transaction("lease job", session -> {
-            List<Long> jobs = session.prepare(BulkSql.LEASABLE, owner).list(row -> row.getLong("id"));
+            List<Long> jobs = session.prepare(LEASABLE, owner).list(row -> row.getLong("id"));
             for (long job : jobs) {
-                session.update(BulkSql.LEASE, owner, job);
+                session.update(LEASE, owner, job);
             }
             return jobs;
         });
@@ -129,14 +188,14 @@ public final class MySqlBulkStore implements BulkStore {
 
     @Override
     public List<TaskId> inFlight(long job) {
-        return transactor.list("read in-flight tasks of job", row -> row.taskId("task_id"), BulkSql.IN_FLIGHT, job);
+        return transactor.list("read in-flight tasks of job", row -> row.taskId("task_id"), IN_FLIGHT, job);
     }
 
     @Override
     public BulkJob settle(long job) {
         return transactor.transaction("settle job", session -> {
-            session.update(BulkSql.SETTLE, job);
-            return read(session, session.prepare(BulkSql.BY_ID, job)).getFirst();
+            session.update(SETTLE, job);
+            return read(session, session.prepare(BY_ID, job)).getFirst();
         });
     }
 
@@ -154,19 +213,19 @@ public final class MySqlBulkStore implements BulkStore {
     }
 
     private static boolean sendOne(JdbcSession session, long job) throws SQLException {
-        Optional<Requester> requester = session.prepare(BulkSql.RUNNING, job)
+        Optional<Requester> requester = session.prepare(RUNNING, job)
                 .first(row -> new Requester(
                         new Actor(row.getString("requested_by"), row.getString("origin")), row.getString("reason")));
         if (requester.isEmpty()) {
             return false;
         }
-        Optional<Item> next = session.prepare(BulkSql.NEXT, job)
+        Optional<Item> next = session.prepare(NEXT, job)
                 .first(row -> new Item(row.getInt("seq"), row.getLong("task_id"), row.getInt("lease_epoch")));
         if (next.isEmpty()) {
             return false;
         }
         Item item = next.get();
-        Optional<TaskStatus> before = session.prepare(BulkSql.LOCK_TASK, item.task(), item.epoch(), item.epoch())
+        Optional<TaskStatus> before = session.prepare(LOCK_TASK, item.task(), item.epoch(), item.epoch())
                 .first(row -> TaskStatus.of(row.getInt("status")));
         int pending = TaskStatus.PENDING.code();
         boolean isSent = before.isPresent()
@@ -178,7 +237,7 @@ public final class MySqlBulkStore implements BulkStore {
                                 before.get().code())
                         == 1;
         Codes.BulkItem state = isSent ? Codes.BulkItem.SENT : Codes.BulkItem.SKIPPED;
-        session.update(BulkSql.SET_ITEM_STATE, state.ordinal(), job, item.seq());
+        session.update(SET_ITEM_STATE, state.ordinal(), job, item.seq());
         if (isSent) {
             String action = before.get() == TaskStatus.SUCCESS ? "task-force" : "task-reopen";
             String reason = "job " + job + ": " + requester.get().reason();
@@ -209,7 +268,7 @@ public final class MySqlBulkStore implements BulkStore {
 
     private static BulkJob.Progress progress(JdbcSession session, long job) throws SQLException {
         int[] counts = new int[5];
-        session.prepare(BulkSql.COUNT, job).forEach(row -> counts[row.getInt("state")] = row.getInt("total"));
+        session.prepare(COUNT, job).forEach(row -> counts[row.getInt("state")] = row.getInt("total"));
         return new BulkJob.Progress(counts[0], counts[1], counts[2], counts[3], counts[4]);
     }
 }

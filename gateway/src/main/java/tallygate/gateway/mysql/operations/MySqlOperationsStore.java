@@ -123,10 +123,8 @@ public final class MySqlOperationsStore implements OperationsStore {
         return transactor.transaction("skip backoff", session -> {
             boolean changed = session.update(OperationsSql.SKIP_BACKOFF, task) == 1;
             if (changed) {
-                AuditSql.write(
-                        session,
-                        actor,
-                        new AuditSql.Entry("task-retry-now", "task", task.toString(), "", "due now", reason));
+                var entry = new AuditSql.Entry("task-retry-now", "task", task.toString(), "", "due now", reason);
+                AuditSql.write(session, actor, entry);
             }
             return changed;
         });

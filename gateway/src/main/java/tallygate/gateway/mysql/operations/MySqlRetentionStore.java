@@ -2,7 +2,6 @@ package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import tallygate.gateway.mysql.encryption.BatchRequests;
@@ -12,13 +11,10 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.saga.Step;
 import tallygate.gateway.task.RetentionStore;
-import tallygate.signature.RawRequest;
 
 /** Expires old data from a stored cursor. Each step is a short transaction on finished tasks. */
 public final class MySqlRetentionStore implements RetentionStore {
     private static final Duration BETWEEN_PASSES = Duration.ofDays(1);
-    private static final byte[] NO_REQUEST =
-            RequestBytes.whole(new RawRequest("", "", "", "", List.of(), new byte[0], ""));
 
     private final Transactor transactor;
 
@@ -67,7 +63,7 @@ public final class MySqlRetentionStore implements RetentionStore {
         if (pass == Pass.PAYLOADS) {
             session.update(RetentionSql.EMPTY_RESPONSES, from, to, age);
             changed = session.update(RetentionSql.EMPTY, from, to, age);
-            session.update(RetentionSql.EMPTY_CONFLICTS, NO_REQUEST, from, to, age);
+            session.update(RetentionSql.EMPTY_CONFLICTS, RequestBytes.whole(RequestBytes.NO_REQUEST), from, to, age);
         } else {
             session.update(RetentionSql.DELETE_ATTEMPTS, from, to, age);
             session.update(RetentionSql.DELETE_CONFLICTS, from, to, age);

@@ -6,8 +6,8 @@ import java.util.Optional;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Codes;
+import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.WorkSql;
@@ -68,6 +68,8 @@ public final class MySqlRevocationStore implements RevocationStore {
                                 row.instant("created_at"))));
     }
 
+    private record Window(IdWindow ids, long ofEndpoint) {}
+
     private record Run(long id, String endpoint, String key, long after, boolean mayEnd) {}
 
     @Override
@@ -86,37 +88,21 @@ public final class MySqlRevocationStore implements RevocationStore {
 
     /** Keeps running for ten seconds, to catch callbacks that were in flight at the revocation. */
     private static boolean step(JdbcSession session, Run run, int rows) throws SQLException {
-        long last;
-        long seen;
-        Params query = session.prepare(WINDOW, run.endpoint(), run.after(), rows);
-        try (var window = query.rows()) {
-            window.next();
-            last = window.getLong("last_id");
-            seen = window.getLong("of_endpoint");
-            if (window.getInt("total") == 0) {
-                return run.mayEnd() && session.update(END, run.id()) == 1;
-            }
+        Window window = session.prepare(WINDOW, run.endpoint(), run.after(), rows)
+                .one(row -> new Window(IdWindow.read(row), row.getLong("of_endpoint")));
+        if (window.ids().isEmpty()) {
+            return run.mayEnd() && session.update(END, run.id()) == 1;
         }
-        int held = session.update(
-                HOLD,
-                NewTask.Start.Held.WAIT,
-                TextColumns.truncate(
-                        "on hold: key " + run.key() + " is revoked; confirm at the provider, then release", 512),
-                run.after(),
-                last,
-                run.endpoint());
-        session.update(ADVANCE_CURSOR, last, seen, held, run.id());
+        long last = window.ids().lastId();
+        String why =
+                TextColumns.error("on hold: key " + run.key() + " is revoked; confirm at the provider, then release");
+        int held = session.update(HOLD, NewTask.Start.Held.WAIT, why, run.after(), last, run.endpoint());
+        session.update(ADVANCE_CURSOR, last, window.ofEndpoint(), held, run.id());
         if (held > 0) {
-            AuditSql.write(
-                    session,
-                    new Actor("tallygate", "key-revocation " + run.id()),
-                    new AuditSql.Entry(
-                            "tasks-hold",
-                            "endpoint",
-                            run.endpoint(),
-                            "",
-                            held + " tasks with ids " + run.after() + " .. " + last + " are on hold",
-                            "key " + run.key() + " is revoked"));
+            String after = held + " tasks with ids " + run.after() + " .. " + last + " are on hold";
+            String reason = "key " + run.key() + " is revoked";
+            var entry = new AuditSql.Entry("tasks-hold", "endpoint", run.endpoint(), "", after, reason);
+            AuditSql.write(session, new Actor("tallygate", "key-revocation " + run.id()), entry);
         }
         return true;
     }

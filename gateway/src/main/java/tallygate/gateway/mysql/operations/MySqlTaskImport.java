@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.operations;
 
 import java.sql.SQLException;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -45,9 +46,9 @@ public final class MySqlTaskImport implements TaskImport {
     @Override
     public Chunk take(Origin origin, long afterId, int rowsMax) {
         return transactor.transaction("import tasks", session -> {
-            Chunk window = window(session, origin, afterId, rowsMax);
-            if (window.seen() == 0) {
-                return window;
+            IdWindow window = window(session, origin, afterId, rowsMax);
+            if (window.isEmpty()) {
+                return new Chunk(0, 0, 0);
             }
             Params params = session.prepare(insert(origin), IdColumns.column(origin.source()));
             if (!origin.route().isEmpty()) {
@@ -72,23 +73,22 @@ public final class MySqlTaskImport implements TaskImport {
                         + " were not imported, rolled back: run it again; if that fails too, look for statuses"
                         + " other than 0 to 4");
             }
-            return new Chunk(window.lastId(), window.seen(), added);
+            return new Chunk(window.lastId(), window.rows(), added);
         });
     }
 
     @Override
     public Chunk look(Origin origin) {
         return transactor.read("preview import", session -> {
-            Chunk all = window(session, origin, Long.MIN_VALUE, Integer.MAX_VALUE);
-            return new Chunk(all.lastId(), all.seen(), (int) missing(session, origin, Long.MIN_VALUE, Long.MAX_VALUE));
+            IdWindow all = window(session, origin, Long.MIN_VALUE, Integer.MAX_VALUE);
+            return new Chunk(all.lastId(), all.rows(), (int) missing(session, origin, Long.MIN_VALUE, Long.MAX_VALUE));
         });
     }
 
-    private static Chunk window(JdbcSession session, Origin origin, long afterId, int rowsMax) throws SQLException {
+    private static IdWindow window(JdbcSession session, Origin origin, long afterId, int rowsMax) throws SQLException {
         String sql = "SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total FROM (SELECT id FROM " + table(origin)
                 + " WHERE id > ? ORDER BY id LIMIT ?) w";
-        return session.prepare(sql, afterId, rowsMax)
-                .one(row -> new Chunk(row.getLong("last_id"), row.getInt("total"), 0));
+        return session.prepare(sql, afterId, rowsMax).one(IdWindow::read);
     }
 
     private static long missing(JdbcSession session, Origin origin, long afterId, long lastId) throws SQLException {

@@ -97,23 +97,11 @@ public final class RetentionSql {
         """;
 
     /** Runs after the tasks are deleted. An entry written concurrently is removed by the next pass. */
-    static final String DELETE_DUPLICATES = """
-        DELETE FROM callback_copy
-         WHERE task_id > ? AND task_id <= ?
-           AND NOT EXISTS (SELECT 1 FROM async_task t WHERE t.id = callback_copy.task_id)
-        """;
+    static final String DELETE_DUPLICATES = deleteOrphans("callback_copy");
 
-    static final String DELETE_REFERENCES = """
-        DELETE FROM payment_reference
-         WHERE task_id > ? AND task_id <= ?
-           AND NOT EXISTS (SELECT 1 FROM async_task t WHERE t.id = payment_reference.task_id)
-        """;
+    static final String DELETE_REFERENCES = deleteOrphans("payment_reference");
 
-    static final String DELETE_BATCH_DELIVERIES = """
-        DELETE FROM batch_delivery
-         WHERE task_id > ? AND task_id <= ?
-           AND NOT EXISTS (SELECT 1 FROM async_task t WHERE t.id = batch_delivery.task_id)
-        """;
+    static final String DELETE_BATCH_DELIVERIES = deleteOrphans("batch_delivery");
 
     /** File by file: a step deletes a bounded range of one file's rows. */
     static final String OLD_FILE = """
@@ -135,4 +123,12 @@ public final class RetentionSql {
         """;
 
     private RetentionSql() {}
+
+    private static String deleteOrphans(String table) {
+        return """
+            DELETE FROM %1$s
+             WHERE task_id > ? AND task_id <= ?
+               AND NOT EXISTS (SELECT 1 FROM async_task t WHERE t.id = %1$s.task_id)
+            """.formatted(table);
+    }
 }

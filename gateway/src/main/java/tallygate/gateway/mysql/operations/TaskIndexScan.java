@@ -66,7 +66,7 @@ final class TaskIndexScan {
         if (!isByStatus) {
             filter.route().ifPresent(route -> add(" AND t.route = ?", route));
             // The "+ 0" keeps the optimizer on the primary key.
-            filter.status().ifPresent(status -> add(OperationsSql.IN_STATUS, (long) status.code()));
+            filter.status().ifPresent(status -> add(OperationsSql.IN_STATUS, status.code()));
         } else if (hasSpan()) {
             add(OperationsSql.IN_SPAN, from);
             values.add(to);

@@ -133,7 +133,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                 Long.toString(before.id()),
                 before.stateLine(),
                 after.stateLine(),
-                move.words());
+                move.note());
         AuditSql.write(session, actor, entry);
         return after;
     }

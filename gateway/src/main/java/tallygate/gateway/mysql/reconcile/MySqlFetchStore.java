@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -113,7 +114,8 @@ public final class MySqlFetchStore implements FetchStore {
 
     @Override
     public boolean end(Leased leased, Outcome end, String detail) {
-        return updateLeased("end fetch", END, leased, end.code(), TextColumns.error(detail));
+        return updateLeased(
+                "end fetch", END, leased, Codes.Fetch.valueOf(end.name()).ordinal(), TextColumns.error(detail));
     }
 
     /** Returns false if the download has been leased again meanwhile. */

@@ -7,9 +7,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.IdWindow;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -21,6 +23,82 @@ import tallygate.gateway.reconcile.InquiryStore;
 public final class MySqlInquiryStore implements InquiryStore {
     private static final String[] STATES = {"open", "answered", "given-up"};
 
+    private static final String COLUMNS =
+            "id, source, reason, reference, endpoint, txn, order_no, amount_minor, currency,"
+                    + " task_id, asked, next_ask_time, status, answer, detail, ends_at <= UTC_TIMESTAMP(3) AS is_last";
+
+    /** Reopens an abandoned inquiry but not an answered one. */
+    private static final String OPEN = """
+        INSERT INTO provider_question (source, reason, reference, endpoint, txn, order_no, amount_minor, currency, task_id,
+                                       next_ask_time, ends_at)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND,
+                UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)
+            ON DUPLICATE KEY UPDATE
+               next_ask_time = IF(status = {inquiry.given_up}, VALUES(next_ask_time), next_ask_time),
+               ends_at = IF(status = {inquiry.given_up}, VALUES(ends_at), ends_at),
+               status = IF(status = {inquiry.given_up}, {inquiry.open}, status)
+        """;
+
+    private static final String DUE = "SELECT " + COLUMNS + " FROM provider_question"
+            + " WHERE status = {inquiry.open} AND next_ask_time <= UTC_TIMESTAMP(3) ORDER BY next_ask_time LIMIT ?"
+            + " FOR UPDATE SKIP LOCKED";
+
+    private static final String LEASE = """
+        UPDATE provider_question
+           SET asked = asked + 1, next_ask_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
+         WHERE id = ? AND status = {inquiry.open} AND asked = ?
+        """;
+
+    private static final String RESCHEDULE = """
+        UPDATE provider_question
+           SET next_ask_time = LEAST(UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ends_at), answer = ?, detail = ?,
+               updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND status = {inquiry.open} AND asked = ?
+        """;
+
+    private static final String END = """
+        UPDATE provider_question
+           SET status = ?, answer = ?, detail = ?, updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND status = {inquiry.open} AND asked = ?
+        """;
+
+    private static final String LEASE_CURSOR = """
+        UPDATE reconcile_mark
+           SET next_step_time = UTC_TIMESTAMP(3) + INTERVAL 1 MINUTE
+         WHERE name = 'unfinished' AND next_step_time <= UTC_TIMESTAMP(3)
+        """;
+
+    private static final String READ_CURSOR = "SELECT last_id FROM reconcile_mark WHERE name = 'unfinished'";
+
+    private static final String ADVANCE_CURSOR = """
+        UPDATE reconcile_mark
+           SET last_id = GREATEST(last_id, ?), next_step_time = UTC_TIMESTAMP(3)
+         WHERE name = 'unfinished'
+        """;
+
+    private static final String ID_AT = """
+        ((TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND) DIV 1000) << 22)
+        """;
+
+    private static final String WINDOW =
+            "SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total FROM (SELECT id FROM async_task WHERE id > ?"
+                    + " AND id > " + ID_AT + " AND id <= " + ID_AT + " ORDER BY id LIMIT ?) w";
+
+    private static final MultiRowSql CANDIDATES = MultiRowSql.of("""
+        SELECT id, source, endpoint, event_type, biz_type, biz_id, provider_txn_id, amount_minor, currency,
+               wait_reason = {wait.held} AND status = {task.pending} AS is_held, overlong, event_id
+          FROM async_task
+         WHERE id > ? AND id <= ? AND effect_of IS NULL AND endpoint <> '' AND LOCATE('@', source) = 0
+           AND (wait_reason = {wait.held} AND status = {task.pending} OR effect_key IS NULL AND event_type IN ((…)))
+         ORDER BY id
+        """, "?");
+
+    private static final String COUNT_OPEN = "SELECT COUNT(*) FROM provider_question WHERE status = {inquiry.open}";
+
+    private static final String LIST =
+            "SELECT " + COLUMNS + " FROM provider_question WHERE id < ? AND (? = '' OR source = ?)"
+                    + " AND (? = 0 OR status = {inquiry.open}) ORDER BY id DESC LIMIT ?";
+
     private final Transactor transactor;
 
     public MySqlInquiryStore(Transactor transactor) {
@@ -31,7 +109,7 @@ public final class MySqlInquiryStore implements InquiryStore {
     public boolean open(Inquiry inquiry, Duration first, Duration until) {
         return transactor.update(
                         "open inquiry",
-                        InquirySql.OPEN,
+                        OPEN,
                         IdColumns.column(inquiry.source()),
                         inquiry.reason().code(),
                         IdColumns.column(inquiry.reference()),
@@ -49,11 +127,11 @@ public final class MySqlInquiryStore implements InquiryStore {
     @Override
     public List<Leased> leaseDue(int limit, Duration lease) {
         return transactor.transaction("lease inquiries", session -> {
-            List<Leased> due = session.prepare(InquirySql.DUE, limit)
+            List<Leased> due = session.prepare(DUE, limit)
                     .list(row -> new Leased(
                             row.getLong("id"), inquiry(row), row.getInt("asked") + 1, row.getBoolean("is_last")));
             for (Leased one : due) {
-                int leased = session.update(InquirySql.LEASE, lease, one.id(), one.attempts() - 1);
+                int leased = session.update(LEASE, lease, one.id(), one.attempts() - 1);
                 if (leased != 1) {
                     throw new IllegalStateException(leased + " questions " + one.id() + " changed under their lock");
                 }
@@ -78,12 +156,13 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     @Override
     public boolean reschedule(Leased leased, Duration delay, String answer, String detail) {
-        return updateLeased("reschedule inquiry", InquirySql.RESCHEDULE, leased, delay, answer, detail);
+        return updateLeased("reschedule inquiry", RESCHEDULE, leased, delay, answer, detail);
     }
 
     @Override
     public boolean end(Leased leased, Outcome end, String answer, String detail) {
-        return updateLeased("end inquiry", InquirySql.END, leased, end.code(), answer, detail);
+        int status = Codes.Inquiry.valueOf(end.name()).ordinal();
+        return updateLeased("end inquiry", END, leased, status, answer, detail);
     }
 
     /** Returns false if the inquiry has been leased again meanwhile. */
@@ -95,12 +174,12 @@ public final class MySqlInquiryStore implements InquiryStore {
     @Override
     public Optional<Scan> scan(Collection<String> eventTypes, Duration settle, Duration oldest, int rowsMax) {
         return transactor.transaction("scan tasks", session -> {
-            if (session.update(InquirySql.LEASE_CURSOR) != 1) {
+            if (session.update(LEASE_CURSOR) != 1) {
                 return Optional.empty();
             }
-            long from = session.prepare(InquirySql.READ_CURSOR).number();
-            IdWindow window = session.prepare(InquirySql.WINDOW, from, oldest, settle, rowsMax)
-                    .one(IdWindow::read);
+            long from = session.prepare(READ_CURSOR).number();
+            IdWindow window =
+                    session.prepare(WINDOW, from, oldest, settle, rowsMax).one(IdWindow::read);
             List<Candidate> found =
                     window.isEmpty() ? List.of() : candidates(session, eventTypes, from, window.lastId());
             return Optional.of(new Scan(new ScanResult(window.rows(), found), window.lastId()));
@@ -112,7 +191,7 @@ public final class MySqlInquiryStore implements InquiryStore {
         List<String> all = new ArrayList<>(types);
         // An IN list cannot be empty. The caller filters out types that it did not request.
         all.add("");
-        return Batches.list(session, InquirySql.CANDIDATES, all, MySqlInquiryStore::candidate, from, to);
+        return Batches.list(session, CANDIDATES, all, MySqlInquiryStore::candidate, from, to);
     }
 
     private static Candidate candidate(Row row) throws SQLException {
@@ -133,14 +212,13 @@ public final class MySqlInquiryStore implements InquiryStore {
 
     @Override
     public void advanceCursor(Scan walk) {
-        transactor.update("advance task cursor", InquirySql.ADVANCE_CURSOR, walk.to());
+        transactor.update("advance task cursor", ADVANCE_CURSOR, walk.to());
     }
 
     @Override
     public long countOpen() {
         return transactor.read(
-                "count inquiries",
-                session -> session.prepare(InquirySql.COUNT_OPEN).number());
+                "count inquiries", session -> session.prepare(COUNT_OPEN).number());
     }
 
     @Override
@@ -148,7 +226,7 @@ public final class MySqlInquiryStore implements InquiryStore {
         byte[] of = source.map(IdColumns::column).orElse(new byte[0]);
         return transactor.read(
                 "list inquiries",
-                session -> session.prepare(InquirySql.LIST, beforeId, of, of, isOpenOnly, limit)
+                session -> session.prepare(LIST, beforeId, of, of, isOpenOnly, limit)
                         .list(row -> new View(
                                 row.getLong("id"),
                                 inquiry(row),

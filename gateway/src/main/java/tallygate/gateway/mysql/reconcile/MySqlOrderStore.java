@@ -63,7 +63,7 @@ public final class MySqlOrderStore implements OrderStore {
                 "save order",
                 SAVE,
                 IdColumns.column(order),
-                reported.state().code(),
+                reported.state().ordinal(),
                 reported.closedAt(),
                 reported.due().map(ShopOrder.Due::amountMinor),
                 reported.due().map(ShopOrder.Due::currency).orElse(""),

@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -70,7 +69,9 @@ public final class MySqlStatementStore implements StatementStore {
     @Override
     public void add(StoredFile file, String source, List<StatementRow> rows, Predicate<StatementRow> belongsToDay) {
         transactor.transaction("add statement rows", session -> {
-            long done = linesDone(session, file.id());
+            long done = session.prepare(StatementSql.LOCK_FILE, file.id())
+                    .first(row -> row.getLong("lines_done"))
+                    .orElseThrow(() -> new IllegalStateException("statement file " + file.id() + " is gone"));
             List<StatementRow> ahead =
                     rows.stream().filter(row -> row.line() > done).toList();
             if (ahead.isEmpty()) {
@@ -133,12 +134,6 @@ public final class MySqlStatementStore implements StatementStore {
                 row.getString("verdict"),
                 row.optionalTaskId("task_id"),
                 Optional.empty());
-    }
-
-    private static long linesDone(JdbcSession session, long file) throws SQLException {
-        return session.prepare(StatementSql.LOCK_FILE, file)
-                .first(row -> row.getLong("lines_done"))
-                .orElseThrow(() -> new IllegalStateException("statement file " + file + " is gone"));
     }
 
     @Override

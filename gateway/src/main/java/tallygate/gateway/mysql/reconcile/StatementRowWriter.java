@@ -43,7 +43,7 @@ final class StatementRowWriter {
     private static final MultiRowSql DELETE =
             MultiRowSql.of("DELETE FROM statement_row WHERE file_id = ? AND line IN ((…))", "?");
 
-    /** A stored row, or one of this batch. */
+    /** A stored row, or one of this batch, with its key. Compared by identity. */
     private static final class Known {
         private final StoredStatementRow stored;
         private final byte[] key;
@@ -51,14 +51,6 @@ final class StatementRowWriter {
         Known(StoredStatementRow stored, byte[] key) {
             this.stored = stored;
             this.key = key;
-        }
-
-        StoredStatementRow stored() {
-            return stored;
-        }
-
-        byte[] key() {
-            return key;
         }
     }
 
@@ -89,19 +81,19 @@ final class StatementRowWriter {
                         Sentence.of("file.same-id", SAME_ID_MAX, row.ids().transaction())));
             }
             Optional<Known> same = candidates.stream()
-                    .filter(known -> isSame(known.stored(), row))
+                    .filter(known -> isSame(known.stored, row))
                     .findFirst();
             if (same.isEmpty()) {
                 byte[] key = StatementRows.key(row);
                 boolean isTaken = candidates.stream()
-                        .anyMatch(known -> Arrays.equals(known.key(), key)
-                                && known.stored().row().kind() == row.kind());
+                        .anyMatch(known -> Arrays.equals(known.key, key)
+                                && known.stored.row().kind() == row.kind());
                 add(new Known(
                         new StoredStatementRow(file.id(), file.day(), row),
                         isTaken ? StatementRows.distinctKey(row) : key));
                 continue;
             }
-            StoredStatementRow before = same.get().stored();
+            StoredStatementRow before = same.get().stored;
             StatementRow merged = merge(before.row(), row);
             if (!before.day().equals(file.day()) && belongsToDay.test(row)) {
                 // A row that was first imported under another day must count for its own, or that day could be complete
@@ -123,11 +115,11 @@ final class StatementRowWriter {
                 session,
                 StatementSql.ADD,
                 added,
-                (to, known) -> StatementRows.bind(to, source, known.stored(), known.key()));
+                (to, known) -> StatementRows.bind(to, source, known.stored, known.key));
         // Rows that were only completed keep their own file.
         return inserted
                 - (int) added.stream()
-                        .filter(known -> known.stored().file() != file.id())
+                        .filter(known -> known.stored.file() != file.id())
                         .count();
     }
 
@@ -203,7 +195,7 @@ final class StatementRowWriter {
     }
 
     private void index(Known known) {
-        ids(known.stored().row())
+        ids(known.stored.row())
                 .forEach(id ->
                         byId.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(known));
     }
@@ -214,11 +206,11 @@ final class StatementRowWriter {
     }
 
     private void replace(Known before, StoredStatementRow after) {
-        ids(before.stored().row())
+        ids(before.stored.row())
                 .forEach(id -> byId.getOrDefault(id, new HashSet<>()).remove(before));
         added.remove(before);
-        removed.computeIfAbsent(before.stored().file(), _ -> new ArrayList<>())
-                .add(before.stored().row().line());
-        add(new Known(after, before.key()));
+        removed.computeIfAbsent(before.stored.file(), _ -> new ArrayList<>())
+                .add(before.stored.row().line());
+        add(new Known(after, before.key));
     }
 }

@@ -126,7 +126,6 @@ final class StatementRows {
                 row.getString("file_name"),
                 row.date("bill_day"),
                 row.getInt("status") == Codes.StatementFile.IMPORTED.ordinal(),
-                row.getLong("lines_done"),
                 row.getLong("rows_new"),
                 row.getLong("rows_known"),
                 row.getBoolean("covers_day"),

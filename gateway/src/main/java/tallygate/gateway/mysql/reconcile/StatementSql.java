@@ -7,7 +7,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 /** SQL for statement files, their rows and the pool of unmatched tasks. */
 public final class StatementSql {
     private static final String FILE_COLUMNS = """
-        SELECT id, format, file_name, bill_day, status, lines_done, rows_new, rows_known, covers_day, ended_at FROM statement_file
+        SELECT id, format, file_name, bill_day, status, rows_new, rows_known, covers_day, ended_at FROM statement_file
         """;
 
     static final String BEGIN = """

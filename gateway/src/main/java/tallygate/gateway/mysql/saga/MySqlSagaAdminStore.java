@@ -130,12 +130,6 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         return session.prepare(SagaAdminSql.SAGA_OF, requestId).first(row -> row.getString("saga_id"));
     }
 
-    /** Applies an operator's action to one request and returns the number of changed rows. */
-    @FunctionalInterface
-    private interface Change {
-        int make(JdbcSession session) throws SQLException;
-    }
-
     /** An operator's action on a saga whose row is locked. */
     @FunctionalInterface
     private interface SagaAction {
@@ -149,7 +143,9 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         });
     }
 
-    private ActionResult decide(String requestId, Actor actor, String action, String reason, Change change) {
+    /** Applies an operator's change to one request, which returns the number of changed rows, and resumes the saga. */
+    private ActionResult decide(
+            String requestId, Actor actor, String action, String reason, Transactor.Work<Integer> change) {
         return transactor.transaction(action, session -> {
             Optional<String> saga = sagaOf(session, requestId);
             Optional<LockedSaga> locked = saga.isPresent() ? lock(session, saga.get()) : Optional.empty();
@@ -157,7 +153,7 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
                 return ActionResult.MISSING;
             }
             boolean isWaiting = locked.get().isHeld() || locked.get().status() == SagaStatus.COMPENSATION_FAILED;
-            if (!isWaiting || change.make(session) != 1) {
+            if (!isWaiting || change.run(session) != 1) {
                 return ActionResult.STALE;
             }
             session.update(
@@ -200,7 +196,8 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
     public ActionResult compensate(SagaId id, Actor actor, String reason) {
         return onLocked(id, "saga-compensate", (session, locked) -> {
             SagaSnapshot saga = SagaRows.snapshot(session, locked.row());
-            Optional<SagaDefinition> began = MySqlSagaDefinitionStore.of(session, saga);
+            Optional<SagaDefinition> began =
+                    MySqlSagaDefinitionStore.of(session, new NewSaga.Kind(saga.type(), saga.version()));
             if (locked.status() != SagaStatus.RUNNING
                     || began.isEmpty()
                     || !began.get().mayRollBack(saga)) {

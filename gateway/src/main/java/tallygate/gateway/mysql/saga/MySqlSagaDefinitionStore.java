@@ -9,7 +9,6 @@ import tallygate.gateway.saga.DefinitionText;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaDefinition;
 import tallygate.gateway.saga.SagaDefinitionStore;
-import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.signature.HashAlgorithm;
 
 /** Stores saga definitions by type and version. */
@@ -89,11 +88,7 @@ public final class MySqlSagaDefinitionStore implements SagaDefinitionStore {
         });
     }
 
-    /** The definition that a saga began with. */
-    static Optional<SagaDefinition> of(JdbcSession session, SagaSnapshot saga) throws SQLException {
-        return of(session, new NewSaga.Kind(saga.type(), saga.version()));
-    }
-
+    /** The definition that sagas of this kind began with. */
     static Optional<SagaDefinition> of(JdbcSession session, NewSaga.Kind kind) throws SQLException {
         return session.prepare(BODY, kind.type(), kind.version())
                 .first(row -> DefinitionText.read(row.getString("body")));

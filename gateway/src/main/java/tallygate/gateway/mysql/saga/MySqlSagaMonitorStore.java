@@ -2,8 +2,7 @@ package tallygate.gateway.mysql.saga;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -12,8 +11,6 @@ import tallygate.gateway.saga.SagaStatus;
 
 /** Leases monitoring duties to one node and finds unclaimed sagas. */
 public final class MySqlSagaMonitorStore implements SagaMonitorStore {
-    private static final DateTimeFormatter TEXT =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
 
     private static final String OVERDUE = """
         SELECT saga_type, version, COUNT(*) AS total,
@@ -81,10 +78,10 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
 
     @Override
     public boolean tryClaimRun(String duty, Instant moment) {
-        String text = TEXT.format(moment);
+        Instant second = moment.truncatedTo(ChronoUnit.SECONDS);
         return transactor.transaction("claim scheduled run", session -> {
             session.update(CREATE_DUTY, duty);
-            return session.update(CLAIM_RUN, text, duty, text) == 1;
+            return session.update(CLAIM_RUN, second, duty, second) == 1;
         });
     }
 

@@ -98,17 +98,14 @@ final class SagaAdminSql {
          WHERE id = ? AND status = {saga.compensation_failed}
         """;
 
-    static final String RESOLVE = """
+    private static final String RESOLVE_LETTERS = """
         UPDATE compensation_dead_letter
            SET status = {letter.resolved}, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE request_id = ? AND status = {letter.open}
+         WHERE status = {letter.open}
         """;
 
-    static final String RESOLVE_ALL = """
-        UPDATE compensation_dead_letter
-           SET status = {letter.resolved}, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
-         WHERE saga_id = ? AND status = {letter.open}
-        """;
+    static final String RESOLVE = RESOLVE_LETTERS + " AND request_id = ?";
+    static final String RESOLVE_ALL = RESOLVE_LETTERS + " AND saga_id = ?";
 
     static final String PENDING_APPROVAL = """
         SELECT id, asked_by

@@ -4,21 +4,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import tallygate.config.text.Language;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.node.NodeSql;
 
 /** Gathers {@link Evidence} in one session. */
 public final class EvidenceQueries {
-    private static final String INDEXES = """
-        SELECT table_name, index_name, non_unique, column_name
-          FROM information_schema.statistics
-         WHERE table_schema = DATABASE()
-         ORDER BY table_name, index_name, seq_in_index
-        """;
 
     private static final String TIMEOUTS = """
         SELECT t.saga_type, t.step_name, t.direction, t.p99_millis, t.timeout_millis
@@ -52,18 +43,8 @@ public final class EvidenceQueries {
     public Evidence run(InstantSource clock) throws SQLException {
         List<Finding> findings = new DatabaseChecks(session).run(clock, Language.ENGLISH);
         List<String> guards = session.prepare(GUARDS).list(row -> row.getString("table_schema"));
-        return new Evidence(NodeSql.now(session), findings, indexes(), timeouts(), letters(), guards);
-    }
-
-    private Map<String, String> indexes() throws SQLException {
-        Map<String, String> found = new TreeMap<>();
-        session.prepare(INDEXES).forEach(row -> {
-            String name = row.getString("table_name").toLowerCase(Locale.ROOT) + "." + row.getString("index_name");
-            String column = row.getString("column_name").toLowerCase(Locale.ROOT);
-            String first = row.getInt("non_unique") == 0 ? "unique " : "";
-            found.merge(name, first + column, (before, _) -> before + "," + column);
-        });
-        return found;
+        return new Evidence(
+                NodeSql.now(session), findings, SchemaState.indexes(session), timeouts(), letters(), guards);
     }
 
     private List<Evidence.StepTimeout> timeouts() throws SQLException {

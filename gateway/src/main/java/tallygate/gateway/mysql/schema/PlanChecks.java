@@ -32,13 +32,6 @@ public final class PlanChecks {
          WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE' AND engine <> 'InnoDB'
         """;
 
-    private static final String INDEXES = """
-        SELECT index_name, non_unique, column_name
-          FROM information_schema.statistics
-         WHERE table_schema = DATABASE() AND table_name = 'async_task'
-         ORDER BY index_name, seq_in_index
-        """;
-
     private static final Map<String, String> REQUIRED_INDEXES = Map.of(
             "PRIMARY", "unique id",
             "uk_event", "unique source,event_id",
@@ -101,12 +94,11 @@ public final class PlanChecks {
 
     private void indexes(List<Finding> findings) throws SQLException {
         Map<String, String> found = new TreeMap<>();
-        session.prepare(INDEXES).forEach(row -> {
-            String first = row.getInt("non_unique") == 0 ? "unique " : "";
-            // A functional index, which a DBA may add on MySQL, has no column name.
-            String column =
-                    row.optionalString("column_name").orElse("(expression)").toLowerCase(Locale.ROOT);
-            found.merge(row.getString("index_name"), first + column, (before, _) -> before + "," + column);
+        String table = "async_task.";
+        SchemaState.indexes(session).forEach((name, columns) -> {
+            if (name.startsWith(table)) {
+                found.put(name.substring(table.length()), columns);
+            }
         });
         boolean isWhole = REQUIRED_INDEXES.entrySet().stream()
                 .allMatch(wanted -> wanted.getValue().equals(found.get(wanted.getKey())));

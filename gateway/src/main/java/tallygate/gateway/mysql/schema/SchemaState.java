@@ -3,8 +3,10 @@ package tallygate.gateway.mysql.schema;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 
 /**
@@ -22,6 +24,27 @@ record SchemaState(Map<String, String> tableTypes, Map<String, Integer> checksum
             "SELECT column_name FROM information_schema.columns WHERE table_schema = DATABASE() AND table_name = ?";
     private static final String INDEXES =
             "SELECT index_name FROM information_schema.statistics WHERE table_schema = DATABASE() AND table_name = ?";
+
+    private static final String INDEX_COLUMNS = """
+        SELECT table_name, index_name, non_unique, column_name
+          FROM information_schema.statistics
+         WHERE table_schema = DATABASE()
+         ORDER BY table_name, index_name, seq_in_index
+        """;
+
+    /** Every index by {@code table.index}, as {@code unique a,b} or {@code a,b}. */
+    static Map<String, String> indexes(JdbcSession session) throws SQLException {
+        Map<String, String> found = new TreeMap<>();
+        session.prepare(INDEX_COLUMNS).forEach(row -> {
+            String name = row.getString("table_name").toLowerCase(Locale.ROOT) + "." + row.getString("index_name");
+            // A functional index, which a DBA may add on MySQL, has no column name.
+            String column =
+                    row.optionalString("column_name").orElse("(expression)").toLowerCase(Locale.ROOT);
+            String first = row.getInt("non_unique") == 0 ? "unique " : "";
+            found.merge(name, first + column, (before, _) -> before + "," + column);
+        });
+        return found;
+    }
 
     static SchemaState read(JdbcSession session) throws SQLException {
         Map<String, String> tableTypes =

@@ -5,7 +5,7 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.ArrivalStore;
 
-/** Wakes early tasks by their business key, along k_biz. */
+/** Makes an order's early callbacks due once the merchant reports that the order exists. */
 public final class MySqlArrivalStore implements ArrivalStore {
     /** Assignments are made from left to right, so the status is read before anything it decides is written. */
     private static final String ARRIVED = """

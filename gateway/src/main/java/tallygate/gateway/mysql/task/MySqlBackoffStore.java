@@ -117,10 +117,8 @@ public final class MySqlBackoffStore implements BackoffStore {
             total += transactor.transaction("retry now", session -> {
                 int changed = Batches.updateAll(session, MAKE_DUE, ids);
                 if (changed > 0) {
-                    AuditSql.write(
-                            session,
-                            actor,
-                            new AuditSql.Entry("lane-retry-now", "lane", route, "", "due now: " + changed, reason));
+                    var entry = new AuditSql.Entry("lane-retry-now", "lane", route, "", "due now: " + changed, reason);
+                    AuditSql.write(session, actor, entry);
                 }
                 return changed;
             });

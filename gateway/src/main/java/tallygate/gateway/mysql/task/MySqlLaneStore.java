@@ -15,6 +15,53 @@ import tallygate.gateway.task.LaneStore;
 
 /** Stores lane state. Each change commits with its audit entry. */
 public final class MySqlLaneStore implements LaneStore {
+    private static final String ALL = """
+        SELECT lane, route, paused_at, paused_by, paused_why, ordered
+          FROM lane
+         ORDER BY lane
+        """;
+
+    private static final String LOCK_STATE = """
+        SELECT paused_at IS NOT NULL AS is_paused, ordered, (SELECT COUNT(*) FROM handler_pause h WHERE h.lane = l.lane) AS paused_versions
+          FROM lane l
+         WHERE lane = ?
+           FOR UPDATE
+        """;
+
+    private static final String PAUSE = """
+        UPDATE lane
+           SET paused_at = UTC_TIMESTAMP(3), paused_by = ?, paused_why = ?
+         WHERE lane = ? AND paused_at IS NULL
+        """;
+
+    private static final String VERSIONS = """
+        SELECT lane, version, paused_at, paused_by, paused_why
+          FROM handler_pause
+        """;
+
+    private static final String PAUSE_VERSION = """
+        INSERT INTO handler_pause (lane, version, paused_by, paused_why)
+        VALUES (?, ?, ?, ?)
+            ON DUPLICATE KEY UPDATE lane = lane
+        """;
+
+    private static final String RESUME_VERSIONS = """
+        DELETE FROM handler_pause
+         WHERE lane = ?
+        """;
+
+    private static final String RESUME = """
+        UPDATE lane
+           SET paused_at = NULL, paused_by = '', paused_why = ''
+         WHERE lane = ? AND paused_at IS NOT NULL
+        """;
+
+    private static final String ORDER = """
+        UPDATE lane
+           SET ordered = ?
+         WHERE lane = ? AND ordered <> ?
+        """;
+
     private final Transactor transactor;
     private final LaneIds lanes;
 
@@ -27,7 +74,7 @@ public final class MySqlLaneStore implements LaneStore {
     public List<LaneRow> lanes() {
         return transactor.read("lanes", session -> {
             Map<Integer, Map<String, Pause>> versions = versions(session);
-            return session.prepare(LaneSql.ALL).list(row -> {
+            return session.prepare(ALL).list(row -> {
                 Optional<Pause> pause = row.has("paused_at") ? Optional.of(pause(row)) : Optional.empty();
 
                 return new LaneRow(
@@ -42,7 +89,7 @@ public final class MySqlLaneStore implements LaneStore {
 
     private static Map<Integer, Map<String, Pause>> versions(JdbcSession session) throws SQLException {
         Map<Integer, Map<String, Pause>> all = new HashMap<>();
-        session.prepare(LaneSql.VERSIONS)
+        session.prepare(VERSIONS)
                 .forEach(row -> all.computeIfAbsent(row.getInt("lane"), _ -> new HashMap<>())
                         .put(row.getString("version"), pause(row)));
         return all;
@@ -59,7 +106,7 @@ public final class MySqlLaneStore implements LaneStore {
                 actor,
                 "lane-pause",
                 why,
-                (session, lane) -> session.update(LaneSql.PAUSE, actor.name(), TextColumns.truncate(why, 1000), lane));
+                (session, lane) -> session.update(PAUSE, actor.name(), TextColumns.truncate(why, 1000), lane));
     }
 
     @Override
@@ -69,8 +116,8 @@ public final class MySqlLaneStore implements LaneStore {
                 actor,
                 "handler-pause",
                 "version " + version + ": " + why,
-                (session, lane) -> session.update(
-                        LaneSql.PAUSE_VERSION, lane, version, actor.name(), TextColumns.truncate(why, 1000)));
+                (session, lane) ->
+                        session.update(PAUSE_VERSION, lane, version, actor.name(), TextColumns.truncate(why, 1000)));
     }
 
     @Override
@@ -80,19 +127,14 @@ public final class MySqlLaneStore implements LaneStore {
                 actor,
                 "lane-resume",
                 why,
-                (session, lane) -> Math.min(
-                        1, session.update(LaneSql.RESUME, lane) + session.update(LaneSql.RESUME_VERSIONS, lane)));
+                (session, lane) -> Math.min(1, session.update(RESUME, lane) + session.update(RESUME_VERSIONS, lane)));
     }
 
     @Override
     public boolean order(String route, boolean isOrdered, Actor actor, String why) {
 
         return change(
-                route,
-                actor,
-                "lane-order",
-                why,
-                (session, lane) -> session.update(LaneSql.ORDER, isOrdered, lane, isOrdered));
+                route, actor, "lane-order", why, (session, lane) -> session.update(ORDER, isOrdered, lane, isOrdered));
     }
 
     @FunctionalInterface
@@ -117,7 +159,7 @@ public final class MySqlLaneStore implements LaneStore {
     }
 
     private static String lockAndDescribe(JdbcSession session, int lane) throws SQLException {
-        return session.prepare(LaneSql.LOCK_STATE, lane)
+        return session.prepare(LOCK_STATE, lane)
                 .first(row -> "paused=" + row.getBoolean("is_paused") + " ordered=" + row.getBoolean("ordered")
                         + " versions-paused=" + row.getInt("paused_versions"))
                 .orElse("");

@@ -1,12 +1,10 @@
 package tallygate.gateway.mysql.task;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.Batches;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -30,10 +28,13 @@ public final class MySqlProbeStore implements ProbeStore {
             throw new IllegalArgumentException("1..256 probes are taken at a time, asked for " + limit);
         }
         return transactor.transaction("take probes", session -> {
-            List<Taken> taken = due(session, route, limit);
-            if (taken.isEmpty()) {
-                return List.of();
-            }
+            List<Taken> taken = session.prepare(ProbeSql.DUE, route, limit)
+                    .list(row -> new Taken(
+                            row.taskId("task_id"),
+                            cause(row.getInt("cause")),
+                            row.getInt("asked"),
+                            row.getInt("reopened")));
+
             Batches.updateAll(
                     session, ProbeSql.CLAIM, taken.stream().map(Taken::task).toList(), again);
             List<Probe> probes = new ArrayList<>();
@@ -45,15 +46,6 @@ public final class MySqlProbeStore implements ProbeStore {
             }
             return probes;
         });
-    }
-
-    private static List<Taken> due(JdbcSession session, String route, int limit) throws SQLException {
-        return session.prepare(ProbeSql.DUE, route, limit)
-                .list(row -> new Taken(
-                        row.taskId("task_id"),
-                        cause(row.getInt("cause")),
-                        row.getInt("asked"),
-                        row.getInt("reopened")));
     }
 
     private static Cause cause(int code) {

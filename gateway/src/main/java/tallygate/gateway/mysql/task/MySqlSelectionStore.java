@@ -22,7 +22,7 @@ import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** Keeps a payment's decisions in the row of its first task, whose lock orders selecting and ignoring across nodes. */
+/** Stores which routes have selected a payment. The row of its first task holds the decisions and serves as their lock. */
 public final class MySqlSelectionStore implements SelectionStore {
     private static final Actor GATEWAY = new Actor("select", "gateway");
     private static final Pattern DECISION = Pattern.compile("([^,=]+)=([A-Z_]+)");
@@ -122,16 +122,14 @@ public final class MySqlSelectionStore implements SelectionStore {
         });
         for (long id : ignored) {
             if (session.update(REOPEN, id) == 1) {
-                AuditSql.write(
-                        session,
-                        GATEWAY,
-                        new AuditSql.Entry(
-                                "task-reopen",
-                                "task",
-                                Long.toString(id),
-                                "status=" + TaskStatus.COMPENSATED,
-                                "status=" + TaskStatus.PENDING,
-                                "its route selects the payment now"));
+                var entry = new AuditSql.Entry(
+                        "task-reopen",
+                        "task",
+                        Long.toString(id),
+                        "status=" + TaskStatus.COMPENSATED,
+                        "status=" + TaskStatus.PENDING,
+                        "its route selects the payment now");
+                AuditSql.write(session, GATEWAY, entry);
             }
         }
     }

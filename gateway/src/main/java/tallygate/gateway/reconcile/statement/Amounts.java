@@ -1,17 +1,13 @@
 package tallygate.gateway.reconcile.statement;
 
+import static tallygate.callback.provider.read.Amounts.isoDecimals;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.OptionalInt;
 
 /** Converts between minor and major units. */
 public final class Amounts {
     private Amounts() {}
-
-    /** The ISO 4217 exponent; empty for an unknown code. */
-    public static OptionalInt isoDecimals(String currency) {
-        return tallygate.callback.provider.read.Amounts.isoDecimals(currency);
-    }
 
     /** An unknown currency has no decimals. */
     public static int decimals(String currency) {

@@ -79,6 +79,9 @@ final class CustomTableParser extends FlatReportParser {
                 cells.has(mapping.column("net-currency")) ? cells.currency(mapping.column("net-currency")) : currency;
         Fee fee =
                 cells.has(mapping.column("fee")) ? Fee.charged(major(cells, "fee", settled), settled) : Fee.NOT_STATED;
+        // A payout's own row may leave the payout column empty.
+        boolean namesItself =
+                kind == RowKind.PAYOUT && payout.isEmpty() && mapping.columns().containsKey("payout");
         return new StatementRow(
                 cells.line(),
                 kind,
@@ -93,17 +96,7 @@ final class CustomTableParser extends FlatReportParser {
                 fee,
                 cells.text(mapping.column(kind == RowKind.UNKNOWN ? "kind" : "status")),
                 time,
-                settlement(
-                        cells,
-                        kind,
-                        Amounts.major(amount, currency),
-                        fee,
-                        settled,
-                        kind == RowKind.PAYOUT
-                                        && payout.isEmpty()
-                                        && mapping.columns().containsKey("payout")
-                                ? id
-                                : payout),
+                settlement(cells, kind, Amounts.major(amount, currency), fee, settled, namesItself ? id : payout),
                 StatementRow.Details.of("", cells.has(mapping.column("subscription"))));
     }
 

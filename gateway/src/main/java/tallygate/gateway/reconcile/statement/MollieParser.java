@@ -33,18 +33,13 @@ final class MollieParser extends FlatReportParser {
         if (kind == RowKind.PAY) {
             ids = RowIds.of(id, "", "", "paid:" + id);
         } else if (id.startsWith("re_") || id.startsWith("chb_")) {
-            ids = RowIds.of(
-                    id,
-                    original,
-                    "",
-                    (kind == RowKind.REFUND
-                                    ? "refunded:"
-                                    : kind == RowKind.CHARGEBACK
-                                            ? "charged-back:"
-                                            : kind == RowKind.REFUND_REVERSED
-                                                    ? "refund-reversed:"
-                                                    : "chargeback-reversed:")
-                            + id);
+            String effect = switch (kind) {
+                case REFUND -> "refunded:";
+                case CHARGEBACK -> "charged-back:";
+                case REFUND_REVERSED -> "refund-reversed:";
+                default -> "chargeback-reversed:";
+            };
+            ids = RowIds.of(id, original, "", effect + id);
         } else {
             ids = RowIds.of(derivedId(cells, payout + ":" + id + ":" + amount), original, "");
         }

@@ -21,17 +21,9 @@ public record ReadOptions(
         String capture,
         List<String> nonPaymentKinds,
         String currency) {
-    public ReadOptions(
-            Optional<ZoneId> zone,
-            Notation notation,
-            List<String> orderFields,
-            String capture,
-            List<String> nonPaymentKinds) {
-        this(zone, notation, orderFields, capture, nonPaymentKinds, "");
-    }
 
     public static final ReadOptions DEFAULT =
-            new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of());
+            new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of(), "");
 
     public ReadOptions with(Notation other) {
         return new ReadOptions(zone, other, orderFields, capture, nonPaymentKinds, currency);

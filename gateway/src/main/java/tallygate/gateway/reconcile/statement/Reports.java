@@ -25,20 +25,20 @@ final class Reports {
                     (header, _) -> new WechatFundParser(header),
                     "记账时间",
                     "资金流水单号"),
-            report("wechat", "WeChat personal wallet bill", null, "交易对方", "交易单号"),
+            unsupported("wechat", "WeChat personal wallet bill", "交易对方", "交易单号"),
             report("alipay-fund", "Alipay account bill", (header, _) -> new AlipayFundParser(header), "账务流水号", "业务流水号"),
             report("alipay", "Alipay trade bill", (header, _) -> new AlipayTradeParser(header), "支付宝交易号", "业务类型"),
-            report("alipay", "Alipay personal transaction history", null, "交易对方", "收/支"),
-            report("stripe", "Stripe summary report", null, "reporting_category", "count"),
-            report("stripe", "Stripe balance summary", null, "category", "net_amount"),
-            report("stripe", "Stripe payouts report", null, "payout_id", "payout_status"),
+            unsupported("alipay", "Alipay personal transaction history", "交易对方", "收/支"),
+            unsupported("stripe", "Stripe summary report", "reporting_category", "count"),
+            unsupported("stripe", "Stripe balance summary", "category", "net_amount"),
+            unsupported("stripe", "Stripe payouts report", "payout_id", "payout_status"),
             report("stripe", "Stripe itemized report", StripeBalanceParser::new, "reporting_category"),
             report("stripe", "Stripe balance export", StripeBalanceParser::new, "id", "Type", "Source", "Amount"),
             report("stripe", "Stripe payout export", StripePayoutParser::new, "Type", "ID", "Fees", "Net", "Amount"),
             report("stripe", "Stripe payments export", StripePaymentsParser::new, "id", "Amount Refunded"),
             report("stripe", "Stripe payments export", StripePaymentsParser::new, "id", "Created date (UTC)", "Status"),
-            report("stripe", "Stripe payouts export", null, "id", "Arrival Date (UTC)"),
-            report("stripe", "Stripe invoices export", null, "id", "Amount Due"),
+            unsupported("stripe", "Stripe payouts export", "id", "Arrival Date (UTC)"),
+            unsupported("stripe", "Stripe invoices export", "id", "Amount Due"),
             report(
                     "paypal",
                     "PayPal transaction detail report (TRR)",
@@ -46,7 +46,7 @@ final class Reports {
                     "CH",
                     "Transactional Status"),
             report("paypal", "PayPal settlement report", PayPalSettlementParser::new, "CH", "Transaction Event Code"),
-            report("paypal", "PayPal subscription agreement report", null, "CH", "Subscription ID"),
+            unsupported("paypal", "PayPal subscription agreement report", "CH", "Subscription ID"),
             report(
                     "square",
                     "Square transactions export",
@@ -54,7 +54,7 @@ final class Reports {
                     "Total Collected",
                     "Net Total",
                     "Payment ID"),
-            report("square", "Square item details export", null, "Price Point Name", "Payment ID"),
+            unsupported("square", "Square item details export", "Price Point Name", "Payment ID"),
             report(
                     "mollie",
                     "Mollie settlement export",
@@ -68,9 +68,9 @@ final class Reports {
                     "entity_id",
                     "settlement_id",
                     "debit"),
-            report("adyen", "Adyen payment accounting report", null, "Psp Reference", "Record Type", "Main Amount"),
-            report("adyen", "Adyen dispute report", null, "Psp Reference", "Dispute Reason"),
-            report("adyen", "Adyen received payment details report", null, "Psp Reference", "Risk Scoring", "Amount"),
+            unsupported("adyen", "Adyen payment accounting report", "Psp Reference", "Record Type", "Main Amount"),
+            unsupported("adyen", "Adyen dispute report", "Psp Reference", "Dispute Reason"),
+            unsupported("adyen", "Adyen received payment details report", "Psp Reference", "Risk Scoring", "Amount"),
             report(
                     "adyen",
                     "Adyen settlement details report",
@@ -79,8 +79,12 @@ final class Reports {
 
     private Reports() {}
 
-    private static Report report(String format, String name, @Nullable ParserFactory parser, String... signature) {
+    private static Report report(String format, String name, ParserFactory parser, String... signature) {
         return new Report(format, name, parser, List.of(signature));
+    }
+
+    private static Report unsupported(String format, String name, String... signature) {
+        return new Report(format, name, null, List.of(signature));
     }
 
     static Optional<Report> recognize(StatementFormat format, Columns header) {

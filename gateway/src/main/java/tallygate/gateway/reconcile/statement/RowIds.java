@@ -22,6 +22,11 @@ public record RowIds(String transaction, String original, String order, String r
         return new RowIds(transaction, original, order, "", List.of(effects));
     }
 
+    /** The id of the payment that the row belongs to. Partial captures share that of their authorisation. */
+    public String payment() {
+        return original.isEmpty() ? transaction : original;
+    }
+
     /** Stripe's callbacks book a payment under its PaymentIntent, so a charge id alone does not give the effect key. */
     public static boolean isStripeCharge(String id) {
         return id.startsWith("ch_") || id.startsWith("py_");

@@ -46,11 +46,7 @@ public sealed interface StatementFormat {
     record Mapped(CsvMapping mapping) implements StatementFormat {}
 
     /** A statement day, from inclusive to exclusive. */
-    record Day(Instant from, Instant to) {
-        public boolean contains(Instant time) {
-            return !time.isBefore(from) && time.isBefore(to);
-        }
-    }
+    record Day(Instant from, Instant to) {}
 
     /** The name in the configuration and the database. */
     default String code() {
@@ -75,16 +71,7 @@ public sealed interface StatementFormat {
         return switch (this) {
             case Wechat _ -> Optional.of(new WechatFund());
             case Alipay _ -> Optional.of(new AlipayFund());
-            case UnionPay _,
-                    Stripe _,
-                    PayPal _,
-                    Adyen _,
-                    Square _,
-                    Mollie _,
-                    Razorpay _,
-                    Mapped _,
-                    WechatFund _,
-                    AlipayFund _ -> Optional.empty();
+            default -> Optional.empty();
         };
     }
 

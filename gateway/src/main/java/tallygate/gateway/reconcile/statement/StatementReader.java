@@ -3,11 +3,10 @@ package tallygate.gateway.reconcile.statement;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.signature.HashAlgorithm;
 
 /** Reads and validates a statement upload in any supported format and container. */
 public final class StatementReader {
@@ -27,10 +27,6 @@ public final class StatementReader {
 
     private final StatementLimits limits;
     private final Path scratch;
-
-    public StatementReader(StatementLimits limits) {
-        this(limits, Path.of(System.getProperty("java.io.tmpdir")));
-    }
 
     /** @param scratch where zip and xlsx files are spooled */
     public StatementReader(StatementLimits limits, Path scratch) {
@@ -87,7 +83,8 @@ public final class StatementReader {
                 readText(name, content);
                 return;
             }
-            DigestInputStream digested = new DigestInputStream(content, sha1());
+            // The provider's checksum detects damage. It is not a security measure.
+            DigestInputStream digested = new DigestInputStream(content, HashAlgorithm.SHA1.newDigest());
             if (readText(name, new BufferedInputStream(digested))) {
                 String actual =
                         HexFormat.of().formatHex(digested.getMessageDigest().digest());
@@ -106,13 +103,11 @@ public final class StatementReader {
                 UnionPayParser.read(new TextLines(content, StandardCharsets.ISO_8859_1, maxChars), context);
                 return true;
             }
+            Charset charset =
+                    format instanceof StatementFormat.Mapped(var mapping) ? mapping.charset() : StandardCharsets.UTF_8;
+            char separator = format instanceof StatementFormat.Mapped(var mapping) ? mapping.separator() : ',';
             return readTable(
-                    name,
-                    format instanceof StatementFormat.Mapped(var mapping)
-                            ? new DelimitedTableReader(
-                                    new TextLines(content, mapping.charset(), maxChars), mapping.separator(), maxChars)
-                            : new DelimitedTableReader(
-                                    new TextLines(content, StandardCharsets.UTF_8, maxChars), ',', maxChars));
+                    name, new DelimitedTableReader(new TextLines(content, charset, maxChars), separator, maxChars));
         }
 
         @Override
@@ -232,15 +227,6 @@ public final class StatementReader {
                     ? Sentence.of("file.nothing")
                     : Sentence.clauses(unread.values().stream().limit(5).toList());
             return new BadStatementException(Sentence.of("file.wrong", what, format.code(), Reports.wanted(format)));
-        }
-    }
-
-    /** The provider's checksum against damage. It is not a security measure. */
-    private static MessageDigest sha1() {
-        try {
-            return MessageDigest.getInstance("SHA-1");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-1", e);
         }
     }
 }

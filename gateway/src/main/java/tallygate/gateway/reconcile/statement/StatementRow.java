@@ -101,4 +101,8 @@ public record StatementRow(
     public StatementRow at(long otherLine, Instant time) {
         return new StatementRow(otherLine, kind, ids, grossMinor, currency, fee, status, time, settlement, details);
     }
+
+    public StatementRow withGross(long minor) {
+        return new StatementRow(line, kind, ids, minor, currency, fee, status, occurredAt, settlement, details);
+    }
 }

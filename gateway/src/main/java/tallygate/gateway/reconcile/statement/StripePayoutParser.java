@@ -31,19 +31,17 @@ final class StripePayoutParser extends StripeParser {
                 cells.text("Type").toLowerCase(Locale.ROOT).replace(' ', '_'), id, Long.signum(amount));
         Instant time = time(cells);
         String order = order(cells);
-        RowIds ids = kind == RowKind.PAY
-                ? RowIds.of(cells.requiredKey("ID"), "", order, "paid:" + id)
-                : kind == RowKind.REFUND && id.matches("(re|pyr)_.*")
-                        ? RowIds.of(id, "", order, "refunded:" + id)
-                        : kind == RowKind.CHARGEBACK && id.matches("d[pu]_.*")
-                                ? RowIds.of(id, "", order, "charged-back:" + id)
-                                : RowIds.of(
-                                        derivedId(
-                                                cells,
-                                                (id.isEmpty() ? cells.keyword("Type") : id) + ":" + time + ":"
-                                                        + amount),
-                                        kind.isNonPayment() ? "" : id,
-                                        order);
+        RowIds ids;
+        if (kind == RowKind.PAY) {
+            ids = RowIds.of(cells.requiredKey("ID"), "", order, "paid:" + id);
+        } else if (kind == RowKind.REFUND && id.matches("(re|pyr)_.*")) {
+            ids = RowIds.of(id, "", order, "refunded:" + id);
+        } else if (kind == RowKind.CHARGEBACK && id.matches("d[pu]_.*")) {
+            ids = RowIds.of(id, "", order, "charged-back:" + id);
+        } else {
+            String description = (id.isEmpty() ? cells.keyword("Type") : id) + ":" + time + ":" + amount;
+            ids = RowIds.of(derivedId(cells, description), kind.isNonPayment() ? "" : id, order);
+        }
         if (payout.isEmpty()) {
             payout = Settlement.UNNAMED_PAYOUT + ids.transaction();
         }

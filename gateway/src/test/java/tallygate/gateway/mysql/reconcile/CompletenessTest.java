@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.RowAccounting;
 import tallygate.gateway.reconcile.RunReport;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.Notation;
 import tallygate.gateway.reconcile.statement.ReadOptions;
@@ -46,9 +47,9 @@ class CompletenessTest extends ReconcileRig {
                 new StatementFormat.Stripe(),
                 ZoneOffset.UTC,
                 Set.of(),
-                new Account.Rules(prefix, 3, recovering, 100),
-                List.of(new Account.Target("shop", "stripe", "orders", false, false)),
-                new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of(nonPaymentKinds)));
+                SampleAccounts.rules(prefix, 3, recovering, 100),
+                List.of(SampleAccounts.target("shop", "stripe")),
+                new ReadOptions(Optional.empty(), Notation.AUTO, List.of(), "", List.of(nonPaymentKinds), ""));
     }
 
     private static String row(int payment, String amount, String category, String source) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.RunReport;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.CsvMapping;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -33,13 +34,13 @@ class FormatSpecificResultsTest extends ReconcileRig {
                 + " (NC),Commission (NC),Batch Number\n";
 
     private Account of(String source, StatementFormat format, Optional<AgreedFee> fees) {
-        return new Account(
+        return SampleAccounts.account(
                 source,
                 format,
                 ZoneOffset.UTC,
                 Set.of(),
                 new Account.Rules("", 3, Account.RecoveryMode.NEVER, 100, 1000, fees),
-                List.of(new Account.Target("shop", "any", "orders", false, false)));
+                List.of(SampleAccounts.target("shop", "any")));
     }
 
     private RunReport run(Account account, LocalDate day, byte[] text) throws Exception {

@@ -14,6 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -148,13 +149,13 @@ class FundCheckTest extends ReconcileRig {
 
     @Test
     void matchesAlipayRefundsByPaymentWithOrWithoutFee() throws Exception {
-        Account alipay = new Account(
+        Account alipay = SampleAccounts.account(
                 "alipay-shop",
                 new StatementFormat.Alipay(),
                 ZoneOffset.ofHours(8),
                 Set.of(),
-                new Account.Rules("", 3, Account.RecoveryMode.NEVER, 100),
-                List.of(new Account.Target("shop", "alipay", "orders", false, false)));
+                SampleAccounts.rules("", 3, Account.RecoveryMode.NEVER, 100),
+                List.of(SampleAccounts.target("shop", "alipay")));
         take(
                 alipay,
                 DAY,

@@ -33,6 +33,7 @@ import tallygate.gateway.reconcile.GapCheck;
 import tallygate.gateway.reconcile.GapCheck.Checked;
 import tallygate.gateway.reconcile.ProviderClients;
 import tallygate.gateway.reconcile.Recovery;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.task.TaskIds;
 import tallygate.signature.RawRequest;
 
@@ -42,7 +43,7 @@ import tallygate.signature.RawRequest;
 @Tag("mysql")
 class GapCheckTest {
     private static final Instant NOW = Instant.parse("2026-05-02T12:00:00Z");
-    private static final Account.Target TARGET = new Account.Target("shop", "stripe", "orders", false, false);
+    private static final Account.Target TARGET = SampleAccounts.target("shop", "stripe");
 
     private final TaskIds ids = new TaskIds(11, 0, Clock.systemUTC());
     private Optional<RealRig> opened = Optional.empty();

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.RunReport;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
@@ -37,7 +38,7 @@ class MatchResultsTest extends ReconcileRig {
 
     private static Account account(int openedMax, Optional<AgreedFee> fees) {
         Account plain = account(Account.RecoveryMode.NEVER);
-        return new Account(
+        return SampleAccounts.account(
                 plain.source(),
                 plain.format(),
                 plain.zone(),
@@ -151,13 +152,13 @@ class MatchResultsTest extends ReconcileRig {
     @Test
     void deductsStripesUncapturedAmount() throws Exception {
         LocalDate day = LocalDate.parse("2026-05-02");
-        Account stripe = new Account(
+        Account stripe = SampleAccounts.account(
                 "stripe-eu",
                 new StatementFormat.Stripe(),
                 ZoneOffset.UTC,
                 Set.of(),
-                new Account.Rules("", 3, Account.RecoveryMode.NEVER, 100),
-                List.of(new Account.Target("shop-stripe", "stripe", "orders", false, false)));
+                SampleAccounts.rules("", 3, Account.RecoveryMode.NEVER, 100),
+                List.of(SampleAccounts.target("shop-stripe", "stripe")));
         rig().execute("INSERT INTO async_task (source, endpoint, provider, route, biz_type, biz_id, event_id,"
                 + " provider_txn_id, amount_minor, currency, occurred_at, effect_key, status, payload) VALUES"
                 + " ('stripe-eu', 'shop-stripe', 'stripe', 'orders', 'payment', 'PG-1', 'evt_1', 'pi_1', 1500, 'EUR',"

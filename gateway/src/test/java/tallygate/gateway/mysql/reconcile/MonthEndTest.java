@@ -39,6 +39,7 @@ import tallygate.gateway.reconcile.PeriodReports;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.Reconciliation;
 import tallygate.gateway.reconcile.Recovery;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -55,13 +56,13 @@ class MonthEndTest extends ReconcileRig {
     private static final Account STRIPE = account(new StatementFormat.Stripe(), Account.RecoveryMode.STATEMENT);
 
     private static Account account(StatementFormat format, Account.RecoveryMode mode) {
-        return new Account(
+        return SampleAccounts.account(
                 "shop",
                 format,
                 ZoneOffset.UTC,
                 Set.of(),
-                new Account.Rules("", 3, mode, 100),
-                List.of(new Account.Target("shop", "stripe", "orders", false, false)));
+                SampleAccounts.rules("", 3, mode, 100),
+                List.of(SampleAccounts.target("shop", "stripe")));
     }
 
     @BeforeEach

@@ -14,6 +14,7 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.Inquiry;
 import tallygate.gateway.reconcile.RunReport;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 
@@ -175,7 +176,7 @@ class MultiRowResultsTest extends ReconcileRig {
         String row = paid("2026-05-02", "420001", "PG-1").replace("`0.06000", "`");
         importStatement(DAY, List.of(row), "1", "88.00", "0.00", "0.00", "0", "88.00", "0.00");
         Account plain = account(Account.RecoveryMode.NEVER);
-        Account judging = new Account(
+        Account judging = SampleAccounts.account(
                 plain.source(),
                 plain.format(),
                 plain.zone(),

@@ -31,11 +31,10 @@ import tallygate.gateway.reconcile.ProviderClients;
 import tallygate.gateway.reconcile.Reconciliation;
 import tallygate.gateway.reconcile.Recovery;
 import tallygate.gateway.reconcile.RunReport;
+import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.StatementImport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
-import tallygate.gateway.reconcile.statement.StatementLimits;
-import tallygate.gateway.reconcile.statement.StatementReader;
 import tallygate.gateway.task.TaskIds;
 import tallygate.signature.RawRequest;
 
@@ -81,18 +80,17 @@ abstract class ReconcileRig {
     }
 
     static Account account(Account.RecoveryMode recovering) {
-        return new Account(
+        return SampleAccounts.account(
                 "wechat-shop",
                 new StatementFormat.Wechat(),
                 ZoneOffset.ofHours(8),
                 Set.of("1900000555"),
-                new Account.Rules("PG-", 3, recovering, 100),
-                List.of(new Account.Target("shop-wechat", "wechatpay-v3", "orders", false, false)));
+                SampleAccounts.rules("PG-", 3, recovering, 100),
+                List.of(SampleAccounts.target("shop-wechat", "wechatpay-v3")));
     }
 
     StatementImport importer() {
-        return new StatementImport(
-                rig().stores().statements(), new StatementReader(StatementLimits.standard()), Clock.systemUTC());
+        return new StatementImport(rig().stores().statements(), SampleAccounts.statementReader(), Clock.systemUTC());
     }
 
     StatementImport.Imported importStatement(LocalDate day, List<String> rows, String... sums) throws IOException {
@@ -166,7 +164,7 @@ abstract class ReconcileRig {
 
         @Override
         public Optional<Account.Target> target(String endpoint) {
-            return Optional.of(new Account.Target(endpoint, "wechatpay-v3", "orders", false, false));
+            return Optional.of(SampleAccounts.target(endpoint, "wechatpay-v3"));
         }
 
         @Override

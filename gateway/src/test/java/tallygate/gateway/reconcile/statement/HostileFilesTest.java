@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.reconcile.SampleAccounts;
 
 class HostileFilesTest {
     private static final ExpectedStatement DAY = Read.expected("2026-05-02");
@@ -83,7 +84,7 @@ class HostileFilesTest {
         System.gc();
         long before = runtime.totalMemory() - runtime.freeMemory();
 
-        new StatementReader(StatementLimits.standard()).read(new StatementFormat.Wechat(), in, DAY, row -> {
+        SampleAccounts.statementReader().read(new StatementFormat.Wechat(), in, DAY, row -> {
             sum.addAndGet(row.grossMinor());
             if (rows.incrementAndGet() % 250_000 == 0) {
                 System.gc();
@@ -122,10 +123,9 @@ class HostileFilesTest {
                 new ByteArrayInputStream(StatementFixtures.wechatPaid("2026-05-02 09:12:44", "42", "PG", "1.23", "1.23")
                         .getBytes(StandardCharsets.UTF_8)));
 
-        assertThatThrownBy(() -> new StatementReader(StatementLimits.standard())
-                        .read(new StatementFormat.Wechat(), date, DAY, _ -> {
-                            throw new IOException("the database went away");
-                        }))
+        assertThatThrownBy(() -> SampleAccounts.statementReader().read(new StatementFormat.Wechat(), date, DAY, _ -> {
+                    throw new IOException("the database went away");
+                }))
                 .isInstanceOf(IOException.class)
                 .isNotInstanceOf(BadStatementException.class)
                 .hasMessage("the database went away");

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tallygate.gateway.reconcile.SampleAccounts;
 
 /** Readers stream: they never consume much more input than they have emitted. */
 class LargeBillTest {
@@ -115,11 +116,10 @@ class LargeBillTest {
         Written date = new Written(of);
         long lineBytes = of.row().getBytes(of.charset()).length;
         long[] max = new long[2];
-        long rows = new StatementReader(StatementLimits.standard())
-                .read(of.format(), date, Read.expected("2026-05-02"), _ -> {
-                    max[0] = Math.max(max[0], date.bytes - max[1] * lineBytes);
-                    max[1]++;
-                });
+        long rows = SampleAccounts.statementReader().read(of.format(), date, Read.expected("2026-05-02"), _ -> {
+            max[0] = Math.max(max[0], date.bytes - max[1] * lineBytes);
+            max[1]++;
+        });
         assertThat(rows).isGreaterThanOrEqualTo(ROWS);
         assertThat(date.bytes)
                 .as("the bill is much longer than what may be ahead")

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.assertj.core.api.AbstractThrowableAssert;
+import tallygate.gateway.reconcile.SampleAccounts;
 
 /** Reads whole files in tests. */
 final class Read {
@@ -23,8 +24,7 @@ final class Read {
     static List<StatementRow> rows(StatementFormat format, byte[] file, ExpectedStatement expected) {
         List<StatementRow> rows = new ArrayList<>();
         try {
-            new StatementReader(StatementLimits.standard())
-                    .read(format, new ByteArrayInputStream(file), expected, rows::add);
+            SampleAccounts.statementReader().read(format, new ByteArrayInputStream(file), expected, rows::add);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -37,7 +37,7 @@ final class Read {
 
     static AbstractThrowableAssert<?, ? extends Throwable> refusal(
             StatementFormat format, byte[] file, ExpectedStatement expected) {
-        return assertThatThrownBy(() -> new StatementReader(StatementLimits.standard())
+        return assertThatThrownBy(() -> SampleAccounts.statementReader()
                         .read(format, new ByteArrayInputStream(file), expected, _ -> {}))
                 .isInstanceOf(BadStatementException.class);
     }

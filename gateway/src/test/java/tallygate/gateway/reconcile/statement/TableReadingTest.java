@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.reconcile.SampleAccounts;
 
 /** Re-saved files give the same rows as the original, or a refusal that names the cause. */
 class TableReadingTest {
@@ -121,7 +122,7 @@ class TableReadingTest {
 
     @Test
     void readsTheOrderFromTheEndpointsOrderField() {
-        var options = new ReadOptions(Optional.empty(), Notation.AUTO, List.of("metadata.cart"), "", List.of());
+        var options = new ReadOptions(Optional.empty(), Notation.AUTO, List.of("metadata.cart"), "", List.of(), "");
         String file = HEADER.strip() + ",payment_metadata[cart]\n" + ROW.strip() + ",C-7";
         assertThat(Read.rows(STRIPE, file, new ExpectedStatement(DAY.lastDay(), Set.of(), "", options)))
                 .extracting(row -> row.ids().order())
@@ -161,8 +162,7 @@ class TableReadingTest {
                 byte[] file = original.clone();
                 file[random.nextInt(file.length)] = (byte) random.nextInt();
                 try {
-                    new StatementReader(StatementLimits.standard())
-                            .read(STRIPE, new ByteArrayInputStream(file), DAY, _ -> {});
+                    SampleAccounts.statementReader().read(STRIPE, new ByteArrayInputStream(file), DAY, _ -> {});
                 } catch (BadStatementException _) {
                     refused++;
                 }

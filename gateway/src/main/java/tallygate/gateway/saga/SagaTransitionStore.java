@@ -1,0 +1,12 @@
+package tallygate.gateway.saga;
+
+import java.util.Optional;
+
+/** The part of the {@link SagaStore} that the execution of a leased saga needs. */
+public interface SagaTransitionStore {
+    /** Applies a transition atomically. Its calls may be sent only if the result is APPLIED. */
+    TransitionResult apply(Transition transition);
+
+    /** Reloads the saga after an unknown commit or a stale transition. Empty if the lease is lost. */
+    Optional<SagaSnapshot> reread(SagaLease lease);
+}
