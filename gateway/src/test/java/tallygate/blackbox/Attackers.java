@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
-/** Senders who mean no good, all of one address of this machine that nobody else sends from. */
+/** Sends invalid and slow requests to the gateway under test, from a loopback address of their own. */
 final class Attackers implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 30_000;
     private static final int THREADS = 8;

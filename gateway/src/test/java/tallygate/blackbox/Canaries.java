@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** Secrets that nothing else looks like, and every output they were looked for in. */
+/** Unique marker secrets, and the outputs that were searched for them. */
 final class Canaries {
     private final Map<String, List<byte[]>> looks = new LinkedHashMap<>();
     private final List<String> found = new ArrayList<>();

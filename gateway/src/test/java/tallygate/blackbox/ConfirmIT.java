@@ -99,7 +99,7 @@ class ConfirmIT {
     }
 
     @Test
-    void aPaymentIsRunAsMollieSaysItStandsAndALaterRefundUnderTheSameIdIsRunToo() throws Exception {
+    void deliversMolliePaymentAndLaterRefundWithTheSameId() throws Exception {
         mollie.knows("/v2/payments/tr_one", payment("tr_one", "paid", ""));
         mollieNotice("tr_one");
         mollieNotice("tr_one");
@@ -122,7 +122,7 @@ class ConfirmIT {
 
     /** The forger's hint ends, counted, and the id stays free for the payment that gets it later. */
     @Test
-    void anIdThatMollieDoesNotKnowActsOnNothingAndPreEmptsNothing() throws Exception {
+    void unknownMollieIdNeitherDeliversNorBlocksALaterPayment() throws Exception {
         mollieNotice("tr_forged");
         await().atMost(SOON).until(() -> count("event_id LIKE 'hint:tr_forged:%' AND status = 2") == 1);
         assertThat(count("event_id LIKE 'tr_forged%'")).isZero();
@@ -136,7 +136,7 @@ class ConfirmIT {
     }
 
     @Test
-    void whatTossClaimsIsNotBelievedAndItsApiIsAskedAgainAfterAnOutage() throws Exception {
+    void trustsOnlyTheTossApiAndRetriesItAfterAnOutage() throws Exception {
         toss.away(true);
         toss.knows("/v1/payments/pay_1", """
             {"paymentKey":"pay_1","orderId":"toss-order-1","status":"DONE","totalAmount":5000,"currency":"KRW",

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tallygate.gateway.identity.Secrets;
 
-/** Somebody at the console: signs in and follows every link there is. */
+/** An HTTP client that signs in to the console and crawls every link. */
 final class ConsoleClient implements AutoCloseable {
     private static final int ALIKE_MAX = 3;
     private static final Pattern LINK = Pattern.compile("(?:href|src|hx-get)=\"(/[^\"#]*)");

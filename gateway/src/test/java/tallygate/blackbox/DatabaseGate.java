@@ -14,9 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A TCP proxy, as between a gateway and its database: open, closed (cuts and refuses), resetting (cuts by RST and refuses),
- * hanging (half open: nothing comes through and nobody is told), slow, or losing (what goes through waits for a resend now and
- * then).
+ * A TCP proxy between a gateway and its database that injects faults: it can close or reset connections, hang silently, add latency,
+ * or simulate packet loss by occasional delays.
  */
 public final class DatabaseGate implements AutoCloseable {
     private static final long SLOW_NANOS = 40_000_000;

@@ -22,7 +22,7 @@ import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.http.proxy.Proxies;
 import tallygate.signature.RawRequest;
 
-/** A server behind a proxy that writes down what it takes for requests; each is answered with its own target. */
+/** A server behind a proxy that records the requests it parses and echoes each one's target. */
 interface FrontedBackEnd extends AutoCloseable {
     /** The header in which the proxy marks each request that it passes on. */
     String MARK = "X-Front";

@@ -15,7 +15,7 @@ import tallygate.deploy.Deployment;
 import tallygate.project.InstalledPrograms;
 import tallygate.project.TestPorts;
 
-/** Three nodes of a private Galera cluster, and before them the shipped configuration of HAProxy, which leads all to one. */
+/** A private three-node Galera cluster behind the shipped HAProxy configuration, which routes all traffic to one node. */
 final class GaleraCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import tallygate.deploy.Deployment;
 import tallygate.project.TestPorts;
 
-/** One node of a private Galera cluster on loopback, with the little HTTP service that a load balancer asks. */
+/** One node of a private Galera cluster on loopback, with an HTTP health check for the load balancer. */
 final class GaleraNode implements AutoCloseable {
     static final Path LIBRARY = Path.of("/usr/lib/galera/libgalera_smm.so");
 

@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** A Galera cluster of three private nodes behind the shipped configuration of HAProxy, packaged gateways above, a receiver below. */
+/** A {@link GaleraCluster}, the packaged gateways that use it, and their receiver. */
 final class GaleraScene implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final int TWICE = 150;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A way to die without a word. */
+/** The ways to kill a gateway without a graceful shutdown. */
 public enum Kill {
     /** {@code kill -9} of the gateway's process group. */
     GROUP,

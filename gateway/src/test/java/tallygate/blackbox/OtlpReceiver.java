@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.GZIPInputStream;
 
-/** A collector that takes OTLP over HTTP and reads the protocol buffers by hand. */
+/** An OTLP/HTTP collector that decodes the protocol buffers itself. */
 public final class OtlpReceiver implements AutoCloseable {
     private final HttpServer server;
     private final List<Received> spans = new CopyOnWriteArrayList<>();

@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A provider's API on a local port: answers what it was told to, 404 otherwise, and remembers what it was asked. */
+/** A stub of a provider's API on a local port. It records requests and returns the configured response, or 404. */
 public final class ProviderApi implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -27,7 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Providers that send over kept connections at a steady pace until they are told to stop, and send again what is not acknowledged. */
+/** Simulated providers that send at a steady rate over keep-alive connections and resend unacknowledged callbacks. */
 final class ProviderLoad implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration AGAIN = Duration.ofMillis(300);

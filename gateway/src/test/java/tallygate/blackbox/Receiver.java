@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A business service that keeps what it got, and answers as told. */
+/** A stub receiver that records deliveries and returns the configured responses. */
 final class Receiver implements AutoCloseable {
     private static final Pattern EVENT = Pattern.compile("\"eventId\":\"([^\"]+)\"");
     private static final ObjectMapper JSON = new ObjectMapper();

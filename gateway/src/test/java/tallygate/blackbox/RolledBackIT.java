@@ -77,7 +77,7 @@ class RolledBackIT {
     @ParameterizedTest
     @EnumSource(names = {"DEADLOCK", "LOCK_WAIT"})
     @Tag("F-22")
-    void anInsertThatIsRolledBackIsSentAgainAndNoSenderNotices(FaultProxy.Cut why) throws Exception {
+    void retriesARolledBackInsert(FaultProxy.Cut why) throws Exception {
         double before = gateway.metric("tallygate_commit_retries_total");
         String id = Sender.newId();
         proxy.breakAt(why, id);
@@ -88,7 +88,7 @@ class RolledBackIT {
     @ParameterizedTest
     @EnumSource(names = {"BEFORE", "AFTER"})
     @Tag("F-19")
-    void aConnectionThatIsCutBeforeOrAfterTheCommitCostsNobodyAnything(FaultProxy.Cut where) throws Exception {
+    void survivesADisconnectBeforeOrAfterCommit(FaultProxy.Cut where) throws Exception {
         double before = gateway.metric("tallygate_commit_unknown_total");
         String id = Sender.newId();
         proxy.breakAt(where, id);
@@ -98,7 +98,7 @@ class RolledBackIT {
     }
 
     @Test
-    void aRowThatAnotherTransactionHoldsIsWaitedFor() throws Exception {
+    void waitsForALockedRow() throws Exception {
         String id = Sender.newId();
         try (Connection other = database.connect();
                 Statement statement = other.createStatement();
@@ -116,7 +116,7 @@ class RolledBackIT {
     /** Heartbeat and record of refused requests use the two connections of the pool; callbacks need none of them. */
     @Test
     @Tag("F-27")
-    void aPoolThatIsUsedUpHoldsUpNoCallback() throws Exception {
+    void acknowledgesWhileThePoolIsExhausted() throws Exception {
         try (Connection root = database.connectAsRoot();
                 Statement statement = root.createStatement()) {
             statement.execute("LOCK TABLES node WRITE, rejected_callback WRITE, rejected_tally WRITE");

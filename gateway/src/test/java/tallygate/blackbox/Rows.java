@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
-/** The task table behind the gateway's back. */
+/** Direct SQL access to the task table. */
 final class Rows {
     private final TestDatabase database;
 

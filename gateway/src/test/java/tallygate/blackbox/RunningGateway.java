@@ -24,8 +24,8 @@ import tallygate.gateway.embedded.TestServers;
 import tallygate.project.TestPorts;
 
 /**
- * {@code tallygate serve --config …} as a child process, the leader of a process group of its own, that can be killed, stopped
- * and started again with its ports and data.
+ * {@code tallygate serve} as a child process in its own process group. It can be killed, stopped, and restarted with the same ports
+ * and data.
  */
 public final class RunningGateway implements AutoCloseable {
     private static final Duration READY_MAX = Duration.ofSeconds(240);

@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Sends Stripe events and keeps book of what was answered. */
+/** Sends Stripe events and records the responses. */
 public final class Sender {
     public static final String SECRET = "whsec_sender0123456789";
 

@@ -88,7 +88,7 @@ class ServeIT {
 
     @Test
     @Tag("T-01")
-    void aSpoiledCallbackIsRefusedAndLeavesNoTask() throws Exception {
+    void rejectsATamperedCallbackWithoutStoringATask() throws Exception {
         String id = newId();
         StripeCallback callback = StripeCallback.of(id, SECRET).spoiled();
         HttpResponse<String> answer = gateway.callback("/callbacks/shop", callback.body(), callback.headers());
@@ -98,7 +98,7 @@ class ServeIT {
     }
 
     @Test
-    void anAliasIsTheSameEndpointAndAnUnknownOneIsNotFound() throws Exception {
+    void routesAliasesAndReturns404ForUnknownEndpoints() throws Exception {
         String id = newId();
         StripeCallback callback = StripeCallback.of(id, SECRET);
         assertThat(gateway.callback("/pay/notify/stripe", callback.body(), callback.headers())
@@ -115,7 +115,7 @@ class ServeIT {
     }
 
     @Test
-    void triesUsedUpEndInFailedWithAnAlertLine() throws Exception {
+    void failsATaskAndAlertsWhenRetriesAreExhausted() throws Exception {
         String id = newId();
         receiver.answerWith(503);
         try {
@@ -136,7 +136,7 @@ class ServeIT {
 
     @Test
     @Tag("O-077")
-    void aCopyOfAnEventWhoseWorkFailedIsADuplicateAndTheWorkIsStillDone() throws Exception {
+    void duplicateOfAFailingEventIsAcknowledgedAndTheTaskStillCompletes() throws Exception {
         String id = newId();
         StripeCallback callback = StripeCallback.of(id, SECRET);
         receiver.answerWith(503);
@@ -156,7 +156,7 @@ class ServeIT {
 
     @Test
     @Tag("O-078")
-    void aCopyOfAnEventThatIsBeingWorkedIsAcknowledgedAtOnceAndNotWorkedAgain() throws Exception {
+    void duplicateOfARunningEventIsAcknowledgedAndNotDeliveredAgain() throws Exception {
         String id = newId();
         StripeCallback callback = StripeCallback.of(id, SECRET);
         receiver.hang(true);
@@ -181,7 +181,7 @@ class ServeIT {
     }
 
     @Test
-    void aReloadAddsAnEndpointWithoutRestartAndABadOneChangesNothing() throws Exception {
+    void reloadAddsAnEndpointAndIgnoresAnInvalidFile() throws Exception {
         String added = """
               - name: second
                 provider: stripe
@@ -214,7 +214,7 @@ class ServeIT {
     }
 
     @Test
-    void metricsNameWhatHappened() throws Exception {
+    void exposesMetrics() throws Exception {
         StripeCallback callback = StripeCallback.of(newId(), SECRET);
         gateway.callback("/callbacks/shop", callback.body(), callback.headers());
         String metrics = gateway.get("/metrics").body();

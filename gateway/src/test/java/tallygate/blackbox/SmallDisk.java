@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A file system of its own in memory, so that it can be filled. Only root may make one. */
+/** A small in-memory file system that a test can fill. Mounting it needs root. */
 public final class SmallDisk implements AutoCloseable {
     private static final int MEBIBYTE = 1 << 20;
 

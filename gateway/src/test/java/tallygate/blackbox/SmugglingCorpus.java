@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Requests that two servers in a row could cut at different places, after the published attacks on proxies. */
+/** Requests whose boundaries a proxy and its back end could disagree on, modelled on published request smuggling techniques. */
 final class SmugglingCorpus {
     /** What an attacker wants the back end to take for a request of its own. */
     private static final String HIDDEN = "GET /callbacks/hidden HTTP/1.1\r\nHost: a\r\nX-Hidden: 1\r\n\r\n";

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
-/** Nobody listens (yet): status 0. */
+/** A response with status 0, for a server that is not listening. */
 final class Unanswered implements HttpResponse<String> {
     @Override
     public int statusCode() {

@@ -1,4 +1,4 @@
-/** The packaged distribution as a user has it: a child process, signed callbacks over sockets, rows by SQL, a receiver that counts. */
+/** Tests of the packaged distribution as a child process, through its sockets, its tables and a stub receiver. */
 @NullMarked
 package tallygate.blackbox;
 

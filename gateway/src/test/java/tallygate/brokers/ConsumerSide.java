@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
-/** What a consumer of RabbitMQ tells, and reads off its messages. */
+/** Helpers for tests that act as a RabbitMQ consumer. */
 final class ConsumerSide {
     private ConsumerSide() {}
 

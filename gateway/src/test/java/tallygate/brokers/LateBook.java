@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.LateResults;
 
-/** Stands for the store: writes down late results, or says that it is away. */
+/** A stub store that records late results or simulates an outage. */
 final class LateBook implements LateResults {
     final Map<Long, Outcome> settled = new ConcurrentHashMap<>();
     volatile boolean isAway;

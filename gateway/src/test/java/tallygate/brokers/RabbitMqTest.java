@@ -124,7 +124,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void theTaskIsDoneWhenItsConsumerSaysSo() throws Exception {
+    void completesATaskOnItsConsumersResult() throws Exception {
         Handler handler = handler(result(SOON));
         Channel channel = emptyQueue();
         consumer(channel, "\"result\":\"done\"");
@@ -132,7 +132,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void aConsumersRefusalIsARetryAndItsVerdictIsPermanent() throws Exception {
+    void distinguishesRetryableFromPermanentConsumerFailures() throws Exception {
         Handler handler = handler(result(SOON));
         Channel channel = emptyQueue();
         consumer(channel, "\"result\":\"retry\",\"error\":\"stock is locked\",\"retryAfterSeconds\":7");
@@ -141,7 +141,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void withoutAResultTheOutcomeIsUnknownUntilItsTimeIsOver() throws Exception {
+    void outcomeIsUnknownUntilTheResultDeadline() throws Exception {
         Outcome outcome = handler(result(Duration.ofMillis(50))).handle(BrokerDeliveries.of(1, 1));
         assertThat(outcome)
                 .isInstanceOfSatisfying(
@@ -150,7 +150,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void aLateResultGoesToTheStoreAndStaysInTheQueueWhileTheStoreIsAway() throws Exception {
+    void storesALateResultAndKeepsItQueuedDuringAStoreOutage() throws Exception {
         Handler handler = handler(result(Duration.ofMillis(50)));
         assertThat(handler.handle(BrokerDeliveries.of(41, 1))).isInstanceOf(Outcome.Unknown.class);
         late.isAway = true;
@@ -165,7 +165,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void whatIsNoResultIsDroppedAndCountedAndDoesNotStopTheOthers() throws Exception {
+    void dropsAndCountsMalformedResults() throws Exception {
         Handler handler = handler(result(Duration.ofMillis(50)));
         handler.handle(BrokerDeliveries.of(1, 1));
         Channel channel = channel();
@@ -182,7 +182,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void aRejectedMessageComesBackAfterTheDelayWithItsRoundsCounted() throws Exception {
+    void redeliversARejectedMessageAfterTheDelay() throws Exception {
         handler(new DoneWhen.Published()).handle(BrokerDeliveries.of(1, 1));
         Channel channel = channel();
         List<Delivery> seen = new CopyOnWriteArrayList<>();
@@ -203,7 +203,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void anExchangeThatIsNotThereIsADeployFaultNotABlackHole() throws Exception {
+    void reportsAMissingExchangeAsAConfigurationFault() throws Exception {
         Outcome outcome = handler(server.orElseThrow().uri(), new DoneWhen.Published(), false)
                 .handle(BrokerDeliveries.of(1, 1));
         assertThat(outcome)
@@ -213,7 +213,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void aMessageThatNoQueueTakesIsADeployFaultNotABlackHole() throws Exception {
+    void reportsAnUnroutableMessageAsAConfigurationFault() throws Exception {
         channel().exchangeDeclare("x." + queue, "direct", true);
         Outcome outcome = handler(server.orElseThrow().uri(), new DoneWhen.Published(), false)
                 .handle(BrokerDeliveries.of(1, 1));
@@ -224,7 +224,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void aQueueThatIsDeclaredOtherwiseIsADeployFaultThatNamesIt() throws Exception {
+    void reportsAConflictingQueueDeclarationByName() throws Exception {
         channel().queueDeclare(queue, true, false, false, Map.of());
         Outcome outcome = handler(new DoneWhen.Published()).handle(BrokerDeliveries.of(1, 1));
         assertThat(outcome)
@@ -234,14 +234,14 @@ class RabbitMqTest {
     }
 
     @Test
-    void aWrongPasswordIsADeployFaultThatDoesNotNameIt() throws Exception {
+    void reportsAWrongPasswordWithoutRevealingIt() throws Exception {
         URI wrong = URI.create(server.orElseThrow().uri().toString().replace("guest:guest", "guest:s3cret"));
         Outcome outcome = handler(wrong, new DoneWhen.Published(), true).handle(BrokerDeliveries.of(1, 1));
         assertThat(outcome).isInstanceOf(Outcome.Misconfigured.class).asString().doesNotContain("s3cret");
     }
 
     @Test
-    void aBrokerThatIsNotThereHasNothingAndTheTaskIsTriedAgain() throws Exception {
+    void retriesWhenTheBrokerIsUnreachable() throws Exception {
         URI nobody = URI.create("amqp://guest:guest@127.0.0.1:" + TestPorts.next() + "/%2F");
         assertThat(handler(nobody, new DoneWhen.Published(), true).handle(BrokerDeliveries.of(1, 1)))
                 .isInstanceOf(Outcome.Retry.class);
@@ -260,7 +260,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void whatConsumersHoldUnacknowledgedIsReadFromTheManagementApi() throws Exception {
+    void readsUnacknowledgedCountsFromTheManagementApi() throws Exception {
         Handler handler = handler(new DoneWhen.Published());
         handler.handle(BrokerDeliveries.of(1, 1));
         channel().basicConsume(queue, false, (_, _) -> {}, _ -> {});
@@ -272,7 +272,7 @@ class RabbitMqTest {
     }
 
     @Test
-    void aBrokerKilledInTheMiddleIsFoundAgainAndKeepsWhatItConfirmed() throws Exception {
+    void reconnectsAfterABrokerCrashAndKeepsConfirmedMessages() throws Exception {
         Handler handler = handler(result(Duration.ofMillis(50)));
         assertThat(handler.handle(BrokerDeliveries.of(1, 1))).isInstanceOf(Outcome.Unknown.class);
         server.orElseThrow().kill();

@@ -91,14 +91,14 @@ class RedisTest {
     }
 
     @Test
-    void aPushedTaskIsAMessageOfTheList() throws Exception {
+    void pushesATaskOntoTheList() throws Exception {
         assertThat(handler(new DoneWhen.Published()).handle(BrokerDeliveries.of(1, 1)))
                 .isInstanceOf(Outcome.Done.class);
         assertThat(shop.rpop(queue)).contains("\"taskId\":\"1\"", "\"effectKey\":\"shop:paid:1\"");
     }
 
     @Test
-    void theTaskIsDoneWhenItsConsumerSaysSo() throws Exception {
+    void completesATaskOnItsConsumersResult() throws Exception {
         Handler handler = handler(result(SOON));
         Thread consumer = Thread.ofVirtual().start(() -> {
             String message = shop.brpop(10, queue).get(1);
@@ -110,7 +110,7 @@ class RedisTest {
     }
 
     @Test
-    void aLateResultGoesToTheStoreAndIsKeptWhileTheStoreIsAway() throws Exception {
+    void storesALateResultAndKeepsItDuringAStoreOutage() throws Exception {
         Handler handler = handler(result(Duration.ofMillis(20)));
         assertThat(handler.handle(BrokerDeliveries.of(6, 1))).isInstanceOf(Outcome.Unknown.class);
         late.isAway = true;
@@ -128,7 +128,7 @@ class RedisTest {
     }
 
     @Test
-    void whatAConsumerDelayedGoesBackIntoTheListWhenItIsDue() throws Exception {
+    void requeuesADelayedMessageWhenDue() throws Exception {
         handler(result(Duration.ofMillis(20)));
         long now = InstantSource.system().instant().getEpochSecond();
         shop.zadd(queue + ":delay", (double) (now - 5), "{\"taskId\":\"7\",\"retryCount\":1}");
@@ -150,7 +150,7 @@ class RedisTest {
     }
 
     @Test
-    void whatRedisLosesIsPushedAgainBecauseItsOutcomeIsUnknown() throws Exception {
+    void pushesAgainAfterRedisLosesAMessage() throws Exception {
         Handler handler = handler(result(Duration.ofMillis(20)));
         assertThat(handler.handle(BrokerDeliveries.of(9, 1))).isInstanceOf(Outcome.Unknown.class);
         server.orElseThrow().kill();
@@ -170,7 +170,7 @@ class RedisTest {
     }
 
     @Test
-    void aListThatIsNoneIsADeployFault() throws Exception {
+    void reportsAKeyOfTheWrongTypeAsAConfigurationFault() throws Exception {
         shop.set(queue, "a string");
         assertThat(handler(new DoneWhen.Published()).handle(BrokerDeliveries.of(1, 1)))
                 .isInstanceOfSatisfying(
@@ -179,7 +179,7 @@ class RedisTest {
     }
 
     @Test
-    void aRedisThatIsNotThereHasNothing() throws Exception {
+    void reportsNotSentWhenRedisIsUnreachable() throws Exception {
         URI nobody = URI.create("redis://127.0.0.1:" + TestPorts.next());
         assertThat(handler(nobody, new DoneWhen.Published()).handle(BrokerDeliveries.of(1, 1)))
                 .isInstanceOf(Outcome.Retry.class);

@@ -12,7 +12,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
-/** Puts a class of these tests into the JVM of a packaged gateway, which knows nothing of it. */
+/** Builds a Java agent that loads a test class into a packaged gateway's JVM. */
 final class AgentJar {
     private AgentJar() {}
 

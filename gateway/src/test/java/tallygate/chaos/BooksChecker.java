@@ -16,7 +16,7 @@ import tallygate.chaos.Evidence.Script;
 import tallygate.chaos.Evidence.Steps;
 import tallygate.gateway.task.TaskStatus;
 
-/** I5 to I10: sagas, people, liveness, secrets, counters, leaks. */
+/** Checks invariants I5 to I10: sagas, operator actions, liveness, secrets, counters and leaks. */
 final class BooksChecker {
     private static final int COMPLETED = 2;
     private static final int COMPENSATED = 4;

@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 import tallygate.chaos.Evidence.Delivery;
 
 /**
- * The business behind the gateway: honours idempotency keys, writes each effect to disk before it answers, takes part in sagas,
- * and misbehaves as told on the wire.
+ * The merchant's service. It honours idempotency keys, writes each effect to disk before responding, takes part in sagas, and fails
+ * on request.
  */
 final class Business implements AutoCloseable {
     private static final Pattern FIELD = Pattern.compile("\"(eventId|bizId|operation)\":\"([^\"]*)\"");

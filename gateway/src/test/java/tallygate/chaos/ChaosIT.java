@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
 import tallygate.chaos.Watch.Sometimes;
 
 /**
- * Everything that can go wrong, at once, by a seed; then quiet; then I1 to I10 over all that is left. {@code -Dchaos.all=true} adds
- * three nodes and demands that each kind of fault and consequence was seen, {@code -Dchaos.minutes=60} goes on with new seeds for an
- * hour, {@code -Dchaos.seed=N -Dchaos.nodes=M} runs one again; on a machine that is busy with other things three nodes need more
- * than the two minutes in which everything must end: {@code -Dchaos.quiet=600}.
+ * Injects seeded, overlapping faults, lets the system settle, and checks invariants I1 to I10. {@code -Dchaos.all=true} adds a run with
+ * three nodes and requires every kind of fault and consequence to occur. {@code -Dchaos.minutes=60} continues with new seeds for an hour,
+ * and {@code -Dchaos.seed=N -Dchaos.nodes=M} replays a run. On a busy machine three nodes need more than the default two minutes to
+ * settle: use {@code -Dchaos.quiet=600}.
  */
 @Tag("full")
 class ChaosIT {

@@ -19,7 +19,7 @@ import tallygate.chaos.Evidence.Script;
 import tallygate.chaos.Evidence.Try;
 import tallygate.gateway.task.TaskStatus;
 
-/** Holds what a run left behind against I1 to I4: callbacks, tasks and effects. {@link BooksChecker} holds the rest. */
+/** Checks invariants I1 to I4 after a run: callbacks, tasks and effects. {@link BooksChecker} checks the rest. */
 final class Checker {
     /** Two clocks on one machine, and a millisecond of rounding on both sides. */
     private static final Duration SLACK = Duration.ofMillis(20);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Everything a run left behind, as the checker reads it. Times are of one machine's clock. */
+/** The records of a run, as input for the checkers. All times come from one machine's clock. */
 record Evidence(
         List<Notice> notices,
         List<Try> tries,

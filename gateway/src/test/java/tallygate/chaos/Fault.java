@@ -11,7 +11,7 @@ import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
 import tallygate.gateway.mysql.FaultProxy.Cut;
 
-/** What can go wrong around a gateway, each with what ends it. Faults of one part do not overlap, others may. */
+/** The faults that can be injected, each with its repair. Only faults of different components overlap. */
 enum Fault {
     KILL_NODE(Part.NODE),
     TERM_NODE(Part.NODE),

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** In the JVM of a gateway: eats all of its heap as soon as a file is there, as a leak does in the end. */
+/** A Java agent that exhausts the gateway's heap as soon as a trigger file exists. */
 public final class HungryAgent {
     private static final long LOOK_NANOS = 50_000_000;
     private static final int BITE_BYTES = 1 << 16;

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A pipe that a node logs into, with a reader that can stand still or go away: what a container's log driver is. */
+/** A pipe for a node's log whose reader can stall or exit, like a container's log driver. */
 final class LogPipe implements AutoCloseable {
     private final Path folder;
     private Process reader;

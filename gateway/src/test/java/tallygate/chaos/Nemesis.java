@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Strikes and heals by its seed: the kinds in shuffled decks, so that none is left out, at most two parts ill at once. */
+/** Injects and repairs faults by seed. It shuffles the kinds so that each occurs, and impairs at most two components at once. */
 final class Nemesis {
     private static final Logger log = LoggerFactory.getLogger(Nemesis.class);
     private static final int AT_ONCE = 2;

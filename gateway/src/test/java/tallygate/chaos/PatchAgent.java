@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 
-/** In the JVM of a gateway: loads some of its classes from a folder instead, so that a test can take a defence away. */
+/** A Java agent that replaces some of the gateway's classes with those in a folder, to remove a safeguard. */
 public final class PatchAgent {
     private PatchAgent() {}
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import tallygate.blackbox.RunningGateway;
 import tallygate.chaos.Evidence.Operated;
 
-/** An operator who looks at failed tasks and tries each of them once more, by the API. */
+/** A simulated operator who retries each failed task once through the API. */
 final class Person implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 

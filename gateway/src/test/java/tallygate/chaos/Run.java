@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.blackbox.RunningGateway;
 
-/** One run: a calm beginning, faults, quiet until everything has ended, a count against the tables, and the evidence. */
+/** One chaos run: a fault-free start, the faults, a wait until all work has finished, and the collection of the {@link Evidence}. */
 final class Run implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Run.class);
     private static final int PER_SECOND = 25;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import tallygate.chaos.Evidence.Steps;
 
-/** Three participants with the guard of the handbook: one mark for each forward request, set by whichever comes first. */
+/** Three saga participants with the manual's guard: one row per action, written by the action or its compensation, whichever is first. */
 final class SagaBook {
     private enum Mark {
         DONE,

@@ -20,8 +20,8 @@ import tallygate.chaos.Evidence.Script;
 import tallygate.chaos.Evidence.Try;
 
 /**
- * A provider that sends until it gets a success answer: Stripe's plan of doubling delays in other time, each try to any node,
- * some notices twice, and some later than what came after them.
+ * A simulated provider that resends with exponential backoff until it is acknowledged. Each attempt goes to any node, and some events
+ * are duplicated or reordered.
  */
 final class Senders implements AutoCloseable {
     private static final long FIRST_MILLIS = 250;

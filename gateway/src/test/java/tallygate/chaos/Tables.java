@@ -14,7 +14,7 @@ import tallygate.chaos.Evidence.Move;
 import tallygate.chaos.Evidence.Row;
 import tallygate.chaos.Evidence.SagaRow;
 
-/** The tables behind the gateway's back, and a trigger that notes every change of a task, whoever makes it. */
+/** Direct SQL access to the gateway's tables, with a trigger that records every change of a task. */
 final class Tables {
     private static final String MOVES = """
         CREATE TABLE chaos_move (

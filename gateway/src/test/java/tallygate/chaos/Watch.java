@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import tallygate.blackbox.RunningGateway;
 
-/**
- * What must have happened at least once, lest a green run prove nothing. Counters are looked at while the nodes run, since a
- * killed node takes its own with it.
- */
+/** Records the situations that a run must cover to prove anything. Counters are sampled during the run, since a killed node loses them. */
 final class Watch {
     /** One thing that must have happened over all seeds together. */
     enum Sometimes {

@@ -13,10 +13,7 @@ import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.SmallDisk;
 import tallygate.gateway.mysql.FaultProxy;
 
-/**
- * Packaged nodes on a database of their own, a business behind them, and something to break between any two of them. Everything
- * is a child process or a socket of this one, and ends with it.
- */
+/** Packaged nodes, their database and the merchant's service, with a fault injection point on every link. Closing it ends them all. */
 final class World implements AutoCloseable {
     static final String SECRET = "whsec_chaoscanary0123456789";
     /** Of the downstream's own name, so that the name can be taken away. */

@@ -1,2 +1,2 @@
-/** What fails around packaged gateways, all at once: processes, networks, disks, clocks; and a checker of what they promise. */
+/** Injects process, network, disk and clock faults around packaged gateways and checks the invariants. */
 package tallygate.chaos;

@@ -279,17 +279,17 @@ enum Safeguard {
             "gateway:gateway/admin/web/AdminDispatcher",
             "        return offered.isPresent() && Secrets.same(offered.get(), Secrets.formToken(call.cookie()));",
             "        return call.cookie() != null;",
-            "gateway.admin.console.AdminModuleTest#rejectsCrossSiteForms"),
+            "gateway.admin.console.ConsoleAccessTest#rejectsCrossSiteForms"),
     ACCOUNT_LOCKOUT(
             "gateway:gateway/admin/account/PasswordLoginService",
             "if (user.lockedUntil().map(now::isBefore).orElse(false))",
             "if (user.lockedUntil().map(now::equals).orElse(false))",
-            "gateway.admin.console.AdminModuleTest#lockoutGrowsWithEachFailure"),
+            "gateway.admin.console.ConsoleAccessTest#lockoutGrowsWithEachFailure"),
     SECOND_USER_APPROVAL(
             "gateway:gateway/mysql/operations/MySqlApprovalStore",
             "if (isRequired && isApproved && TokenOwnership.isOwnedBy(session, open.requestedBy(), actor.name()))",
             "if (isApproved && open.requestedBy().isEmpty())",
-            "gateway.admin.console.AdminModuleTest#resendNeedsAnotherUsersApproval"),
+            "gateway.admin.console.ConsoleAccessTest#resendNeedsAnotherUsersApproval"),
     AUDIT_ROW_HASH(
             "gateway:gateway/mysql/audit/MySqlAuditChainStore",
             "boolean isIntact = Arrays.equals(link.own(), link.digest(last, expected));",

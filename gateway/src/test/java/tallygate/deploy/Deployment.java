@@ -14,7 +14,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import tallygate.project.Repository;
 
-/** Where the deployment files are, and how they are read. */
+/** Locates and reads the deployment files. */
 public final class Deployment {
     private static final long SECONDS_MAX = 60;
 

@@ -104,7 +104,7 @@ class HelmChartTest {
     }
 
     @Test
-    void everyObjectIsOneThatKubernetesTakes() throws IOException {
+    void rendersValidKubernetesObjects() throws IOException {
         assertThat(least.keySet())
                 .containsExactlyInAnyOrder(
                         "NetworkPolicy/pay-tallygate",
@@ -128,7 +128,7 @@ class HelmChartTest {
     }
 
     @Test
-    void aFieldThatKubernetesDoesNotKnowIsSeen() {
+    void detectsAnUnknownField() {
         Map<String, Object> broken = new LinkedHashMap<>(least.get("PodDisruptionBudget/pay-tallygate"));
         Map<String, Object> spec = new LinkedHashMap<>(Deployment.map(broken.get("spec")));
         spec.put("minAvailabel", 1);
@@ -142,7 +142,7 @@ class HelmChartTest {
     }
 
     @Test
-    void theProbesAskWhatTheyMustAsk() {
+    void probesUseTheHealthEndpoints() {
         Object container = container(least);
         assertThat(Deployment.at(container, "livenessProbe", "httpGet", "path")).isEqualTo("/livez");
         assertThat(Deployment.at(container, "startupProbe", "httpGet", "path")).isEqualTo("/livez");
@@ -153,7 +153,7 @@ class HelmChartTest {
     }
 
     @Test
-    void nobodyIsRootAndNothingButTheVolumesIsWritten() {
+    void runsAsNonRootWithAReadOnlyFileSystem() {
         Object container = container(least);
         assertThat(Deployment.at(container, "securityContext", "readOnlyRootFilesystem"))
                 .isEqualTo(true);
@@ -167,7 +167,7 @@ class HelmChartTest {
     }
 
     @Test
-    void aPodIsNotKilledBeforeItHasDrained() {
+    void gracePeriodCoversTheDrain() {
         Object pod = Deployment.at(least.get("Deployment/pay-tallygate"), "spec", "template", "spec");
         assertThat(Deployment.at(pod, "terminationGracePeriodSeconds")).isEqualTo(10 + 2 * 10 + 20);
         Object rolling = Deployment.at(least.get("Deployment/pay-tallygate"), "spec", "strategy", "rollingUpdate");
@@ -175,7 +175,7 @@ class HelmChartTest {
     }
 
     @Test
-    void moreGatewaysComeWhenTasksWait() {
+    void autoscalesOnWaitingTasks() {
         Object metric = Deployment.list(
                         Deployment.at(everything.get("HorizontalPodAutoscaler/pay-tallygate"), "spec", "metrics"))
                 .getFirst();
@@ -187,7 +187,7 @@ class HelmChartTest {
     }
 
     @Test
-    void theConfigurationIsOneThatTheGatewayTakes() {
+    void gatewayConfigurationIsValid() {
         for (Map<String, Map<String, Object>> objects : List.of(least, everything)) {
             String yaml =
                     String.valueOf(Deployment.at(objects.get("ConfigMap/pay-tallygate"), "data", "tallygate.yaml"));
@@ -203,7 +203,7 @@ class HelmChartTest {
     }
 
     @Test
-    void valuesThatCannotWorkAreRefused() throws IOException {
+    void rejectsInvalidValues() throws IOException {
         for (String values : List.of(
                 "",
                 LEAST + "replica: 3",

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Holds the metrics of alert rules and dashboards against what a gateway serves. */
+/** Checks that a gateway serves every metric that the alert rules and dashboards use. */
 public final class ServedMetrics {
     /** These have a value only with a broker, saga, channel, TLS certificate, expiring key or fault, which the test lacks. */
     private static final List<String> OF_WHAT_IS_CONFIGURED = List.of(

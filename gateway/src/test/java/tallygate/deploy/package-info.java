@@ -1,4 +1,4 @@
-/** The deployment files under {@code config/deploy}, held against the tools that read them and against what the gateway really serves. */
+/** Checks the files under {@code config/deploy} with the tools that read them, and against the gateway's real output. */
 @NullMarked
 package tallygate.deploy;
 

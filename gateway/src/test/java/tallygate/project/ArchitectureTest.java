@@ -24,10 +24,10 @@ import tallygate.callback.provider.Judgement;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.TaskId;
 
-/** Who may know whom. One class, because importing everything is what takes the time. */
+/** Dependency and security rules. They share one class because importing the bytecode is slow. */
 @AnalyzeClasses(packages = "tallygate", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    /** Which of its sisters each package of the gateway may know. The whole architecture, in a few lines. */
+    /** The gateway packages that each gateway package may depend on. */
     private static final Map<String, Set<String>> DEPENDENCIES = Map.ofEntries(
             Map.entry(
                     "admin",
@@ -110,7 +110,7 @@ class ArchitectureTest {
                     "worker",
                     Set.of("alert", "audit", "discrepancy", "payment", "runtime", "selection", "task", "trace")));
 
-    /** Which modules each module may know. */
+    /** The modules that each module may depend on. */
     private static final Map<String, Set<String>> MODULES = Map.of(
             "config", Set.of(),
             "signature", Set.of(),
@@ -204,11 +204,11 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(resideInAPackage("io.netty.."));
 
-    /** Every URL passes the guard of {@code callback.outbound}; a handler's own server is the operator's word. */
+    /** Every URL passes the guard of {@code callback.outbound}; only handlers' URLs, which the operator configures, are trusted. */
     @ArchTest
     @ArchTag("T-07")
     @ArchTag("T-08")
-    static final ArchRule nothingElseCallsOut = noClasses()
+    static final ArchRule outboundCallsUseTheGuard = noClasses()
             .that()
             .resideOutsideOfPackages("tallygate.callback.outbound..", "tallygate.gateway.cli..", "tallygate.loadtest..")
             .should()
@@ -247,7 +247,7 @@ class ArchitectureTest {
                                     .equals("tallygate.gateway.mysql.jdbc.Params.add([B, int)")));
 
     @ArchTest
-    static final ArchRule clocksAreHandedIn = noClasses()
+    static final ArchRule clocksAreInjected = noClasses()
             .that(outsideOfTheEdges())
             .should()
             .callMethod(Instant.class, "now")
@@ -263,16 +263,16 @@ class ArchitectureTest {
             .callConstructor(java.util.Random.class);
 
     @ArchTest
-    static final ArchRule tracesLeaveInOnePlace = noClasses()
+    static final ArchRule openTelemetryOnlyInTrace = noClasses()
             .that()
             .resideOutsideOfPackage("tallygate.gateway.trace..")
             .should()
             .dependOnClassesThat(resideInAPackage("io.opentelemetry.."));
 
-    /** A comparison that ends at the first difference tells a forger how far he is. */
+    /** A comparison that stops at the first difference leaks how much of a signature is correct. */
     @ArchTest
     @ArchTag("T-04")
-    static final ArchRule whatSignersSendIsComparedInConstantTime = noClasses()
+    static final ArchRule signaturesAreComparedInConstantTime = noClasses()
             .that(resideInAnyPackage(
                     "tallygate.signature..",
                     "tallygate.callback.provider.code..",
@@ -287,13 +287,13 @@ class ArchitectureTest {
                                     || call.getTarget().getName().equals("contentEquals"))
                             && !call.getOrigin().getName().equals("equals")));
 
-    /** Nothing here reads or writes serialized objects; the process refuses them besides. */
+    /** Java serialization is never used. The launcher's serial filter also rejects it. */
     @ArchTest
     @ArchTag("T-39")
     static final ArchRule objectsAreNeverDeserialized =
             noClasses().should().dependOnClassesThat().areAssignableTo(java.io.ObjectInputStream.class);
 
-    /** One way to read XML, which refuses a DOCTYPE; one way to read JSON. */
+    /** All XML goes through one reader, which rejects a DOCTYPE. */
     @ArchTest
     @ArchTag("T-17")
     static final ArchRule xmlIsReadInOnePlace = noClasses()

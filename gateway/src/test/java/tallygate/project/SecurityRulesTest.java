@@ -33,7 +33,7 @@ class SecurityRulesTest {
     @Test
     void detectsVariableTimeSignatureComparison() throws IOException {
         assertDetected(
-                ArchitectureTest.whatSignersSendIsComparedInConstantTime,
+                ArchitectureTest.signaturesAreComparedInConstantTime,
                 "signature:signature/Hmac",
                 COMPARISON,
                 "return java.util.Arrays.equals(of(parts), signature);");

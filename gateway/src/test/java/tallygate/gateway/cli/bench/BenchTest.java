@@ -23,7 +23,7 @@ class BenchTest {
     private static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
 
     @Test
-    void whatTheFeedMakesIsGenuineOfOneKilobyteAndNeverTheSameEvent() {
+    void generatesUniqueSignedCallbacksOfOneKilobyte() {
         var feed = new SignedRequests("r", NOW.getEpochSecond());
         Set<String> ids = new HashSet<>();
         for (int i = 0; i < 500; i++) {
@@ -39,13 +39,13 @@ class BenchTest {
     }
 
     @Test
-    void aRunInWhichEverythingWasAcceptedHasNoProblem() throws Exception {
+    void aFullyAcknowledgedRunHasNoProblem() throws Exception {
         LoadResult drive = LoadResult.of(printed(1000, 1000, 0, false), "gateway");
         assertThat(drive).isEqualTo(new LoadResult(64, 5_000, 42.5, 20.1, 8.2, 900, 4_000, 0.12, ""));
     }
 
     @Test
-    void aRunWithAnotherAnswerOrWithoutEnoughCallbacksSaysSo() throws Exception {
+    void reportsUnexpectedResponsesAndTooFewCallbacks() throws Exception {
         assertThat(LoadResult.of(printed(1000, 998, 2, false), "gateway").problem())
                 .contains("not all callbacks were accepted")
                 .contains("\"503\":2");
@@ -54,7 +54,7 @@ class BenchTest {
     }
 
     @Test
-    void processorTimeIsReadForThisProcessAndTheRestCountsAsOthers() {
+    void separatesOwnCpuTimeFromOtherProcesses() {
         var before = new CpuMeter.Reading(1_000_000, 2_000_000, 10_000_000, 0);
         var after = new CpuMeter.Reading(2_000_000, 5_000_000, 15_000_000, 4_000_000_000L);
         CpuMeter.Use use = before.until(after);
@@ -70,7 +70,7 @@ class BenchTest {
     }
 
     @Test
-    void adviceNamesWhatIsOutOfTheOrdinary() {
+    void adviceNamesAnomalies() {
         var single = new BenchResult.Raw(1, 1, 120, 200, 90, 8_000, 0);
         var slow = new BenchResult.Lone(20_000, 8_000, 2.5);
         assertThat(BenchAdvice.of(seen(intake(0.5, 200, 2), single, slow)))
@@ -82,7 +82,7 @@ class BenchTest {
     }
 
     @Test
-    void anInstallationInGoodOrderGetsItsCapacityAndNothingElse() {
+    void aHealthyInstallationGetsOnlyItsCapacity() {
         var single = new BenchResult.Raw(1, 1, 1_400, 200, 90, 600, 0);
         var lone = new BenchResult.Lone(800, 600, 1.33);
         assertThat(BenchAdvice.of(seen(intake(0.9, 45, 40), single, lone)))
@@ -92,21 +92,21 @@ class BenchTest {
     }
 
     @Test
-    void aDiskThatIsTooFastIsDoubted() {
+    void warnsAboutImplausiblyFastFsync() {
         var single = new BenchResult.Raw(1, 1, 20_000, 200, 90, 40, 0);
         assertThat(BenchAdvice.of(seen(intake(0.9, 45, 40), single, new BenchResult.Lone(50, 40, 1.25))))
                 .anyMatch(line -> line.contains("tmpfs"));
     }
 
     @Test
-    void aPartIsMeasuredBetweenOneSecondAndTwoMinutes() {
+    void limitsEachPartToBetweenOneSecondAndTwoMinutes() {
         assertThat(BenchPlan.of(1).warmup()).isEqualTo(BenchPlan.of(1).window());
         assertThatThrownBy(() -> BenchPlan.of(0)).hasMessageContaining("PT0S");
         assertThatThrownBy(() -> BenchPlan.of(121)).hasMessageContaining("asked for");
     }
 
     @Test
-    void benchOutsideOfADistributionSaysWhatItNeeds(@TempDir Path directory) {
+    void explainsThatItNeedsTheDistribution(@TempDir Path directory) {
         assertThatThrownBy(() -> LoadTools.in(directory)).hasMessageContaining("bin/tallygate bench");
     }
 
@@ -124,7 +124,7 @@ class BenchTest {
     }
 
     @Test
-    void adviceSpeaksOfTheServersSettingsAndOfTasksThatWait() {
+    void adviceCoversServerSettingsAndBacklog() {
         var pickup = new PickupBenchmark.Result(300, 900, 0, 800, 40_000, 90_000);
         var settings = new ServerSettings(false, false, 512L << 20, 200);
         var single = new BenchResult.Raw(1, 1, 1_400, 200, 90, 600, 0);
@@ -144,7 +144,7 @@ class BenchTest {
     }
 
     @Test
-    void pickUpTimesAreThoseOfTasksThatWereCalled() {
+    void pickUpTimesCountOnlyDeliveredTasks() {
         var committed = Map.of(1L, 1_000_000L, 2L, 1_000_000L, 3L, 1_000_000L);
         var called = Map.of(1L, 3_000_000L, 2L, 500_000L);
         assertThat(PickupBenchmark.Result.of(300, committed, called))

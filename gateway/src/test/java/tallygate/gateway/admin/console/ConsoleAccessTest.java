@@ -23,7 +23,7 @@ import tallygate.signature.Header;
 /** Console login, roles and forms, checked in the database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
-class AdminModuleTest {
+class ConsoleAccessTest {
     private final AdminRig rig = new AdminRig();
 
     @BeforeEach

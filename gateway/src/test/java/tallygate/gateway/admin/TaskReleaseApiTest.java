@@ -25,7 +25,7 @@ import tallygate.signature.Header;
 @Tag("T-34")
 @Tag("integration")
 @Tag("mysql")
-class HeldTaskReleaserTest {
+class TaskReleaseApiTest {
     private static final Actor LIN = new Actor("lin", "127.0.0.1");
     private static final Actor MARTA = new Actor("marta", "127.0.0.1");
 

@@ -21,7 +21,7 @@ import tallygate.gateway.task.TaskId;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
 @Tag("mysql")
-class DiscrepancyTrackerTest {
+class DiscrepanciesApiTest {
     private final AdminRig rig = new AdminRig();
 
     @BeforeEach
