@@ -104,7 +104,10 @@ class ConfirmIT {
         mollieNotice("tr_one");
         mollieNotice("tr_one");
         await().atMost(SOON).until(() -> eventsAbout("order-tr_one").contains("tr_one:paid"));
-        assertThat(receiver.calls().getFirst().body()).contains("\"amountMinor\":1000", "\"currency\":\"EUR\"");
+        assertThat(receiver.calls())
+                .filteredOn(call -> call.event().equals("tr_one:paid"))
+                .singleElement()
+                .satisfies(call -> assertThat(call.body()).contains("\"amountMinor\":1000", "\"currency\":\"EUR\""));
         assertThat(mollie.questionsAbout("tr_one"))
                 .allSatisfy(q -> assertThat(q.authorization()).isEqualTo("Bearer " + MOLLIE_KEY));
 
