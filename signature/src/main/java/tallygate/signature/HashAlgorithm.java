@@ -55,6 +55,12 @@ public enum HashAlgorithm {
         return HexFormat.of().formatHex(of(parts));
     }
 
+    /** The digest of the text in UTF-8, in lower-case hexadecimal. */
+    public String hex(String text) {
+        return hex(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+
     private static byte[] sm3(byte[]... parts) {
         SM3Digest digest = new SM3Digest();
         for (byte[] part : parts) {

@@ -53,7 +53,15 @@ public record RawRequest(
         if (!isSet) {
             changed.add(new Header(name, value));
         }
-        return new RawRequest(method, scheme, authority, target, changed, body, remoteAddress);
+        return withHeaders(changed);
+    }
+
+    public RawRequest withHeaders(List<Header> other) {
+        return new RawRequest(method, scheme, authority, target, other, body, remoteAddress);
+    }
+
+    public RawRequest withBody(byte[] other) {
+        return new RawRequest(method, scheme, authority, target, headers, other, remoteAddress);
     }
 
     public RawRequest withTarget(String other) {

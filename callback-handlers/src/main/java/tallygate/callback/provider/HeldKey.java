@@ -1,5 +1,7 @@
 package tallygate.callback.provider;
 
+import tallygate.signature.VerificationKey;
+import tallygate.signature.HashAlgorithm;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -11,4 +13,23 @@ import java.util.Optional;
  * @param notBefore the start of its validity; empty if unlimited
  * @param notAfter the end of its validity, from the certificate or the configuration
  */
-public record HeldKey(String id, String slot, Optional<Instant> notBefore, Optional<Instant> notAfter) {}
+public record HeldKey(String id, String slot, Optional<Instant> notBefore, Optional<Instant> notAfter) {
+    private static final int ID_DIGITS = 8;
+
+    /** A key without a validity period. */
+    public HeldKey(String id, String slot) {
+        this(id, slot, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * The id of a secret: a digest that tells two configured secrets apart, and is too short to check guesses against.
+     */
+    public static String idOf(String secret) {
+        return "key:" + HashAlgorithm.SHA256.hex(secret).substring(0, ID_DIGITS);
+    }
+
+    /** The id of a public key to which its provider gives none. */
+    public static String idOf(VerificationKey key) {
+        return "key:" + key.fingerprint().substring(0, ID_DIGITS);
+    }
+}

@@ -45,6 +45,17 @@ public record SampleEvent(
         return content.isEmpty() ? sample : content;
     }
 
+    /** The given event type, or else the provider's type for a successful payment. */
+    public String typeOr(String usual) {
+        return type.isEmpty() ? usual : type;
+    }
+
+    /** The given currency, or else the provider's usual one. */
+    public String currencyOr(String usual) {
+        return currency.isEmpty() ? usual : currency;
+    }
+
+
     public SampleEvent withDelivery(int number) {
         return new SampleEvent(type, eventId, number, orderId, transactionId, amountMinor, currency, content);
     }

@@ -55,6 +55,6 @@ final class GuardedWork {
     }
 
     private static JsonValue input(JsonValue call) {
-        return call.members().getOrDefault("input", new JsonValue.Nothing());
+        return call.member("input");
     }
 }

@@ -1,5 +1,7 @@
 package tallygate.callback.provider.code;
 
+import java.util.function.Supplier;
+import tallygate.callback.provider.BoundProvider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +16,11 @@ import tallygate.signature.ProviderCertificate;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.TrustedRoots;
 
-/** Alipay (China): forms signed with RSA2, by public key or by certificate. */
-final class Alipay implements ProviderDefinition {
+/**
+ * The settings of Alipay (China), whose forms are signed with RSA2. Its key is given as a public key or as a
+ * certificate.
+ */
+final class Alipay {
     static final Responses RESPONSES = Responses.of("text/plain", "success", "failure");
 
     /** RSA2 only. {@code sign_type} is not signed, so accepting SHA-1 would allow a downgrade. */
@@ -26,19 +31,7 @@ final class Alipay implements ProviderDefinition {
     private static final String ROOT = "root-certificate";
     private static final String VERSION = "sign-content-version";
 
-    @Override
-    public String name() {
-        return "alipay";
-    }
-
-    @Override
-    public String title() {
-        return "Alipay (支付宝)";
-    }
-
-    @Override
-    public List<CredentialKey> keys() {
-        return List.of(
+    static final ProviderDefinition DEFINITION = Definition.signed("alipay", "Alipay (支付宝)", List.of(
                 CredentialKey.optional(
                         PUBLIC_KEY, Kind.PUBLIC_KEY, "Alipay's public key (支付宝公钥), not the application's own"),
                 CredentialKey.optional(
@@ -54,33 +47,20 @@ final class Alipay implements ProviderDefinition {
                 CredentialKey.optional(
                         KeyReader.TEST_PRIVATE_KEY,
                         Kind.TEST_PRIVATE_KEY,
-                        "signs test callbacks; never use the application's real key"));
-    }
+                        "signs test callbacks; never use the application's real key")), Alipay::bindKeys);
 
-    @Override
-    public boolean isUnsigned() {
-        return false;
-    }
+    private Alipay() {}
 
-    @Override
-    public Binding bind(Credentials credentials, EndpointOptions options) {
-        KeyReader reader = new KeyReader(credentials);
-        List<KnownKey> plain = reader.publicKeys(PUBLIC_KEY, ALGORITHM);
+    private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
+        List<KnownKey> publicKeys = reader.publicKeys(PUBLIC_KEY, ALGORITHM);
         List<AlipayCertificate> certified = certified(reader, options);
-        boolean keepsSignType = reader.word(VERSION, List.of("V1", "V2")).equals("V2");
-        if (credentials.texts(PUBLIC_KEY).isEmpty()
-                && credentials.texts(CERTIFICATE).isEmpty()) {
+        boolean keepsSignType = reader.oneOf(VERSION, List.of("V1", "V2")).equals("V2");
+        if (!reader.isSet(PUBLIC_KEY) && !reader.isSet(CERTIFICATE)) {
             reader.problem(PUBLIC_KEY, "is missing: set public-key, or certificate in certificate mode");
         }
-        List<KnownKey> all = new ArrayList<>(plain);
-        certified.forEach(certificate -> all.add(certificate.key()));
-        Optional<TestKey> testKey = reader.testKey(all, ALGORITHM);
-        return reader.bind(() -> {
-            AlipayScheme scheme = new AlipayScheme(plain, certified, keepsSignType, options);
-            Optional<CallbackMaker> maker =
-                    testKey.map(key -> new AlipayGenerator(key.maker(), keepsSignType, options));
-            return CodedProvider.of(scheme, RESPONSES, reader, maker);
-        });
+        var scheme = new AlipayScheme(publicKeys, certified, keepsSignType, options);
+        Optional<CallbackMaker> maker = reader.testKey(scheme.allKeys(), ALGORITHM).map(key -> key.generator(new AlipayGenerator(keepsSignType, options)::generate).withBodyTampering(form -> TestRequests.withAlteredField("out_trade_no", form)));
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
     private static List<AlipayCertificate> certified(KeyReader reader, EndpointOptions options) {
@@ -95,7 +75,7 @@ final class Alipay implements ProviderDefinition {
                         .ifPresent(error ->
                                 reader.problem(CERTIFICATE, error + "; for the sandbox, set environment: test"));
             }
-            reader.certified(CERTIFICATE, certificate.serial(), certificate, ALGORITHM)
+            reader.certifiedKey(CERTIFICATE, certificate.serial(), certificate, ALGORITHM)
                     .ifPresent(key -> certified.add(AlipayCertificate.of(certificate, key)));
         }
         return certified;

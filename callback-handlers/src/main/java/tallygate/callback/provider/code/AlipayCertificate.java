@@ -15,6 +15,6 @@ record AlipayCertificate(String number, KnownKey key) {
 
     static AlipayCertificate of(ProviderCertificate certificate, KnownKey key) {
         String text = certificate.issuer() + new BigInteger(certificate.serial(), HEX);
-        return new AlipayCertificate(HashAlgorithm.MD5.hex(text.getBytes(StandardCharsets.UTF_8)), key);
+        return new AlipayCertificate(HashAlgorithm.MD5.hex(text), key);
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -24,11 +25,6 @@ import tallygate.callback.provider.read.UnreadableException;
 /** Parses Alipay's notifications. Amounts are yuan with two decimals; times are UTC+8 without an offset. */
 final class AlipayEvents {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
-    private static final ZoneOffset CHINA = ZoneOffset.ofHours(8);
-    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
-            .appendPattern("uuuu-MM-dd HH:mm:ss")
-            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-            .toFormatter(Locale.ROOT);
 
     /** The console's signed test of the application gateway. */
     private static final String GATEWAY_CHECK = "alipay.service.check";
@@ -44,22 +40,23 @@ final class AlipayEvents {
                 .transaction(trade)
                 .status(status)
                 .amount(fields.text("total_amount"), AMOUNTS, "CNY")
-                .counting("refund_fee", fields.text("refund_fee"))
-                .counting("gmt_refund", fields.text("gmt_refund"))
-                .counting("out_biz_no", fields.text("out_biz_no"))
-                .counting("seller_id", fields.text("seller_id"))
-                .counting("app_id", fields.text("app_id"))
+                .digestField("refund_fee", fields.text("refund_fee"))
+                .digestField("gmt_refund", fields.text("gmt_refund"))
+                .digestField("out_biz_no", fields.text("out_biz_no"))
+                .digestField("seller_id", fields.text("seller_id"))
+                .digestField("app_id", fields.text("app_id"))
                 .occurredAt(time(fields, "gmt_refund")
                         .or(() -> time(fields, "gmt_payment"))
                         .or(() -> time(fields, "gmt_close"))
                         .or(() -> time(fields, "notify_time")));
-        draft.fixDigest().payment(trade);
+        draft.freezeDigest().payment(trade);
         String type = fields.text("notify_type");
         if (!fields.text("msg_method").isEmpty()) {
             message(draft, fields);
         } else if (type.startsWith("fund_auth")) {
             authorisation(draft, fields);
         } else if (type.startsWith("dut_user")) {
+            // A direct debit agreement was signed or cancelled.
             draft.bizType("mandate")
                     .order(fields.text("external_agreement_no"))
                     .transaction(fields.text("agreement_no"))
@@ -81,14 +78,14 @@ final class AlipayEvents {
     /** {@code refund_fee} is the total of all refunds so far. The refund number is unique only within the trade. */
     private static void refund(EventDraft draft, FormFields fields, String trade) {
         String total = fields.text("refund_fee");
-        String number = Forms.first(fields, "out_biz_no", "gmt_refund", "refund_fee");
+        String number = fields.firstText( "out_biz_no", "gmt_refund", "refund_fee");
         draft.bizType("refund")
                 .amount(total, AMOUNTS, "CNY")
                 .basis(PaymentFacts.Basis.RUNNING_TOTAL)
                 .effect(EffectKind.REFUNDED, trade.isEmpty() || total.startsWith("-") ? "" : trade + ":" + number);
     }
 
-    /** Freezing and unfreezing collect nothing; the capture arrives as an ordinary trade. */
+    /** Reads a fund freeze or unfreeze, which collects nothing. The capture arrives as an ordinary trade. */
     private static void authorisation(EventDraft draft, FormFields fields) {
         draft.order(fields.text("out_order_no"))
                 .transaction(fields.text("auth_no"))
@@ -103,7 +100,7 @@ final class AlipayEvents {
     /** Messages to the application gateway carry their fields as JSON in {@code biz_content}. */
     private static void message(EventDraft draft, FormFields fields) {
         String method = fields.text("msg_method");
-        // This one only says that an earlier refund has reached the buyer's card.
+        // "depositback.completed" only says that an earlier refund has reached the buyer's card.
         draft.type(method)
                 .movesNoMoneyIf(method.equals("alipay.trade.refund.depositback.completed"))
                 .bizType(
@@ -112,11 +109,11 @@ final class AlipayEvents {
                                 : method.contains(".refund.") ? "refund" : "notice");
         try {
             JsonValue message = JsonReader.read(fields.text("biz_content"));
-            draft.order(JsonFields.first(message, "/out_trade_no", "/out_biz_no", "/out_order_no", "/out_request_no"))
-                    .transaction(JsonFields.first(message, "/trade_no", "/order_id"))
+            draft.order(message.firstScalar( "/out_trade_no", "/out_biz_no", "/out_order_no", "/out_request_no"))
+                    .transaction(message.firstScalar( "/trade_no", "/order_id"))
                     .payment(message.scalarAt("/trade_no"))
-                    .status(JsonFields.first(message, "/status", "/dback_status"))
-                    .amount(JsonFields.first(message, "/trans_amount", "/dback_amount"), AMOUNTS, "CNY");
+                    .status(message.firstScalar( "/status", "/dback_status"))
+                    .amount(message.firstScalar( "/trans_amount", "/dback_amount"), AMOUNTS, "CNY");
         } catch (UnreadableException _) {
             draft.bizType("notice");
         }
@@ -139,6 +136,6 @@ final class AlipayEvents {
     }
 
     private static Optional<Instant> time(FormFields fields, String name) {
-        return Moments.local(fields.text(name), TIME, CHINA);
+        return Times.local(fields.text(name), Times.DASHED, Times.CHINA);
     }
 }

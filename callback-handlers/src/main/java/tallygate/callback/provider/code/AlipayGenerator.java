@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -20,48 +21,22 @@ import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
 /** Generates signed Alipay notifications. */
-record AlipayGenerator(SignatureMaker key, boolean keepsSignType, EndpointOptions options) implements CallbackMaker {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.ofHours(8));
-
-    @Override
-    public RawRequest genuine(SampleEvent event, String url, Instant at) {
-        return signed(event, url, at, key);
-    }
-
-    @Override
-    public RawRequest forged(SampleEvent event, String url, Instant at) {
-        return signed(event, url, at, Forger.of(Alipay.ALGORITHM));
-    }
-
-    @Override
-    public boolean signsTime() {
-        return false;
-    }
-
-    @Override
-    public Optional<RawRequest> spoiled(SampleEvent event, String url, Instant at, Spoil how) {
-        return how == Spoil.BODY
-                ? TestRequests.withLonger("out_trade_no", genuine(event, url, at))
-                : CallbackMaker.super.spoiled(event, url, at, how);
-    }
-
-    private RawRequest signed(SampleEvent event, String url, Instant at, SignatureMaker maker) {
+record AlipayGenerator(boolean keepsSignType, EndpointOptions options) {
+    RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker maker) {
         Map<String, String> fields = fields(event, at);
-        String text = new TreeMap<>(fields)
-                .entrySet().stream()
-                        .filter(f -> keepsSignType || !f.getKey().equals("sign_type"))
-                        .map(f -> f.getKey() + "=" + f.getValue())
-                        .collect(Collectors.joining("&"));
-        fields.put("sign", WireText.BASE64.encode(maker.sign(text.getBytes(StandardCharsets.UTF_8))));
-        return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        Map<String, String> signed = new TreeMap<>(fields);
+        if (!keepsSignType) {
+            signed.remove("sign_type");
+        }
+        fields.put("sign", WireText.BASE64.encode(maker.sign(Forms.pairs(signed).getBytes(StandardCharsets.UTF_8))));
+        return TestRequests.form(url, fields);
     }
 
     private Map<String, String> fields(SampleEvent event, Instant at) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("notify_id", event.eventId());
-        fields.put("notify_type", event.type().isEmpty() ? "trade_status_sync" : event.type());
-        fields.put("notify_time", TIME.format(at));
+        fields.put("notify_type", event.typeOr("trade_status_sync"));
+        fields.put("notify_time", Times.text(at, Times.DASHED_SECONDS, Times.CHINA));
         fields.put("charset", "utf-8");
         fields.put("version", "1.0");
         fields.put("sign_type", "RSA2");

@@ -1,5 +1,7 @@
 package tallygate.callback.provider.code;
 
+import java.util.stream.Stream;
+import java.util.Set;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -19,53 +21,37 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /**
- * Verifies and parses Alipay's asynchronous notifications (opendocs.alipay.com). The signature covers the decoded bytes
- * of the body's fields in any charset; query parameters are ignored.
+ * Verifies and parses Alipay's asynchronous notifications (opendocs.alipay.com). The signature covers the bytes of the
+ * body's fields in whatever charset they are, so it is checked on the {@code raw} form, decoded as ISO 8859-1. Query
+ * parameters are ignored.
+ *
+ * @param keepsSignType whether {@code sign_type} is among the signed fields
  */
-final class AlipayScheme implements Scheme {
+record AlipayScheme(
+            List<KnownKey> publicKeys, List<AlipayCertificate> certified, boolean keepsSignType, EndpointOptions options) implements Scheme {
     private static final String SIGN = "sign";
     private static final String SIGN_TYPE = "sign_type";
     private static final String CERTIFICATE_NUMBER = "alipay_cert_sn";
 
-    private final List<KnownKey> plain;
-    private final List<AlipayCertificate> certified;
-    private final boolean keepsSignType;
-    private final EndpointOptions options;
 
-    AlipayScheme(
-            List<KnownKey> plain, List<AlipayCertificate> certified, boolean keepsSignType, EndpointOptions options) {
-        this.plain = List.copyOf(plain);
-        this.certified = List.copyOf(certified);
-        this.keepsSignType = keepsSignType;
-        this.options = options;
-    }
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
-        FormFields raw = FormFields.decode(request.body(), StandardCharsets.ISO_8859_1);
+        FormFields raw = Forms.parseLatin1(request);
         KnownKey key = verifySignature(raw);
-        FormFields fields = readable(request.body(), raw);
+        FormFields fields = decoded(request.body(), raw);
         Require.identity("seller_id", options.merchantId(), fields.text("seller_id"));
         Require.identity("app_id", options.appIds(), fields.text("app_id"));
         byte[] content = isUtf8(raw)
                 ? request.body()
-                : TestRequests.formText(TestRequests.ordered(fields), StandardCharsets.UTF_8)
-                        .getBytes(StandardCharsets.UTF_8);
+                : Forms.encode(fields.toMap());
         return new Judgement.Genuine(
                 List.of(AlipayEvents.read(fields, content)), "", key.id(), Alipay.RESPONSES.success());
     }
 
     private KnownKey verifySignature(FormFields raw) throws VerificationException {
-        Optional<String> repeated = raw.repeated();
-        if (repeated.isPresent()) {
-            throw new VerificationException(
-                    Reason.BODY_MALFORMED, "field '" + Require.sanitized(repeated.get()) + "' appears more than once");
-        }
-        String sign = raw.text(SIGN);
-        if (sign.isEmpty()) {
-            throw new VerificationException(Reason.SIGNATURE_MISSING, "field sign is missing");
-        }
+        String sign = Forms.signature(raw, SIGN);
         String type = raw.text(SIGN_TYPE);
         if (!type.isEmpty() && !type.equals("RSA2")) {
             throw new VerificationException(
@@ -86,10 +72,8 @@ final class AlipayScheme implements Scheme {
 
     /** The certificate that the notification names, or all keys when it names none. */
     private List<KnownKey> keysFor(String number) throws VerificationException {
-        List<KnownKey> all = new ArrayList<>(plain);
-        certified.forEach(certificate -> all.add(certificate.key()));
         if (number.isEmpty() || certified.isEmpty()) {
-            return all;
+            return allKeys();
         }
         List<KnownKey> named = certified.stream()
                 .filter(certificate -> certificate.number().equals(number))
@@ -102,23 +86,19 @@ final class AlipayScheme implements Scheme {
         return named;
     }
 
+    List<KnownKey> allKeys() {
+        return Stream.concat(publicKeys.stream(), certified.stream().map(AlipayCertificate::key)).toList();
+    }
+
+
     /** All fields but the signature, sorted by name, {@code name=value} joined with {@code &}, decoded. */
     static byte[] signedText(FormFields raw, boolean keepsSignType, boolean keepsEmpty) {
-        Map<String, String> sorted = new TreeMap<>();
-        for (FormFields.Field field : raw.fields()) {
-            boolean isSignature = field.name().equals(SIGN) || (field.name().equals(SIGN_TYPE) && !keepsSignType);
-            if (!isSignature && (keepsEmpty || !field.value().isEmpty())) {
-                sorted.put(field.name(), field.value());
-            }
-        }
-        StringBuilder text = new StringBuilder();
-        sorted.forEach((name, value) ->
-                text.append(text.isEmpty() ? "" : "&").append(name).append('=').append(value));
-        return text.toString().getBytes(StandardCharsets.ISO_8859_1);
+        Set<String> unsigned = keepsSignType ? Set.of(SIGN) : Set.of(SIGN, SIGN_TYPE);
+        return Forms.sortedPairs(raw, field -> !unsigned.contains(field.name()) && (keepsEmpty || !field.value().isEmpty())).getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** The fields as text, in the charset that the signed field names. */
-    private static FormFields readable(byte[] body, FormFields raw) {
+    private static FormFields decoded(byte[] body, FormFields raw) {
         try {
             return FormFields.decodeBy(body, "charset", StandardCharsets.UTF_8);
         } catch (UnreadableException _) {
@@ -144,22 +124,20 @@ final class AlipayScheme implements Scheme {
             return List.of(new Finding(Cause.BODY_ALTERED, "the form cannot be parsed: " + e.getMessage()));
         }
         List<Finding> findings = new ArrayList<>();
-        List<KnownKey> all = new ArrayList<>(plain);
-        certified.forEach(certificate -> all.add(certificate.key()));
         WireText.BASE64.decode(raw.text(SIGN)).ifPresent(signature -> {
-            KnownKey.matching(all, signedText(raw, !keepsSignType, false), signature)
+            KnownKey.matching(allKeys(), signedText(raw, !keepsSignType, false), signature)
                     .ifPresent(key -> findings.add(new Finding(
                             Cause.WRONG_MODE,
                             "signed by " + key.id() + " with the other sign-content-version: "
                                     + (keepsSignType ? "V1" : "V2") + " would accept it")));
-            KnownKey.matching(all, signedText(unescaped(raw), keepsSignType, false), signature)
+            KnownKey.matching(allKeys(), signedText(htmlUnescaped(raw), keepsSignType, false), signature)
                     .ifPresent(key -> findings.add(new Finding(
                             Cause.BODY_ALTERED, "signed by " + key.id() + " before it was HTML-escaped in transit")));
         });
         return findings;
     }
 
-    private static FormFields unescaped(FormFields raw) {
+    private static FormFields htmlUnescaped(FormFields raw) {
         return new FormFields(raw.fields().stream()
                 .map(field -> new FormFields.Field(
                         field.name(),

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import java.nio.ByteBuffer;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -28,12 +29,18 @@ import tallygate.signature.Reason;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
-/** Antom, Alipay+ and Alipay Global: method, path, client id, time and body signed in a header (docs.antom.com). */
-final class Antom implements Scheme {
+/**
+ * Antom, Alipay+ and Alipay Global. A header holds an RSA signature over method, path, client id, time and body
+ * (docs.antom.com).
+ *
+ * @param keys by key version
+ * @param booksCaptures whether a successful payment result is only an authorisation
+ */
+record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures, EndpointOptions options) implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
     private static final String SIGNATURE = "signature=";
     private static final Responses RESPONSES =
-            Responses.of("application/json", answer("SUCCESS", "S"), answer("FAIL", "F"));
+            Responses.of("application/json", response("SUCCESS", "S"), response("FAIL", "F"));
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "antom",
@@ -46,39 +53,20 @@ final class Antom implements Scheme {
                             "book-captures",
                             Kind.PLAIN,
                             "true for manual capture: books captures instead of the payment result; default false"),
-                    CredentialKey.optional(KeyReader.TEST_PRIVATE_KEY, Kind.TEST_PRIVATE_KEY, "signs test callbacks")),
+                    KeyReader.TEST_KEY_SETTING),
             Antom::bindKeys);
 
-    private final String clientId;
-    private final Map<String, KnownKey> keys;
-    private final boolean booksCaptures;
-    private final EndpointOptions options;
 
-    private Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures, EndpointOptions options) {
-        this.clientId = clientId;
-        this.keys = Map.copyOf(keys);
-        this.booksCaptures = booksCaptures;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        String clientId = reader.text("client-id");
         Map<String, KnownKey> keys = reader.publicKeysById("public-keys", ALGORITHM);
-        boolean booksCaptures =
-                reader.word("book-captures", List.of("false", "true")).equals("true");
-        Optional<TestKey> testKey = reader.testKey(keys.values(), ALGORITHM);
-        return () -> {
-            Optional<CallbackMaker> maker = testKey.map(key -> new CallbackGenerator<>(
-                    key.maker(),
-                    () -> Forger.of(ALGORITHM),
-                    options.tolerance().isPresent(),
-                    (event, url, at, signer) ->
-                            generate(new Sender(clientId, key.id(), options), event, url, at, signer)));
-            return CodedProvider.of(new Antom(clientId, keys, booksCaptures, options), RESPONSES, reader, maker);
-        };
+        boolean booksCaptures = reader.oneOf("book-captures", List.of("false", "true")).equals("true");
+        var scheme = new Antom(reader.text("client-id"), keys, booksCaptures, options);
+        Optional<CallbackMaker> maker = reader.testKey(keys.values(), ALGORITHM).map(key -> key.generator((event, url, at, signer) -> scheme.generate(event, url, at, key.id(), signer)).signingTime(options.tolerance().isPresent()));
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
-    private static String answer(String code, String status) {
+    private static String response(String code, String status) {
         return "{\"result\":{\"resultCode\":\"" + code + "\",\"resultStatus\":\"" + status + "\",\"resultMessage\":\""
                 + (status.equals("S") ? "success" : "fail") + "\"}}";
     }
@@ -90,19 +78,10 @@ final class Antom implements Scheme {
         String client = Require.header(request, "client-id", Reason.SIGNATURE_MISSING);
         String time = Require.header(request, "request-time", Reason.TIMESTAMP_MISSING);
         byte[] signature = signature(header);
-        byte[] signed = signedText(request.method() + " " + target(request, options), client, time, request.body());
-        KnownKey key = KnownKey.matching(candidates(header), signed, signature)
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "no key signed these " + signed.length + " bytes: method, path, client id, time, body"));
+        byte[] signed = signedText(request.method() + " " + target(request), client, time, request.body());
+        KnownKey key = Require.signer(candidates(header), candidate -> candidate.verifies(signed, signature), "no key signed these " + signed.length + " bytes: method, path, client id, time, body");
         Require.identity("client-id", Optional.of(clientId), client);
-        if (options.tolerance().isPresent()) {
-            Instant signedAt = Moments.iso(time)
-                    .or(() -> Moments.epochMillis(time))
-                    .orElseThrow(() -> new VerificationException(
-                            Reason.TIMESTAMP_MISSING, "request-time is not a valid timestamp"));
-            ReplayWindow.inclusive(options.tolerance().get()).check(signedAt, at);
-        }
+        ReplayWindow.checkIfConfigured(options, Moments.iso(time).or(() -> Moments.epochMillis(time)), at, "request-time is not a valid timestamp");
         JsonValue notification = JsonReader.read(request.body());
         return new Judgement.Genuine(
                 List.of(AntomEvents.read(notification, request.body(), booksCaptures)),
@@ -112,7 +91,7 @@ final class Antom implements Scheme {
     }
 
     /** The registered path if a proxy rewrites it, otherwise the request's. */
-    private static String target(RawRequest request, EndpointOptions options) {
+    private String target(RawRequest request) {
         return options.publicUrl()
                 .map(url -> TestRequests.post(url, List.of(), new byte[0]).target())
                 .orElse(request.target());
@@ -163,29 +142,24 @@ final class Antom implements Scheme {
 
     private static byte[] signedText(String line, String client, String time, byte[] body) {
         byte[] head = (line + "\n" + client + "." + time + ".").getBytes(StandardCharsets.UTF_8);
-        byte[] text = Arrays.copyOf(head, head.length + body.length);
-        System.arraycopy(body, 0, text, head.length, body.length);
-        return text;
+        return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
     }
 
-    /** The sender of a test notification. */
-    private record Sender(String clientId, String keyVersion, EndpointOptions options) {}
-
-    private static RawRequest generate(Sender sender, SampleEvent event, String url, Instant at, SignatureMaker key) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, String keyVersion, SignatureMaker key) {
         String body = event.contentOr(AntomEvents.sample(event, at));
         RawRequest unsigned = TestRequests.json(url, List.of(), body);
         String time = at.toString();
         byte[] signature = key.sign(
-                signedText("POST " + target(unsigned, sender.options()), sender.clientId(), time, unsigned.body()));
+                signedText("POST " + target(unsigned), clientId, time, unsigned.body()));
         String encoded = URLEncoder.encode(WireText.BASE64.encode(signature), StandardCharsets.UTF_8);
         return TestRequests.json(
                 url,
                 List.of(
-                        new Header("client-id", sender.clientId()),
+                        new Header("client-id", clientId),
                         new Header("request-time", time),
                         new Header(
                                 "signature",
-                                "algorithm=RSA256,keyVersion=" + sender.keyVersion() + ",signature=" + encoded)),
+                                "algorithm=RSA256,keyVersion=" + keyVersion + ",signature=" + encoded)),
                 body);
     }
 }

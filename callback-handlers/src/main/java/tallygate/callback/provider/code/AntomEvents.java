@@ -30,66 +30,53 @@ final class AntomEvents {
 
     /** @param booksCaptures whether a successful payment result is only an authorisation */
     static PaymentEvent read(JsonValue notification, byte[] body, boolean booksCaptures) {
+        if (!notification.scalarAt("/refundId").isEmpty()) {
+            return refund(notification, body).build(body);
+        }
         String type = notification.scalarAt("/notifyType");
         String payment = notification.scalarAt("/paymentId");
-        boolean isSuccess = notification.scalarAt("/result/resultStatus").equals("S");
-        String refund = notification.scalarAt("/refundId");
-        if (!refund.isEmpty()) {
-            EventDraft draft = draft(refund, type, notification, body)
-                    .bizType("refund")
-                    .payment(payment)
-                    .inheritsOrder(!payment.isEmpty()
-                            && notification.scalarAt("/paymentRequestId").isEmpty())
-                    .transaction(refund)
-                    .amount(
-                            notification.scalarAt("/refundAmount/value"),
-                            AMOUNTS,
-                            notification.scalarAt("/refundAmount/currency"))
-                    .occurredAt(Moments.iso(notification.scalarAt("/refundTime")));
-            orderInMetadata(notification)
-                    .ifPresent(order -> draft.fixDigest().order(order).inheritsOrder(false));
-            boolean isRefunded =
-                    isSuccess && !notification.scalarAt("/refundStatus").equals("FAIL");
-            return (isRefunded ? draft.effect("refunded", refund) : draft.movesNoMoneyIf(true)).build(body);
-        }
-        boolean isResult = type.equals(PAYMENT_RESULT);
-        EventDraft draft = draft(id(payment, type, notification), type, notification, body)
-                .transaction(payment)
-                .amount(
-                        notification.scalarAt("/paymentAmount/value"),
-                        AMOUNTS,
-                        notification.scalarAt("/paymentAmount/currency"))
-                .occurredAt(Moments.iso(notification.scalarAt("/paymentTime"))
-                        .or(() -> Moments.iso(notification.scalarAt("/paymentCreateTime"))));
-        draft.fixDigest().payment(payment);
+        EventDraft draft = draft(id(payment, type, notification), notification, body).transaction(payment)
+                .occurredAt(Moments.iso(notification.scalarAt("/paymentTime")).or(() -> Moments.iso(notification.scalarAt("/paymentCreateTime"))));
+        amount(draft, notification.member("paymentAmount")).freezeDigest().payment(payment);
         if (!notification.scalarAt("/disputeId").isEmpty()) {
-            return dispute(draft, notification).build(body);
+            dispute(draft, notification);
+        } else if (type.equals("CAPTURE_RESULT")) {
+            capture(draft, notification, booksCaptures);
+        } else if (type.equals(PAYMENT_RESULT) && isSuccess(notification)) {
+            draft.effect(booksCaptures || isCard(notification) ? EffectKind.AUTHORISED : EffectKind.PAID, payment);
         }
-        if (type.equals("CAPTURE_RESULT")) {
-            draft.amount(
-                    notification.scalarAt("/captureAmount/value"),
-                    AMOUNTS,
-                    notification.scalarAt("/captureAmount/currency"));
-            if (booksCaptures && isSuccess) {
-                draft.effect(EffectKind.CAPTURED, notification.scalarAt("/captureId"));
-            } else if (isSuccess) {
-                // Shares its key with a payment result that was booked, so the payment counts once.
-                draft.effect(EffectKind.PAID, payment);
-            } else if (notification.scalarAt("/result/resultStatus").equals("F") && !booksCaptures) {
-                // A card payment is reported as successful before it is captured.
-                draft.effect(EffectKind.PAYMENT_REVERSED, payment).reverses(EffectKind.PAID, payment);
-            }
+        return draft.build(body);
+    }
+
+    private static EventDraft refund(JsonValue notification, byte[] body) {
+        String refund = notification.scalarAt("/refundId");
+        String payment = notification.scalarAt("/paymentId");
+        boolean isRefunded = isSuccess(notification) && !notification.scalarAt("/refundStatus").equals("FAIL");
+        EventDraft draft = draft(refund, notification, body).bizType("refund").payment(payment)
+                .inheritsOrder(!payment.isEmpty() && notification.scalarAt("/paymentRequestId").isEmpty()).transaction(refund)
+                .occurredAt(Moments.iso(notification.scalarAt("/refundTime"))).effectIf(isRefunded, EffectKind.REFUNDED, refund).movesNoMoneyIf(!isRefunded);
+        amount(draft, notification.member("refundAmount"));
+        // The merchant's metadata is a string that may contain JSON.
+        String order = JsonReader.readOrNothing(notification.scalarAt("/metadata")).scalarAt("/order_id");
+        return order.isEmpty() ? draft : draft.freezeDigest().order(order).inheritsOrder(false);
+    }
+
+    private static void capture(EventDraft draft, JsonValue notification, boolean booksCaptures) {
+        String payment = notification.scalarAt("/paymentId");
+        amount(draft, notification.member("captureAmount"));
+        if (booksCaptures) {
+            draft.effectIf(isSuccess(notification), EffectKind.CAPTURED, notification.scalarAt("/captureId"));
+        } else if (isSuccess(notification)) {
+            // Shares its key with a payment result that was booked, so the payment counts once.
+            draft.effect(EffectKind.PAID, payment);
+        } else if (notification.scalarAt("/result/resultStatus").equals("F")) {
+            // A card payment is reported as successful before it is captured.
+            draft.reversal(EffectKind.PAYMENT_REVERSED, EffectKind.PAID, payment);
         }
-        return (isResult && isSuccess
-                        ? draft.effect(
-                                booksCaptures || isCard(notification) ? EffectKind.AUTHORISED : EffectKind.PAID,
-                                payment)
-                        : draft)
-                .build(body);
     }
 
     /** A dispute is booked when the merchant loses or accepts it. */
-    private static EventDraft dispute(EventDraft draft, JsonValue notification) {
+    private static void dispute(EventDraft draft, JsonValue notification) {
         String id = notification.scalarAt("/disputeId");
         String step = notification.scalarAt("/disputeNotificationType");
         String result = notification.scalarAt("/disputeJudgedResult");
@@ -103,16 +90,16 @@ final class AntomEvents {
                 .status(result)
                 .amount(notification.scalarAt(amount + "/value"), AMOUNTS, notification.scalarAt(amount + "/currency"))
                 .occurredAt(Moments.iso(
-                        JsonFields.first(notification, "/disputeJudgedTime", "/disputeAcceptTime", "/disputeTime")));
+                        notification.firstScalar( "/disputeJudgedTime", "/disputeAcceptTime", "/disputeTime")));
         if (notification.scalarAt("/disputeType").equals("RETRIEVAL_REQUEST")) {
-            return draft.movesNoMoneyIf(true);
+            draft.movesNoMoneyIf(true);
+        } else if (step.equals("DISPUTE_ACCEPTED") || result.equals("ACCEPT_BY_MERCHANT")) {
+            draft.effect(EffectKind.CHARGED_BACK, id);
+        } else if (step.equals("DISPUTE_CANCELLED") || result.equals("ACCEPT_BY_CUSTOMER")) {
+            draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id);
+        } else {
+            draft.movesNoMoneyIf(OPEN_DISPUTE.contains(step));
         }
-        if (step.equals("DISPUTE_ACCEPTED") || result.equals("ACCEPT_BY_MERCHANT")) {
-            return draft.effect(EffectKind.CHARGED_BACK, id);
-        }
-        return step.equals("DISPUTE_CANCELLED") || result.equals("ACCEPT_BY_CUSTOMER")
-                ? draft.effect(EffectKind.CHARGEBACK_REVERSED, id).reverses(EffectKind.CHARGED_BACK, id)
-                : draft.movesNoMoneyIf(OPEN_DISPUTE.contains(step));
     }
 
     private static boolean isCard(JsonValue notification) {
@@ -121,14 +108,12 @@ final class AntomEvents {
     }
 
     /** The merchant's metadata is a string that may contain JSON. */
-    private static Optional<String> orderInMetadata(JsonValue notification) {
-        try {
-            return Optional.of(
-                            JsonReader.read(notification.scalarAt("/metadata")).scalarAt("/order_id"))
-                    .filter(order -> !order.isEmpty());
-        } catch (UnreadableException _) {
-            return Optional.empty();
-        }
+    private static boolean isSuccess(JsonValue notification) {
+        return notification.scalarAt("/result/resultStatus").equals("S");
+    }
+
+    private static EventDraft amount(EventDraft draft, JsonValue money) {
+        return draft.amount(money.scalarAt("/value"), AMOUNTS, money.scalarAt("/currency"));
     }
 
     private static String id(String payment, String type, JsonValue notification) {
@@ -139,26 +124,16 @@ final class AntomEvents {
         return payment + ":" + type + (capture.isEmpty() ? "" : ":" + capture);
     }
 
-    private static EventDraft draft(String id, String type, JsonValue notification, byte[] body) {
-        String order = notification.scalarAt("/paymentRequestId");
-        return new EventDraft(EventIds.orDigest(id, body))
-                .type(type)
-                .order(order.isEmpty() ? notification.scalarAt("/refundRequestId") : order)
-                .status(notification.scalarAt("/result/resultCode"))
-                .counting("notice", JsonFields.without(notification, TIME_FIELDS));
+    private static EventDraft draft(String id, JsonValue notification, byte[] body) {
+        return new EventDraft(EventIds.orDigest(id, body)).type(notification.scalarAt("/notifyType")).order(notification.firstScalar("/paymentRequestId", "/refundRequestId"))
+                .status(notification.scalarAt("/result/resultCode")).digestField("notice", notification.without(TIME_FIELDS));
     }
 
     static String sample(SampleEvent event, Instant at) {
-        String type = event.type().isEmpty() ? PAYMENT_RESULT : event.type();
-        String currency = event.currency().isEmpty() ? "USD" : event.currency();
-        boolean isRefund = type.startsWith("REFUND");
-        String name = isRefund ? "refund" : "payment";
-        return "{\"notifyType\":" + TestRequests.quoted(type)
-                + ",\"result\":{\"resultCode\":\"SUCCESS\",\"resultStatus\":\"S\",\"resultMessage\":\"success.\"}"
-                + ",\"" + name + "RequestId\":" + TestRequests.quoted(event.orderId())
-                + ",\"" + name + "Id\":" + TestRequests.quoted(event.transactionId())
-                + ",\"" + name + "Amount\":{\"currency\":" + TestRequests.quoted(currency) + ",\"value\":\""
-                + event.amountMinor().orElse(0) + "\"}"
-                + ",\"" + name + "Time\":\"" + at + "\"}";
+        String type = event.typeOr(PAYMENT_RESULT);
+        String template = """
+                {"notifyType":%s,"result":{"resultCode":"SUCCESS","resultStatus":"S","resultMessage":"success."},\
+                "paymentRequestId":%s,"paymentId":%s,"paymentAmount":{"currency":%s,"value":"%s"},"paymentTime":"%s"}""";
+        return TestRequests.fillJson(type.startsWith("REFUND") ? template.replace("payment", "refund") : template, type, event.orderId(), event.transactionId(), event.currencyOr("USD"), event.amountMinor().orElse(0), at);
     }
 }

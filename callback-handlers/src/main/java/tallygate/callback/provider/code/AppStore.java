@@ -82,37 +82,25 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
         Map<String, X509Certificate> roots = new HashMap<>();
         List<ProviderCertificate> trusted = reader.certificates("root-certificate");
         for (ProviderCertificate root : trusted) {
-            reader.hold("root-certificate", root);
+            reader.watchExpiry("root-certificate", root);
             reader.read("root-certificate", () -> x509(root.der())).ifPresent(read -> roots.put(root.serial(), read));
         }
-        List<String> bundleIds = reader.texts("bundle-id");
+        var scheme = new AppStore(Map.copyOf(roots), reader.texts("bundle-id"), options);
+        Optional<CallbackMaker> maker = scheme.generator(reader, trusted);
+        // Signature and chain validation take too long for an event loop.
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker).slow();
+    }
+
+    private Optional<CallbackMaker> generator(KeyReader reader, List<ProviderCertificate> trusted) {
         List<ProviderCertificate> configured = reader.certificates("test-certificate");
-        List<ProviderCertificate> chain =
-                configured.isEmpty() && !trusted.isEmpty() ? Collections.nCopies(3, trusted.getFirst()) : configured;
-        String key = reader.text(KeyReader.TEST_PRIVATE_KEY);
-        Optional<SigningKey> testKey =
-                key.isEmpty() ? Optional.empty() : reader.read(KeyReader.TEST_PRIVATE_KEY, () -> SigningKey.read(key));
-        Optional<CallbackMaker> maker = testKey.map(own -> new CallbackGenerator<SigningKey>(
-                        own,
-                        () -> SigningKey.generate(VerificationKey.Family.EC),
-                        false,
-                        (event, url, at, signer) -> TestRequests.json(
-                                url,
-                                List.of(),
-                                "{\"signedPayload\":\""
-                                        + sign(
-                                                AppStoreEvents.sample(
-                                                        event,
-                                                        bundleIds.getFirst(),
-                                                        options,
-                                                        payload -> sign(payload, chain, signer)),
-                                                chain,
-                                                signer)
-                                        + "\"}"))
-                // A change in the middle of the body would hit a certificate instead of the payload.
-                .withBodyTampering(AppStore::withOtherPayload));
-        return () -> CodedProvider.of(new AppStore(Map.copyOf(roots), bundleIds, options), RESPONSES, reader, maker)
-                .slow();
+        List<ProviderCertificate> chain = configured.isEmpty() && !trusted.isEmpty() ? Collections.nCopies(3, trusted.getFirst()) : configured;
+        CallbackGenerator.Build<SigningKey> build = (event, url, at, signer) -> {
+            String payload = AppStoreEvents.sample(event, bundleIds.getFirst(), options, inner -> sign(inner, chain, signer));
+            return TestRequests.json(url, List.of(), "{\"signedPayload\":\"" + sign(payload, chain, signer) + "\"}");
+        };
+        return Optional.of(reader.text(KeyReader.TEST_PRIVATE_KEY)).filter(text -> !text.isEmpty())
+                .flatMap(text -> reader.read(KeyReader.TEST_PRIVATE_KEY, () -> SigningKey.read(text)))
+                .map(key -> CallbackGenerator.of(key, () -> SigningKey.generate(VerificationKey.Family.EC), build).withBodyTampering(AppStore::withOtherPayload));
     }
 
     @Override
@@ -157,7 +145,7 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
         }
         try {
             List<X509Certificate> chain = new ArrayList<>();
-            for (JsonValue certificate : JsonFields.member(jws.header(), "x5c").elements()) {
+            for (JsonValue certificate : jws.header().member( "x5c").elements()) {
                 chain.add(x509(WireText.BASE64.decode(certificate.scalar()).orElse(new byte[0])));
             }
             if (chain.size() != 3
@@ -216,6 +204,9 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
         }
     }
 
+    /**
+     * Replaces the payload with an empty object. A change in the middle of the body would hit a certificate instead.
+     */
     private static Optional<RawRequest> withOtherPayload(RawRequest request) {
         String body = new String(request.body(), StandardCharsets.US_ASCII).replaceFirst("\\.[^.]+\\.", ".e30.");
         return Optional.of(TestRequests.json(request.url(), List.of(), body));

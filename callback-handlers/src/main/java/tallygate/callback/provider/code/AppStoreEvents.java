@@ -29,7 +29,7 @@ final class AppStoreEvents {
     /** The member that names the app, which depends on the notification's type. */
     static JsonValue subject(JsonValue notification) {
         return Stream.of("data", "summary", "externalPurchaseToken", "appData")
-                .map(name -> JsonFields.member(notification, name))
+                .map(notification::member)
                 .filter(member -> !member.members().isEmpty())
                 .findFirst()
                 .orElseGet(JsonValue.Nothing::new);
@@ -97,19 +97,16 @@ final class AppStoreEvents {
 
     /** The sample's content, if it has any, holds the transaction's fields other than app and price. */
     static String sample(SampleEvent event, String bundleId, EndpointOptions options, UnaryOperator<String> sign) {
-        String currency = event.currency().isEmpty() ? "USD" : event.currency();
-        String app = "\"bundleId\":" + TestRequests.quoted(bundleId) + ",\"environment\":\"Production\"";
-        String fields = event.contentOr("{\"transactionId\":" + TestRequests.quoted(event.transactionId())
-                + ",\"appAccountToken\":" + TestRequests.quoted(event.orderId()) + "}");
+        String currency = event.currencyOr("USD");
+        var app = new TestRequests.Raw(TestRequests.fillJson("\"bundleId\":%s,\"environment\":\"Production\"", bundleId));
+        String fields = event.contentOr(TestRequests.fillJson("{\"transactionId\":%s,\"appAccountToken\":%s}", event.transactionId(), event.orderId()));
         String price = new BigDecimal(AMOUNTS.text(event.amountMinor().orElse(0), currency))
                 .movePointRight(3)
                 .toPlainString();
         String transaction = "{" + app + ",\"currency\":" + TestRequests.quoted(currency) + ",\"price\":" + price + ","
                 + fields.substring(1);
-        return "{\"notificationType\":" + TestRequests.quoted(event.type().isEmpty() ? "ONE_TIME_CHARGE" : event.type())
-                + ",\"notificationUUID\":" + TestRequests.quoted(event.eventId()) + ",\"version\":\"2.0\",\"data\":{"
-                + app
-                + ",\"appAppleId\":" + TestRequests.quoted(options.appId().orElse("1"))
-                + ",\"signedTransactionInfo\":\"" + sign.apply(transaction) + "\"}}";
+        return TestRequests.fillJson("""
+                {"notificationType":%s,"notificationUUID":%s,"version":"2.0",\
+                "data":{%s,"appAppleId":%s,"signedTransactionInfo":%s}}""", event.typeOr("ONE_TIME_CHARGE"), event.eventId(), app, options.appId().orElse("1"), sign.apply(transaction));
     }
 }

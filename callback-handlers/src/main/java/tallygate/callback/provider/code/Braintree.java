@@ -27,8 +27,13 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
-/** Braintree: base64 of XML in a form field, HMAC-SHA1 under the SHA-1 of the private key, and a challenge by GET. */
-final class Braintree implements Scheme {
+/**
+ * Braintree. A form field holds XML in base64, signed with HMAC-SHA1. Braintree also tests the URL with a GET
+ * challenge.
+ *
+ * @param publicKey the name of the merchant's API key; it is no cryptographic key
+ */
+record Braintree(String publicKey, List<HmacKey> keys) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Pattern CHALLENGE = Pattern.compile("[a-f0-9]{20,32}");
     private static final Pattern PAYLOAD = Pattern.compile("[A-Za-z0-9+=/\n]+");
@@ -42,33 +47,17 @@ final class Braintree implements Scheme {
                     CredentialKey.required("secrets", Kind.SECRETS, "the API key's private key")),
             Braintree::bindKeys);
 
-    private record Key(String id, Hmac hmac) {
-        static Key of(String secret) {
-            byte[] key = HashAlgorithm.SHA1.of(secret.getBytes(StandardCharsets.UTF_8));
-            return new Key(KeyReader.secretId(secret), Hmac.Hash.SHA1.keyed(key));
-        }
+    /** The HMAC key is the SHA-1 of the API key's private key. */
+    private static HmacKey hmacKey(Secret secret) {
+        return new HmacKey(secret.id(), Hmac.Hash.SHA1.keyed(HashAlgorithm.SHA1.of(secret.text())));
     }
 
-    private final String publicKey;
-    private final List<Key> keys;
 
-    private Braintree(String publicKey, List<Key> keys) {
-        this.publicKey = publicKey;
-        this.keys = List.copyOf(keys);
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        String publicKey = reader.text("public-key");
-        List<String> secrets = reader.secrets("secrets");
-        return () -> {
-            List<Key> keys = secrets.stream().map(Key::of).toList();
-            CallbackMaker maker = new CallbackGenerator<>(
-                    keys.getFirst(),
-                    () -> Key.of(Forger.secret(secrets.getFirst())),
-                    false,
-                    (event, url, at, key) -> generate(publicKey, event, url, at, key));
-            return CodedProvider.of(new Braintree(publicKey, keys), RESPONSES, reader, Optional.of(maker));
-        };
+        List<Secret> secrets = reader.secrets("secrets");
+        var scheme = new Braintree(reader.text("public-key"), secrets.stream().map(Braintree::hmacKey).toList());
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(secrets.getFirst(), scheme::generate));
     }
 
     @Override
@@ -83,16 +72,9 @@ final class Braintree implements Scheme {
         if (!PAYLOAD.matcher(payload).matches()) {
             throw new VerificationException(Reason.BODY_MALFORMED, "bt_payload is missing or is not base64");
         }
-        Key key = keys.stream()
-                .filter(k -> matches(k, payload.getBytes(StandardCharsets.US_ASCII), candidates))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "none of " + keys.size() + " private keys signed bt_payload of " + payload.length()
-                                + " characters"));
-        byte[] content = WireText.BASE64
-                .decode(payload.replace("\n", ""))
-                .orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, "bt_payload is not base64"));
+        HmacKey key = Require.signer(keys, k -> matches(k, payload.getBytes(StandardCharsets.US_ASCII), candidates), "none of " + keys.size() + " private keys signed bt_payload of " + payload.length()
+                                + " characters");
+        byte[] content = Require.base64(payload.replace("\n", ""), "bt_payload");
         return new Judgement.Genuine(
                 List.of(BraintreeEvents.read(XmlReader.read(content), content)), "", key.id(), RESPONSES.success());
     }
@@ -130,18 +112,18 @@ final class Braintree implements Scheme {
     }
 
     /** Some web frameworks strip the trailing newline that was signed; the official SDKs try both. */
-    private static boolean matches(Key key, byte[] payload, List<byte[]> candidates) {
+    private static boolean matches(HmacKey key, byte[] payload, List<byte[]> candidates) {
         return candidates.stream()
                 .anyMatch(c -> key.hmac().matches(c, payload) || key.hmac().matches(c, payload, LINE_END));
     }
 
-    private static RawRequest generate(String publicKey, SampleEvent event, String url, Instant at, Key key) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, Secret secret) {
         byte[] xml = event.contentOr(BraintreeEvents.sample(event, at)).getBytes(StandardCharsets.UTF_8);
         String payload = WireText.BASE64.encode(xml) + "\n";
-        String signature = WireText.HEX.encode(key.hmac().of(payload.getBytes(StandardCharsets.US_ASCII)));
+        String signature = WireText.HEX.encode(hmacKey(secret).hmac().of(payload.getBytes(StandardCharsets.US_ASCII)));
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("bt_signature", publicKey + "|" + signature);
         fields.put("bt_payload", payload);
-        return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        return TestRequests.form(url, fields);
     }
 }

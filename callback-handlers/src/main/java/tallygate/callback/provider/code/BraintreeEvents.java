@@ -35,10 +35,7 @@ final class BraintreeEvents {
     static PaymentEvent read(XmlElement notification, byte[] content) {
         String kind = notification.textAt("kind");
         String timestamp = notification.textAt("timestamp");
-        Optional<XmlElement> subject = notification.children().stream()
-                .filter(child -> child.name().equals("subject"))
-                .flatMap(child -> child.children().stream())
-                .findFirst();
+        Optional<XmlElement> subject = firstIn(notification, "subject");
         String id = subject.map(s -> s.textAt("id")).orElse("");
         XmlElement body = subject.orElse(notification);
         XmlElement transaction = transaction(body);
@@ -46,22 +43,21 @@ final class BraintreeEvents {
         EventDraft draft = new EventDraft(EventIds.orDigest(eventId, content))
                 .type(kind)
                 .bizType(bizType(kind, body))
-                .order(first(transaction, "order-id", "transaction/order-id"))
+                .order(textOr(transaction, "order-id", "transaction/order-id"))
                 .transaction(id)
                 .status(body.textAt("status"))
                 .amount(transaction.textAt("amount"), AMOUNTS, transaction.textAt("currency-iso-code"))
                 .occurredAt(Moments.iso(timestamp));
-        draft.fixDigest();
+        draft.freezeDigest();
         if (id.isEmpty() && !eventId.isEmpty()) {
+            // Without a subject id, two notifications of the same second would share an event id.
             draft.replaceId(kind + ":" + HashAlgorithm.SHA256.hex(content));
         }
         switch (kind) {
             case "check" -> draft.hold(Judgement.Genuine.PROBE);
             case "transaction_settled", "subscription_charged_successfully" -> settled(draft, transaction);
             case "local_payment_funded" ->
-                body.children().stream()
-                        .filter(child -> child.name().equals("transaction"))
-                        .findFirst()
+                body.child("transaction")
                         .ifPresent(funded -> settled(
                                 draft.transaction(funded.textAt("id"))
                                         .amount(funded.textAt("amount"), AMOUNTS, funded.textAt("currency-iso-code")),
@@ -102,10 +98,9 @@ final class BraintreeEvents {
         if (isRefund) {
             draft.bizType("refund")
                     .payment(transaction.textAt("refunded-transaction-id"))
-                    .effect(EffectKind.REFUND_REVERSED, id)
-                    .reverses(EffectKind.REFUNDED, id);
+                    .reversal(EffectKind.REFUND_REVERSED, EffectKind.REFUNDED, id);
         } else {
-            draft.payment(id).effect(EffectKind.PAYMENT_REVERSED, id).reverses(EffectKind.PAID, id);
+            draft.payment(id).reversal(EffectKind.PAYMENT_REVERSED, EffectKind.PAID, id);
         }
     }
 
@@ -116,7 +111,7 @@ final class BraintreeEvents {
         String won = dispute.textAt("amount-won");
         draft.payment(dispute.textAt("transaction/id"))
                 .amount(
-                        isWon && !won.matches("[0.]*") ? won : first(dispute, "amount-disputed", "amount"),
+                        isWon && !won.matches("[0.]*") ? won : textOr(dispute, "amount-disputed", "amount"),
                         AMOUNTS,
                         dispute.textAt("currency-iso-code"));
         draft.movesNoMoneyIf(kind.equals("dispute_disputed") || kind.equals("dispute_under_review"));
@@ -125,7 +120,7 @@ final class BraintreeEvents {
             return;
         }
         if (isWon) {
-            draft.effect(EffectKind.CHARGEBACK_REVERSED, id).reverses(EffectKind.CHARGED_BACK, id);
+            draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id);
         } else if (DEBITED.contains(kind)) {
             draft.effect(EffectKind.CHARGED_BACK, id);
         }
@@ -140,30 +135,21 @@ final class BraintreeEvents {
 
     /** The subject if it is a transaction, otherwise its newest transaction. */
     private static XmlElement transaction(XmlElement subject) {
-        if (subject.name().equals("subscription")) {
-            return subject.children().stream()
-                    .filter(child -> child.name().equals("transactions"))
-                    .flatMap(child -> child.children().stream())
-                    .findFirst()
-                    .orElse(subject);
-        }
-        return subject;
+        return subject.name().equals("subscription") ? firstIn(subject, "transactions").orElse(subject) : subject;
     }
 
-    private static String first(XmlElement element, String... paths) {
-        for (String path : paths) {
-            String found = element.textAt(path);
-            if (!found.isEmpty()) {
-                return found;
-            }
-        }
-        return "";
+    private static Optional<XmlElement> firstIn(XmlElement parent, String wrapper) {
+        return parent.child(wrapper).flatMap(element -> element.children().stream().findFirst());
+    }
+
+    private static String textOr(XmlElement element, String path, String fallbackPath) {
+        return element.textAt(element.textAt(path).isEmpty() ? fallbackPath : path);
     }
 
     /** The timestamp is part of the event id, so it must be stable across deliveries. */
     static String sample(SampleEvent event, Instant at) {
-        String kind = event.type().isEmpty() ? "transaction_settled" : event.type();
-        String currency = event.currency().isEmpty() ? "USD" : event.currency();
+        String kind = event.typeOr("transaction_settled");
+        String currency = event.currencyOr("USD");
         return "<notification><timestamp type=\"datetime\">" + at.truncatedTo(ChronoUnit.DAYS) + "</timestamp><kind>"
                 + kind + "</kind><subject><transaction><id>" + event.transactionId()
                 + "</id><status>settled</status><amount>"

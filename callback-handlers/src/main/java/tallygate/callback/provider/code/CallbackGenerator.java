@@ -9,7 +9,7 @@ import tallygate.callback.provider.SampleEvent;
 import tallygate.signature.RawRequest;
 
 /**
- * Generates test callbacks for one key type.
+ * Generates a provider's test callbacks, signed with keys of type {@code K}.
  *
  * @param validKey a key that the endpoint accepts
  * @param unknownKey one that it does not
@@ -23,13 +23,22 @@ record CallbackGenerator<K>(
         Build<K> build,
         Optional<Function<RawRequest, Optional<RawRequest>>> tampering)
         implements CallbackMaker {
+    /** Builds and signs one callback. */
     @FunctionalInterface
     interface Build<K> {
         RawRequest make(SampleEvent event, String url, Instant at, K key);
     }
 
-    CallbackGenerator(K validKey, Supplier<K> unknownKey, boolean signsTime, Build<K> build) {
-        this(validKey, unknownKey, signsTime, build, Optional.empty());
+    static <K> CallbackGenerator<K> of(K validKey, Supplier<K> unknownKey, Build<K> build) {
+        return new CallbackGenerator<>(validKey, unknownKey, false, build, Optional.empty());
+    }
+
+    static CallbackGenerator<Secret> withSecret(Secret secret, Build<Secret> build) {
+        return of(secret, secret::forged, build);
+    }
+
+    CallbackGenerator<K> signingTime(boolean isChecked) {
+        return new CallbackGenerator<>(validKey, unknownKey, isChecked, build, tampering);
     }
 
     CallbackGenerator<K> withBodyTampering(Function<RawRequest, Optional<RawRequest>> how) {
@@ -55,6 +64,6 @@ record CallbackGenerator<K>(
 
     @Override
     public String toString() {
-        return "Maker[***]";
+        return "CallbackGenerator[***]";
     }
 }

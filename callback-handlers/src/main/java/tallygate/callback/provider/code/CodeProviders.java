@@ -12,7 +12,7 @@ public final class CodeProviders {
                 WechatPayV3Definition.WECHAT,
                 WechatPayV3Definition.WECHAT_SM,
                 WechatPayV3Definition.DOUYIN,
-                new Alipay(),
+                Alipay.DEFINITION,
                 WechatPayV2.DEFINITION,
                 Antom.DEFINITION,
                 JdPay.DEFINITION,

@@ -33,9 +33,18 @@ record CodedProvider(
         keys = List.copyOf(keys);
     }
 
-    /** A provider that verifies on the event loop and uses alphabetic currency codes. */
-    static CodedProvider of(Scheme scheme, Responses responses, KeyReader keys, Optional<CallbackMaker> maker) {
-        return new CodedProvider(scheme, responses, keys.held(), maker, false, UnaryOperator.identity());
+    /** A provider that verifies on the event loop, uses alphabetic currency codes and has no test callbacks. */
+    static CodedProvider of(Scheme scheme, Responses responses, KeyReader keys) {
+        return new CodedProvider(scheme, responses, keys.held(), Optional.empty(), false, UnaryOperator.identity());
+    }
+
+    CodedProvider generating(CallbackMaker generator) {
+        return generating(Optional.of(generator));
+    }
+
+    /** @param generator empty if the endpoint has no key to sign test callbacks with */
+    CodedProvider generating(Optional<CallbackMaker> generator) {
+        return new CodedProvider(scheme, responses, keys, generator, isSlow, spelling);
     }
 
     /** A copy that verifies off the event loop. */

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import java.util.function.Function;
 import java.util.List;
 import java.util.function.Supplier;
 import tallygate.callback.provider.Binding;
@@ -18,7 +19,7 @@ import tallygate.callback.provider.ProviderDefinition;
 record Definition(
         String name, String title, boolean isUnsigned, boolean hasHints, List<CredentialKey> keys, Binder binder)
         implements ProviderDefinition {
-    /** Reads an endpoint's keys. */
+    /** Reads an endpoint's keys. The returned supplier is called only if the reader has found no problem. */
     @FunctionalInterface
     interface Binder {
         Supplier<BoundProvider> bind(KeyReader keys, EndpointOptions options);
@@ -36,7 +37,8 @@ record Definition(
         return new Definition(name, title, false, true, keys, binder);
     }
 
-    static Definition unsigned(String name, String title, Binder binder) {
+    static Definition unsigned(String name, String title, Responses responses, Function<EndpointOptions, Scheme> scheme) {
+        Binder binder = (reader, options) -> () -> CodedProvider.of(scheme.apply(options), responses, reader);
         return new Definition(name, title, true, true, List.of(), binder);
     }
 

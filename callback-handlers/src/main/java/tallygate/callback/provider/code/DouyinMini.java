@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -31,7 +32,7 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /** Douyin mini-program guarantee payments: SHA-1 over the sorted values and a token; the content is JSON inside JSON. */
-final class DouyinMini implements Scheme {
+record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.of(
             "application/json",
             "{\"err_no\":0,\"err_tips\":\"success\"}",
@@ -45,24 +46,11 @@ final class DouyinMini implements Scheme {
                     "secrets", Kind.SECRETS, "the token set for callbacks in the developer console")),
             DouyinMini::bindKeys);
 
-    private final List<String> tokens;
-    private final EndpointOptions options;
 
-    private DouyinMini(List<String> tokens, EndpointOptions options) {
-        this.tokens = tokens;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        List<String> tokens = reader.secrets("secrets");
-        return () -> {
-            CallbackMaker maker = new CallbackGenerator<>(
-                    tokens.getFirst(),
-                    () -> Forger.secret(tokens.getFirst()),
-                    options.tolerance().isPresent(),
-                    (event, url, at, token) -> generate(options, event, url, at, token));
-            return CodedProvider.of(new DouyinMini(tokens, options), RESPONSES, reader, Optional.of(maker));
-        };
+        var scheme = new DouyinMini(reader.secrets("secrets"), options);
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(scheme.tokens.getFirst(), scheme::generate).signingTime(options.tolerance().isPresent()));
     }
 
     @Override
@@ -74,31 +62,20 @@ final class DouyinMini implements Scheme {
         String timestamp = outer.scalarAt("/timestamp");
         String nonce = outer.scalarAt("/nonce");
         String message = outer.scalarAt("/msg");
-        String token = tokens.stream()
-                .filter(t -> MessageDigest.isEqual(digest(timestamp, nonce, message, t), signature))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "none of " + tokens.size() + " tokens signed the msg of " + message.length() + " characters"));
-        if (options.tolerance().isPresent()) {
-            Instant signedAt = Moments.epochSeconds(timestamp)
-                    .orElseThrow(
-                            () -> new VerificationException(Reason.TIMESTAMP_MISSING, "the timestamp is not a number"));
-            ReplayWindow.inclusive(options.tolerance().get()).check(signedAt, at);
-        }
+        Secret token = Require.signer(tokens, t -> MessageDigest.isEqual(digest(timestamp, nonce, message, t), signature), "none of " + tokens.size() + " tokens signed the msg of " + message.length() + " characters");
+        ReplayWindow.checkIfConfigured(options, Moments.epochSeconds(timestamp), at, "the timestamp is not a number");
         JsonValue content = JsonReader.read(message);
         Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
         Require.identity("seller_uid", options.merchantId(), content.scalarAt("/seller_uid"));
         PaymentEvent event = event(outer.scalarAt("/type"), content, message.getBytes(StandardCharsets.UTF_8));
-        return new Judgement.Genuine(List.of(event), "", KeyReader.secretId(token), RESPONSES.success());
+        return new Judgement.Genuine(List.of(event), "", token.id(), RESPONSES.success());
     }
 
-    private static byte[] digest(String timestamp, String nonce, String message, String token) {
-        String text = Stream.of(timestamp, nonce, message, token)
-                .filter(value -> !value.isEmpty())
+    private static byte[] digest(String timestamp, String nonce, String message, Secret token) {
+        String text = Stream.of(timestamp, nonce, message, token.text())
                 .sorted()
                 .collect(Collectors.joining());
-        return HashAlgorithm.SHA1.of(text.getBytes(StandardCharsets.UTF_8));
+        return HashAlgorithm.SHA1.of(text);
     }
 
     static PaymentEvent event(String type, JsonValue content, byte[] bytes) {
@@ -111,7 +88,7 @@ final class DouyinMini implements Scheme {
                     .payment(content.scalarAt("/order_id"))
                     .transaction(refund)
                     .amount(content.scalarAt("/refund_amount"), AMOUNTS, "CNY");
-            return (isDone ? draft.effect("refunded", refund) : draft).build(bytes);
+            return draft.effectIf(isDone, EffectKind.REFUNDED, refund).build(bytes);
         }
         boolean isPayment = type.equals("payment");
         String order = content.scalarAt("/order_id");
@@ -122,8 +99,8 @@ final class DouyinMini implements Scheme {
                 .amount(content.scalarAt("/total_amount"), AMOUNTS, "CNY");
         // The type is not signed: a relabelled refund or settlement must not take the effect of the payment.
         boolean isFollowUp =
-                !JsonFields.first(content, "/refund_no", "/settle_no").isEmpty();
-        return (isPayment && isDone && !isFollowUp ? draft.effect("paid", order) : draft).build(bytes);
+                !content.firstScalar( "/refund_no", "/settle_no").isEmpty();
+        return draft.effectIf(isPayment && isDone && !isFollowUp, EffectKind.PAID, order).build(bytes);
     }
 
     private static EventDraft draft(String id, String type, JsonValue content, byte[] bytes) {
@@ -131,29 +108,21 @@ final class DouyinMini implements Scheme {
                 .type(type)
                 .order(content.scalarAt("/cp_orderno"))
                 .status(content.scalarAt("/status"))
-                .counting("content", JsonFields.without(content, Set.of("paid_at")))
+                .digestField("content", content.without( Set.of("paid_at")))
                 .occurredAt(Moments.epochSeconds(content.scalarAt("/paid_at")));
     }
 
-    private static RawRequest generate(
-            EndpointOptions options, SampleEvent event, String url, Instant at, String token) {
-        String type = event.type().isEmpty() ? "payment" : event.type();
+    private RawRequest generate(SampleEvent event, String url, Instant at, Secret token) {
+        String type = event.typeOr("payment");
         boolean isRefund = type.equals("refund");
-        String message = event.contentOr("{\"appid\":"
-                + TestRequests.quoted(options.appId().orElse("tt0000000000000001"))
-                + ",\"seller_uid\":" + TestRequests.quoted(options.merchantId().orElse("70000000000000000001"))
-                + ",\"cp_orderno\":" + TestRequests.quoted(event.orderId())
-                + (isRefund ? ",\"refund_no\":" : ",\"order_id\":") + TestRequests.quoted(event.transactionId())
-                + (isRefund ? ",\"refund_amount\":" : ",\"total_amount\":")
-                + event.amountMinor().orElse(0)
-                + ",\"status\":\"SUCCESS\",\"paid_at\":" + at.getEpochSecond() + "}");
+        String message = event.contentOr(TestRequests.fillJson("""
+                {"appid":%s,"seller_uid":%s,"cp_orderno":%s,%s:%s,%s:%s,"status":"SUCCESS","paid_at":%s}""",
+                options.appId().orElse("tt0000000000000001"), options.merchantId().orElse("70000000000000000001"), event.orderId(), isRefund ? "refund_no" : "order_id", event.transactionId(), isRefund ? "refund_amount" : "total_amount", event.amountMinor().orElse(0), at.getEpochSecond()));
         String timestamp = Long.toString(at.getEpochSecond());
         String nonce = TestRequests.nonce(event, timestamp, 8);
         String signature = WireText.HEX.encode(digest(timestamp, nonce, message, token));
-        return TestRequests.json(
-                url,
-                List.of(),
-                "{\"msg\":" + TestRequests.quoted(message) + ",\"msg_signature\":\"" + signature + "\",\"nonce\":\""
-                        + nonce + "\",\"timestamp\":\"" + timestamp + "\",\"type\":" + TestRequests.quoted(type) + "}");
+        String body = TestRequests.fillJson("""
+                {"msg":%s,"msg_signature":%s,"nonce":%s,"timestamp":%s,"type":%s}""", message, signature, nonce, timestamp, type);
+        return TestRequests.json(url, List.of(), body);
     }
 }

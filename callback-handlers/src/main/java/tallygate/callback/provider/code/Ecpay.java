@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /** ECPay (Taiwan): forms with a CheckMacValue, or JSON whose Data is encrypted (developers.ecpay.com.tw). */
-final class Ecpay implements Scheme {
+record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher cipher, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.of("text/plain", "1|OK", "0|FAIL");
     private static final String MAC = "CheckMacValue";
 
@@ -47,51 +48,26 @@ final class Ecpay implements Scheme {
                             "hash", Kind.PLAIN, "SHA256 (payments, default) or MD5 (domestic logistics)")),
             Ecpay::bindKeys);
 
-    /** HashKey and HashIV. */
-    record Keys(String id, String key, String iv, HashAlgorithm hash) {
-        @Override
-        public String toString() {
-            return "Keys[***]";
-        }
-    }
 
-    private final Keys keys;
-    private final BlockCipher cipher;
-    private final EndpointOptions options;
 
-    private Ecpay(Keys keys, BlockCipher cipher, EndpointOptions options) {
-        this.keys = keys;
-        this.cipher = cipher;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         HashAlgorithm hash =
-                reader.word("hash", List.of("SHA256", "MD5")).equals("MD5") ? HashAlgorithm.MD5 : HashAlgorithm.SHA256;
-        String key = reader.secret("hash-key");
-        String iv = reader.text("hash-iv");
-        Optional<BlockCipher> cipher = reader.read("hash-key", () -> BlockCipher.aesCbc(bytes(key), bytes(iv)));
+                HashAlgorithm.valueOf(reader.oneOf("hash", List.of("SHA256", "MD5")));
+        Secret key = reader.secret("hash-key");
+        Secret iv = Secret.of(reader.text("hash-iv"));
+        Optional<BlockCipher> cipher = reader.read("hash-key", () -> BlockCipher.aesCbc(key.bytes(), iv.bytes()));
         return () -> {
-            Keys keys = new Keys(KeyReader.secretId(key), key, iv, hash);
-            CallbackMaker maker = new CallbackGenerator<>(
-                    keys,
-                    () -> new Keys("", Forger.secret(key), iv, hash),
-                    false,
-                    (event, url, at, own) -> generate(options, event, url, at, own));
-            return CodedProvider.of(
-                    new Ecpay(keys, cipher.orElseThrow(), options), RESPONSES, reader, Optional.of(maker));
+            var scheme = new Ecpay(key, iv, hash, cipher.orElseThrow(), options);
+            return CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(key, scheme::generate));
         };
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
-        boolean isJson = request.body().length > 0 && request.body()[0] == '{';
-        return isJson ? encrypted(request) : form(request);
+        return Forms.isJson(request) ? encrypted(request) : form(request);
     }
 
     private Judgement form(RawRequest request) throws VerificationException, UnreadableException {
@@ -99,28 +75,28 @@ final class Ecpay implements Scheme {
         String mac = Forms.signature(fields, MAC);
         byte[] received = Require.decoded(WireText.HEX, mac, "field " + MAC);
         Require.signatureMatches(
-                MessageDigest.isEqual(mac(TestRequests.ordered(fields), keys), received),
-                "HashKey and HashIV did not sign these " + fields.fields().size() + " fields with " + keys.hash());
+                MessageDigest.isEqual(mac(fields.toMap(), hashKey), received),
+                "HashKey and HashIV did not sign these " + fields.fields().size() + " fields with " + hash);
         FormFields named = Forms.normalizeNames(fields, EcpayEvents.KNOWN_FIELDS);
         Require.identity("MerchantID", options.merchantId(), named.text("MerchantID"));
         PaymentEvent event = EcpayEvents.form(named, request.body());
-        return new Judgement.Genuine(List.of(event), "", keys.id(), RESPONSES.success());
+        return new Judgement.Genuine(List.of(event), "", hashKey.id(), RESPONSES.success());
     }
 
     /** The digest of key, fields and IV, URL-encoded as .NET does. Empty values are included. */
-    static byte[] mac(Map<String, String> fields, Keys keys) {
+    private byte[] mac(Map<String, String> fields, Secret key) {
         String text = fields.entrySet().stream()
                 .filter(field -> !field.getKey().equals(MAC))
                 .sorted(Comparator.comparing(field -> field.getKey().toLowerCase(Locale.ROOT)))
                 .map(field -> field.getKey() + "=" + field.getValue())
-                .collect(Collectors.joining("&", "HashKey=" + keys.key() + "&", "&HashIV=" + keys.iv()));
+                .collect(Collectors.joining("&", "HashKey=" + key.text() + "&", "&HashIV=" + hashIv.text()));
         // URLEncoder matches ECPay's encoding table except for ! ( and ).
         String encoded = URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .toLowerCase(Locale.ROOT)
                 .replace("%21", "!")
                 .replace("%28", "(")
                 .replace("%29", ")");
-        return keys.hash().of(bytes(encoded));
+        return hash.of(encoded);
     }
 
     /** There is no MAC. The only authentication is that the content decrypts to the expected JSON. */
@@ -141,8 +117,8 @@ final class Ecpay implements Scheme {
             throw new VerificationException(Reason.DECRYPT_FAILED, "the decrypted Data is not JSON");
         }
         Require.identity("MerchantID", options.merchantId(), inner.scalarAt("/MerchantID"));
-        PaymentEvent event = EcpayEvents.json(inner, bytes(content));
-        return new Judgement.Genuine(List.of(event), content, keys.id(), RESPONSES.success());
+        PaymentEvent event = EcpayEvents.json(inner, content.getBytes(StandardCharsets.UTF_8));
+        return new Judgement.Genuine(List.of(event), content, hashKey.id(), RESPONSES.success());
     }
 
     private static Optional<String> urlDecoded(String text) {
@@ -153,7 +129,7 @@ final class Ecpay implements Scheme {
         }
     }
 
-    private static RawRequest generate(EndpointOptions options, SampleEvent event, String url, Instant at, Keys keys) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, Secret key) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("MerchantID", options.merchantId().orElse("3002607"));
         fields.put("MerchantTradeNo", event.orderId());
@@ -165,7 +141,7 @@ final class Ecpay implements Scheme {
         fields.put("PaymentType", "Credit_CreditCard");
         fields.put("SimulatePaid", "0");
         fields.put("CustomField1", "");
-        fields.put(MAC, WireText.HEX.encode(mac(fields, keys)).toUpperCase(Locale.ROOT));
-        return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        fields.put(MAC, WireText.HEX.encode(mac(fields, key)).toUpperCase(Locale.ROOT));
+        return TestRequests.form(url, fields);
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.util.List;
 import java.util.Set;
 import tallygate.callback.EffectKind;
@@ -42,8 +43,9 @@ final class EcpayEvents {
         String trade = fields.text("TradeNo");
         String code = fields.text("RtnCode");
         boolean isSimulated = fields.text("SimulatePaid").equals("1");
-        String period = fields.text("TotalSuccessTimes").isEmpty() ? "" : fields.text("Gwsr");
-        EventDraft draft = new EventDraft(EventIds.orDigest(id(trade, code, period), body))
+        // Only recurring payments have TotalSuccessTimes. Gwsr is the authorisation number of each.
+        String recurrence = fields.text("TotalSuccessTimes").isEmpty() ? "" : fields.text("Gwsr");
+        EventDraft draft = new EventDraft(EventIds.orDigest(id(trade, code, recurrence), body))
                 .type("ReturnURL")
                 .bizType(fields.text("LogisticsType").isEmpty() ? "payment" : "logistics")
                 .order(fields.text("MerchantTradeNo"))
@@ -54,28 +56,27 @@ final class EcpayEvents {
                 .hold(isSimulated ? Judgement.Genuine.PROBE : "");
         fields.fields().stream()
                 .filter(field -> !EXCLUDED_FROM_DIGEST.contains(field.name()))
-                .forEach(field -> draft.counting(field.name(), field.value()));
-        draft.fixDigest();
+                .forEach(field -> draft.digestField(field.name(), field.value()));
+        draft.freezeDigest();
 
         // Later payments of a series have no TradeNo. The MAC ignores the case of names, so reading does too.
-        boolean isRecurring = trade.isEmpty() && !period.isEmpty();
+        boolean isRecurring = trade.isEmpty() && !recurrence.isEmpty();
         if (isRecurring) {
             String amount = fields.fields().stream()
                     .filter(field -> field.name().equalsIgnoreCase("Amount"))
                     .map(FormFields.Field::value)
                     .findFirst()
                     .orElse(amount(fields));
-            draft.transaction(period)
+            draft.transaction(recurrence)
                     .amount(amount, AMOUNTS, "TWD")
                     .occurredAt(Times.local(fields.text("ProcessDate"), Times.SLASHED, Times.CHINA));
         }
         boolean isPaid = code.equals(PAID) && !isSimulated && (isRecurring || !trade.isEmpty());
-        return (isPaid ? draft.effect(EffectKind.PAID, period.isEmpty() ? trade : period) : draft).build(body);
+        return (isPaid ? draft.effect(EffectKind.PAID, recurrence.isEmpty() ? trade : recurrence) : draft).build(body);
     }
 
     private static String amount(FormFields fields) {
-        String period = fields.text("PeriodAmount");
-        return fields.sole("TradeAmt").orElse(period);
+        return fields.sole("TradeAmt").orElse(fields.text("PeriodAmount"));
     }
 
     static PaymentEvent json(JsonValue content, byte[] bytes) {
@@ -88,7 +89,7 @@ final class EcpayEvents {
                 .transaction(trade)
                 .status(code)
                 .amount(content.scalarAt("/OrderInfo/TradeAmt"), AMOUNTS, "TWD")
-                .counting("content", content)
+                .digestField("content", content)
                 .occurredAt(Times.local(content.scalarAt("/OrderInfo/PaymentDate"), Times.SLASHED, Times.CHINA))
                 .hold(isSimulated ? Judgement.Genuine.PROBE : "");
 
@@ -97,15 +98,14 @@ final class EcpayEvents {
         if (isUnpaid && !isSimulated && !trade.isEmpty()) {
             draft.replaceId(id(trade, code, "") + ":issued");
         }
-        return (code.equals(PAID) && !isSimulated && !isUnpaid ? draft.effect(EffectKind.PAID, trade) : draft)
-                .build(bytes);
+        return draft.effectIf(code.equals(PAID) && !isSimulated && !isUnpaid, EffectKind.PAID, trade).build(bytes);
     }
 
     /** An issued payment code and each recurring payment are separate events. */
-    private static String id(String trade, String code, String period) {
+    private static String id(String trade, String code, String recurrence) {
         if (trade.isEmpty()) {
             return "";
         }
-        return trade + (code.equals(PAID) ? "" : ":" + code) + (period.isEmpty() ? "" : ":" + period);
+        return trade + (code.equals(PAID) ? "" : ":" + code) + (recurrence.isEmpty() ? "" : ":" + recurrence);
     }
 }

@@ -7,7 +7,7 @@ import tallygate.signature.SignatureMaker;
 import tallygate.signature.SigningKey;
 import tallygate.signature.VerificationKey.Family;
 
-/** Signs with unknown keys, to test rejection. */
+/** Signs with private keys that no endpoint knows, for test callbacks that must be rejected. */
 final class Forger {
     private Forger() {}
 
@@ -17,15 +17,6 @@ final class Forger {
         private static final SigningKey SM2 = SigningKey.generate(Family.SM2);
     }
 
-    /** A different secret of the same length. */
-    static String secret(String own) {
-        String digest = HashAlgorithm.SHA512.hex(("not " + own).getBytes(StandardCharsets.UTF_8));
-        StringBuilder other = new StringBuilder(digest);
-        while (other.length() < own.length()) {
-            other.append(digest);
-        }
-        return other.substring(0, own.length());
-    }
 
     static SignatureMaker of(PublicKeyAlgorithm algorithm) {
         return switch (algorithm.family()) {

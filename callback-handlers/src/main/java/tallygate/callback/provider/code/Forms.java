@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -14,7 +15,7 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
-/** Parses signed form bodies. */
+/** Parses, canonicalises and encodes signed form bodies. */
 final class Forms {
     private Forms() {}
 
@@ -29,7 +30,7 @@ final class Forms {
     }
 
     /** Decodes the fields as ISO 8859-1, which preserves their bytes, for signatures over the decoded bytes. */
-    static FormFields bytes(RawRequest request) throws VerificationException, UnreadableException {
+    static FormFields parseLatin1(RawRequest request) throws VerificationException, UnreadableException {
         return parseUnique(request, StandardCharsets.ISO_8859_1);
     }
 
@@ -72,9 +73,9 @@ final class Forms {
     }
 
     /** {@code name=value} of the selected fields, sorted by name, joined with {@code &}. */
-    static String sortedPairs(FormFields fields, Predicate<FormFields.Field> counts) {
+    static String sortedPairs(FormFields fields, Predicate<FormFields.Field> isSigned) {
         Map<String, String> sorted = new TreeMap<>();
-        fields.fields().stream().filter(counts).forEach(field -> sorted.put(field.name(), field.value()));
+        fields.fields().stream().filter(isSigned).forEach(field -> sorted.put(field.name(), field.value()));
         return pairs(sorted);
     }
 
@@ -85,12 +86,15 @@ final class Forms {
                 .collect(Collectors.joining("&"));
     }
 
-    /** The value of the first of these fields that has one. */
-    static String first(FormFields fields, String... names) {
-        return Arrays.stream(names)
-                .map(fields::text)
-                .filter(value -> !value.isEmpty())
-                .findFirst()
-                .orElse("");
+
+    /** Encodes fields as a form in UTF-8. */
+    static byte[] encode(Map<String, String> fields) {
+        return fields.entrySet().stream().map(field -> URLEncoder.encode(field.getKey(), StandardCharsets.UTF_8) + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8)).collect(Collectors.joining("&")).getBytes(StandardCharsets.UTF_8);
     }
+
+    /** Whether the body is a JSON object instead, for providers that send both. */
+    static boolean isJson(RawRequest request) {
+        return request.body().length > 0 && request.body()[0] == '{';
+    }
+
 }

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.Charset;
 import java.time.Instant;
 import java.util.List;
@@ -16,8 +17,10 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
-/** GMO Payment Gateway (Japan): result notifications in Shift_JIS, unsigned; the body of the response is one digit. */
-final class GmoPg implements Scheme {
+/**
+ * GMO Payment Gateway (Japan). Its notifications are unsigned forms in Shift_JIS, so each is confirmed through the API.
+ */
+record GmoPg(EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.of("text/plain", "0", "1");
     private static final Charset SHIFT_JIS = Charset.forName("Windows-31J");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
@@ -25,22 +28,16 @@ final class GmoPg implements Scheme {
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "gmo-pg",
             "GMO Payment Gateway",
-            (reader, options) -> () -> CodedProvider.of(new GmoPg(options), RESPONSES, reader, Optional.empty()));
+            RESPONSES, GmoPg::new);
 
-    private final EndpointOptions options;
 
-    private GmoPg(EndpointOptions options) {
-        this.options = options;
-    }
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request, SHIFT_JIS);
+        Forms.requireFields(fields, List.of("AccessID"));
         String access = fields.text("AccessID");
-        if (access.isEmpty()) {
-            throw new VerificationException(Reason.BODY_MALFORMED, "field AccessID is missing");
-        }
         Require.identity("ShopID", options.merchantId(), fields.text("ShopID"));
         String status = fields.text("Status");
         // GMO writes JPN for the yen.
@@ -51,9 +48,9 @@ final class GmoPg implements Scheme {
                 .transaction(fields.text("TranID"))
                 .status(status)
                 .amount(fields.text("Amount"), AMOUNTS, currency)
-                .counting("JobCd", fields.text("JobCd"))
-                .counting("ErrCode", fields.text("ErrCode"))
-                .occurredAt(Times.local(fields.text("TranDate"), Times.DENSE, Times.KOREA))
+                .digestField("JobCd", fields.text("JobCd"))
+                .digestField("ErrCode", fields.text("ErrCode"))
+                .occurredAt(Times.local(fields.text("TranDate"), Times.DENSE, Times.JAPAN))
                 .build(request.body());
         return new Judgement.NeedsConfirmation(access + ":" + claimed.bizId(), List.of(claimed), RESPONSES.success());
     }

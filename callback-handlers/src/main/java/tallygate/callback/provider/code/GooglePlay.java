@@ -64,7 +64,7 @@ record GooglePlay(
                             "certificate",
                             Kind.CERTIFICATE,
                             "Google's token certificates; they change often, so set certificate-download: on instead"),
-                    CredentialKey.optional(KeyReader.TEST_PRIVATE_KEY, Kind.TEST_PRIVATE_KEY, "signs test callbacks")),
+                    KeyReader.TEST_KEY_SETTING),
             GooglePlay::bindKeys);
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
@@ -85,9 +85,9 @@ record GooglePlay(
                 reader.text("audience"),
                 options);
         Optional<CallbackMaker> maker = testKey.map(
-                key -> new CallbackGenerator<>(key.maker(), () -> Forger.of(ALGORITHM), true, scheme::generate)
+                key -> key.generator(scheme::generate).signingTime(true)
                         .withBodyTampering(_ -> Optional.empty()));
-        return () -> CodedProvider.of(scheme, RESPONSES, reader, maker);
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
     @Override
@@ -102,9 +102,7 @@ record GooglePlay(
 
         JsonValue push = JsonReader.read(request.body());
         Require.present(push, "/message/messageId");
-        byte[] content = WireText.BASE64
-                .decode(push.scalarAt("/message/data"))
-                .orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, "message.data is not base64"));
+        byte[] content = Require.base64(push.scalarAt("/message/data"), "message.data");
         JsonValue notification = JsonReader.read(content);
         Require.present(notification, "/packageName");
         Require.identity("packageName", packageNames, notification.scalarAt("/packageName"));
@@ -172,17 +170,13 @@ record GooglePlay(
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker signer) {
-        String unsigned = CompactJws.unsigned(
-                "{\"alg\":\"RS256\",\"typ\":\"JWT\"}",
-                "{\"iss\":\"" + ISSUER + "\",\"aud\":" + TestRequests.quoted(audienceFor(url)) + ",\"email\":"
-                        + TestRequests.quoted(pushAccount) + ",\"email_verified\":true,\"iat\":" + at.getEpochSecond()
-                        + ",\"exp\":" + at.plus(TOKEN_LIFETIME).getEpochSecond() + "}");
+        String claims = TestRequests.fillJson("""
+                {"iss":%s,"aud":%s,"email":%s,"email_verified":true,"iat":%s,"exp":%s}""", ISSUER, audienceFor(url), pushAccount, at.getEpochSecond(), at.plus(TOKEN_LIFETIME).getEpochSecond());
+        String unsigned = CompactJws.unsigned("{\"alg\":\"RS256\",\"typ\":\"JWT\"}", claims);
         String token = unsigned + "." + CompactJws.encode(signer.sign(unsigned.getBytes(StandardCharsets.US_ASCII)));
         String notification = event.contentOr(GooglePlayEvents.sample(event, packageNames.getFirst()));
-        return TestRequests.json(
-                url,
-                List.of(new Header("Authorization", BEARER + token)),
-                "{\"message\":{\"messageId\":" + TestRequests.quoted(event.eventId()) + ",\"data\":\""
-                        + WireText.BASE64.encode(notification.getBytes(StandardCharsets.UTF_8)) + "\"}}");
+        String data = WireText.BASE64.encode(notification.getBytes(StandardCharsets.UTF_8));
+        String body = TestRequests.fillJson("{\"message\":{\"messageId\":%s,\"data\":%s}}", event.eventId(), data);
+        return TestRequests.json(url, List.of(new Header("Authorization", BEARER + token)), body);
     }
 }

@@ -42,7 +42,7 @@ final class GooglePlayEvents {
                 .transaction(orderId)
                 .payment(orderId)
                 .occurredAt(Moments.epochMillis(notification.scalarAt("/eventTimeMillis")))
-                .counting("notification", notification)
+                .digestField("notification", notification)
                 .mayMoveMoneyIf(isVoided || CHARGES.contains(type))
                 .hold(type.equals("test") ? Judgement.Genuine.PROBE : "")
                 .build(content);
@@ -66,10 +66,8 @@ final class GooglePlayEvents {
 
     /** The notification has no place for order and amount, so they go into the product id. */
     static String sample(SampleEvent event, String packageName) {
-        return "{\"version\":\"1.0\",\"packageName\":" + TestRequests.quoted(packageName)
-                + ",\"oneTimeProductNotification\":{\"version\":\"1.0\",\"notificationType\":1,\"purchaseToken\":"
-                + TestRequests.quoted(event.transactionId()) + ",\"sku\":"
-                + TestRequests.quoted(
-                        event.orderId() + "." + event.amountMinor().orElse(0)) + "}}";
+        return TestRequests.fillJson("""
+                {"version":"1.0","packageName":%s,\
+                "oneTimeProductNotification":{"version":"1.0","notificationType":1,"purchaseToken":%s,"sku":%s}}""", packageName, event.transactionId(), event.orderId() + "." + event.amountMinor().orElse(0));
     }
 }

@@ -1,5 +1,7 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
+import tallygate.callback.EffectKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -36,10 +38,10 @@ import tallygate.signature.UnusableKeyException;
 import tallygate.signature.WireText;
 
 /**
- * JD Pay: XML encrypted with triple DES, the signature inside it. The rules are those of JD's own demo as public ports of it
- * show them; there is no official library.
+ * JD Pay. The notification is XML encrypted with triple DES, with an RSA signature inside. There is no official
+ * library, so the rules follow public ports of JD's demo code.
  */
-final class JdPay implements Scheme {
+record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_BARE;
     private static final Responses RESPONSES = Responses.of("text/plain", "success", "fail");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
@@ -54,31 +56,18 @@ final class JdPay implements Scheme {
             List.of(
                     CredentialKey.required("des-key", Kind.SECRET, "the merchant's DES key (base64 of 24 bytes)"),
                     CredentialKey.required("public-key", Kind.PUBLIC_KEY, "JD Pay's RSA public key"),
-                    CredentialKey.optional(KeyReader.TEST_PRIVATE_KEY, Kind.TEST_PRIVATE_KEY, "signs test callbacks")),
+                    KeyReader.TEST_KEY_SETTING),
             JdPay::bindKeys);
 
-    private final List<KnownKey> keys;
-    private final BlockCipher cipher;
-    private final EndpointOptions options;
 
-    private JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) {
-        this.keys = List.copyOf(keys);
-        this.cipher = cipher;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<KnownKey> keys = reader.publicKeys("public-key", ALGORITHM);
         Optional<BlockCipher> cipher = reader.read("des-key", () -> cipher(reader.text("des-key")));
         Optional<TestKey> testKey = reader.testKey(keys, ALGORITHM);
         return () -> {
-            Optional<CallbackMaker> maker = testKey.map(key -> new CallbackGenerator<>(
-                    key.maker(),
-                    () -> Forger.of(ALGORITHM),
-                    false,
-                    (event, url, at, signer) -> generate(cipher.orElseThrow(), options, event, at, signer, url)));
-            return CodedProvider.of(new JdPay(keys, cipher.orElseThrow(), options), RESPONSES, reader, maker)
-                    .slow(); // Two triple DES passes over the body; see JudgeBenchmark.
+            var scheme = new JdPay(keys, cipher.orElseThrow(), options);
+            return CodedProvider.of(scheme, RESPONSES, reader).generating(testKey.map(key -> key.generator(scheme::generate))).slow(); // Two triple DES passes over the body; see JudgeBenchmark.
         };
     }
 
@@ -102,15 +91,12 @@ final class JdPay implements Scheme {
         }
         byte[] signature = Require.decoded(WireText.BASE64, sign.group(1).strip(), "element sign");
         String signed = signedText(content);
-        KnownKey key = KnownKey.matching(keys, message(signed), signature)
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "no key signed the decrypted XML of " + signed.length() + " characters"));
-        String readable = signed.substring(signed.indexOf("?>") + 2);
-        XmlElement notification = XmlReader.read(readable.getBytes(StandardCharsets.UTF_8));
+        KnownKey key = Require.signer(keys, candidate -> candidate.verifies(message(signed), signature), "no key signed the decrypted XML of " + signed.length() + " characters");
+        String withoutDeclaration = signed.substring(signed.indexOf("?>") + 2);
+        byte[] bytes = withoutDeclaration.getBytes(StandardCharsets.UTF_8);
+        XmlElement notification = XmlReader.read(bytes);
         Require.identity("merchant", options.merchantId(), notification.textAt("merchant"));
-        byte[] bytes = readable.getBytes(StandardCharsets.UTF_8);
-        return new Judgement.Genuine(List.of(event(notification, bytes)), readable, key.id(), RESPONSES.success());
+        return new Judgement.Genuine(List.of(event(notification, bytes)), withoutDeclaration, key.id(), RESPONSES.success());
     }
 
     /** The ciphertext is hex inside base64. The plaintext is a four-byte length, the XML and zero padding. */
@@ -138,8 +124,9 @@ final class JdPay implements Scheme {
                 .replaceAll("><");
     }
 
+    /** JD Pay signs the hexadecimal SHA-256 of the XML, as text. */
     private static byte[] message(String signed) {
-        return HashAlgorithm.SHA256.hex(signed.getBytes(StandardCharsets.UTF_8)).getBytes(StandardCharsets.US_ASCII);
+        return HashAlgorithm.SHA256.hex(signed).getBytes(StandardCharsets.US_ASCII);
     }
 
     static PaymentEvent event(XmlElement notification, byte[] content) {
@@ -155,30 +142,22 @@ final class JdPay implements Scheme {
                 .order(trade)
                 .status(status)
                 .amount(notification.textAt("amount"), AMOUNTS, currency.isEmpty() ? "CNY" : currency)
-                .counting("merchant", notification.textAt("merchant"))
-                .counting("oTradeNum", notification.textAt("oTradeNum"))
+                .digestField("merchant", notification.textAt("merchant"))
+                .digestField("oTradeNum", notification.textAt("oTradeNum"))
                 .occurredAt(Times.local(notification.textAt("payList/pay/tradeTime"), Times.DENSE, Times.CHINA));
         String original = notification.textAt("oTradeNum");
         if (isRefund && !original.isEmpty()) {
-            draft.fixDigest().order(original).payment(original);
+            draft.freezeDigest().order(original).payment(original);
         }
-        // Status 2 is a successful payment, but a failed refund.
-        if (status.equals(isRefund ? "1" : "2")) {
-            draft.effect(isRefund ? "refunded" : "paid", trade);
-        }
+        // For a payment, status 2 is success. For a refund, 1 is success and 2 is failure.
+        draft.effectIf(status.equals(isRefund ? "1" : "2"), isRefund ? EffectKind.REFUNDED : EffectKind.PAID, trade);
         return draft.movesNoMoneyIf(status.equals("0") || status.equals("2")).build(content);
     }
 
-    private static RawRequest generate(
-            BlockCipher cipher,
-            EndpointOptions options,
-            SampleEvent event,
-            Instant at,
-            SignatureMaker key,
-            String url) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker key) {
         String merchant = options.merchantId().orElse("110000000001");
         String content = "<jdpay><version>V2.0</version><merchant>" + merchant + "</merchant><tradeNum>"
-                + event.orderId() + "</tradeNum><tradeType>" + (event.type().isEmpty() ? "0" : event.type())
+                + event.orderId() + "</tradeNum><tradeType>" + (event.typeOr("0"))
                 + "</tradeType><amount>" + event.amountMinor().orElse(0)
                 + "</amount><status>" + (event.type().equals("1") ? "1" : "2")
                 + "</status><payList><pay><currency>CNY</currency><tradeTime>"
@@ -191,7 +170,7 @@ final class JdPay implements Scheme {
                 .putInt(xml.length)
                 .put(xml)
                 .array();
-        String digits = WireText.HEX.encode(cipher.encrypt(Arrays.copyOf(plain, plain.length)));
+        String digits = WireText.HEX.encode(cipher.encrypt(plain));
         String body = DECLARATION + "<jdpay><version>V2.0</version><merchant>" + merchant
                 + "</merchant><result><code>000000</code><desc>success</desc></result><encrypt>"
                 + WireText.BASE64.encode(digits.getBytes(StandardCharsets.US_ASCII)) + "</encrypt></jdpay>";

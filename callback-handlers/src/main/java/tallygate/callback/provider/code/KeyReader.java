@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.CredentialKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,10 +19,17 @@ import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
 import tallygate.signature.VerificationKey;
 
-/** Reads an endpoint's credentials and collects all errors, to report them together. */
+/**
+ * Reads an endpoint's credentials and collects all errors, to report them together. It also registers each key that it
+ * reads as a {@link HeldKey}, for usage metrics and expiry alerts. A slot is a key's place in the configuration, such
+ * as {@code secrets[1]}.
+ */
 final class KeyReader {
     /** The setting that holds the private key for test callbacks. */
     static final String TEST_PRIVATE_KEY = "test-private-key";
+
+    static final CredentialKey TEST_KEY_SETTING = CredentialKey.optional(TEST_PRIVATE_KEY, CredentialKey.Kind.TEST_PRIVATE_KEY, "signs test callbacks");
+
 
     private final Credentials credentials;
     private final List<Problem> problems = new ArrayList<>();
@@ -48,45 +56,49 @@ final class KeyReader {
         return credentials.texts(key).stream().map(String::strip).toList();
     }
 
-    /** Reads a single secret and registers it as a key. */
-    String secret(String key) {
-        String found = text(key);
-        if (!found.isEmpty()) {
-            held.add(always(secretId(found), key));
+    /** Reads a single secret, whose text is empty if it is unset. */
+    Secret secret(String key) {
+        Secret secret = Secret.of(text(key));
+        if (!secret.text().isEmpty()) {
+            held.add(new HeldKey(secret.id(), key));
         }
-        return found;
+        return secret;
     }
 
     /** Reads a setting with fixed values. The first value is the default. */
-    String word(String key, List<String> words) {
+    String oneOf(String key, List<String> allowed) {
         String found = text(key);
-        if (found.isEmpty() || words.contains(found)) {
-            return found.isEmpty() ? words.getFirst() : found;
+        if (found.isEmpty() || allowed.contains(found)) {
+            return found.isEmpty() ? allowed.getFirst() : found;
         }
-        problem(key, "must be " + String.join(" or ", words) + ", was '" + Require.sanitized(found) + "'");
-        return words.getFirst();
+        problem(key, "must be " + String.join(" or ", allowed) + ", was '" + Require.sanitized(found) + "'");
+        return allowed.getFirst();
     }
 
     /** Reads a list of secrets and registers each under its derived id. */
-    List<String> secrets(String key) {
-        List<String> texts = credentials.texts(key);
-        for (int i = 0; i < texts.size(); i++) {
-            held.add(always(secretId(texts.get(i)), key + "[" + i + "]"));
+    List<Secret> secrets(String key) {
+        List<Secret> secrets = credentials.texts(key).stream().map(Secret::of).toList();
+        for (int i = 0; i < secrets.size(); i++) {
+            held.add(new HeldKey(secrets.get(i).id(), key + "[" + i + "]"));
         }
-        return texts;
-    }
-
-    /** Secrets by the id that the provider sends. */
-    Map<String, String> secretsById(String key) {
-        Map<String, String> secrets = credentials.byId(key);
-        secrets.keySet().forEach(id -> held.add(always(id, key + "[" + id + "]")));
         return secrets;
     }
 
-    /** A short id for a secret that does not reveal it. */
-    static String secretId(String secret) {
-        return SecretIds.of(secret);
+    /** Secrets by the id that the provider sends. */
+    Map<String, Secret> secretsById(String key) {
+        Map<String, Secret> secrets = new LinkedHashMap<>();
+        credentials.byId(key).forEach((id, text) -> {
+            secrets.put(id, new Secret(id, text));
+            held.add(new HeldKey(id, key + "[" + id + "]"));
+        });
+        return secrets;
     }
+
+    /** Whether the setting has a value, valid or not. */
+    boolean isSet(String key) {
+        return !credentials.texts(key).isEmpty();
+    }
+
 
     List<KnownKey> publicKeys(String key, PublicKeyAlgorithm algorithm) {
         List<KnownKey> keys = new ArrayList<>();
@@ -97,7 +109,7 @@ final class KeyReader {
             read(slot, () -> KnownKey.unnamed(VerificationKey.read(algorithm.family(), text), algorithm))
                     .ifPresent(known -> {
                         keys.add(known);
-                        held.add(always(known.id(), slot));
+                        held.add(new HeldKey(known.id(), slot));
                     });
         }
         return keys;
@@ -110,7 +122,7 @@ final class KeyReader {
             read(slot, () -> KnownKey.of(id, VerificationKey.read(algorithm.family(), text), algorithm))
                     .ifPresent(known -> {
                         keys.put(id, known);
-                        held.add(always(id, slot));
+                        held.add(new HeldKey(id, slot));
                     });
         });
         return keys;
@@ -135,7 +147,7 @@ final class KeyReader {
     }
 
     /** Extracts a certificate's key and registers it with the certificate's validity period. */
-    Optional<KnownKey> certified(
+    Optional<KnownKey> certifiedKey(
             String slot, String id, ProviderCertificate certificate, PublicKeyAlgorithm algorithm) {
         Optional<KnownKey> known = read(slot, () -> KnownKey.of(id, certificate.key(algorithm.family()), algorithm));
         known.ifPresent(_ -> held.add(
@@ -144,7 +156,7 @@ final class KeyReader {
     }
 
     /** Registers a certificate for expiry alerts. */
-    void hold(String slot, ProviderCertificate certificate) {
+    void watchExpiry(String slot, ProviderCertificate certificate) {
         held.add(new HeldKey(
                 certificate.serial(), slot, Optional.of(certificate.notBefore()), Optional.of(certificate.notAfter())));
     }
@@ -155,15 +167,15 @@ final class KeyReader {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        Optional<SigningKey> read = read(TEST_PRIVATE_KEY, () -> SigningKey.read(text));
+        Optional<SigningKey> privateKey = read(TEST_PRIVATE_KEY, () -> SigningKey.read(text));
         for (KnownKey key : keys) {
-            if (read.isPresent()
-                    && read(TEST_PRIVATE_KEY, () -> key.pairsWith(read.get(), algorithm))
+            if (privateKey.isPresent()
+                    && read(TEST_PRIVATE_KEY, () -> key.pairsWith(privateKey.get(), algorithm))
                             .orElse(false)) {
-                return Optional.of(new TestKey(key.id(), algorithm.maker(read.get())));
+                return Optional.of(new TestKey(key.id(), algorithm, algorithm.maker(privateKey.get())));
             }
         }
-        if (read.isPresent() && problems.isEmpty()) {
+        if (privateKey.isPresent() && problems.isEmpty()) {
             problem(TEST_PRIVATE_KEY, "matches none of this endpoint's public keys");
         }
         return Optional.empty();
@@ -183,9 +195,6 @@ final class KeyReader {
         return held;
     }
 
-    private static HeldKey always(String id, String slot) {
-        return new HeldKey(id, slot, Optional.empty(), Optional.empty());
-    }
 
     /** Returns the provider, or the collected problems if there are any. */
     Binding bind(Supplier<BoundProvider> provider) {

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.HeldKey;
 import java.util.List;
 import java.util.Optional;
 import tallygate.signature.PublicKeyAlgorithm;
@@ -18,7 +19,6 @@ record KnownKey(String id, VerificationKey key, SignatureVerifier verifier) {
             new KnownKey("", new VerificationKey(VerificationKey.Family.RSA, 0, new byte[0]), (_, _) -> false);
 
     private static final byte[] PROBE = {1, 2, 3};
-    private static final int ID_DIGITS = 8;
 
     static KnownKey of(String id, VerificationKey key, PublicKeyAlgorithm algorithm) {
         return new KnownKey(id, key, algorithm.verifier(key));
@@ -26,7 +26,7 @@ record KnownKey(String id, VerificationKey key, SignatureVerifier verifier) {
 
     /** A key whose provider gives it no id. */
     static KnownKey unnamed(VerificationKey key, PublicKeyAlgorithm algorithm) {
-        return of("key:" + key.fingerprint().substring(0, ID_DIGITS), key, algorithm);
+        return of(HeldKey.idOf(key), key, algorithm);
     }
 
     /** Whether the private key belongs to this public key. */
@@ -36,8 +36,10 @@ record KnownKey(String id, VerificationKey key, SignatureVerifier verifier) {
 
     /** The first key that verifies the signature. */
     static Optional<KnownKey> matching(List<KnownKey> keys, byte[] message, byte[] signature) {
-        return keys.stream()
-                .filter(key -> key.verifier().verify(message, signature))
-                .findFirst();
+        return keys.stream().filter(key -> key.verifies(message, signature)).findFirst();
+    }
+
+    boolean verifies(byte[] message, byte[] signature) {
+        return verifier.verify(message, signature);
     }
 }

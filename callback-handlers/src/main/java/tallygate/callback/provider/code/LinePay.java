@@ -13,14 +13,17 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
-/** LINE Pay: the confirm URL is called with a transaction and an order, by the buyer's browser or by LINE; nothing is signed. */
+/**
+ * LINE Pay. The buyer's browser or LINE calls the confirm URL with a transaction and an order. Nothing is signed, so
+ * each call is confirmed through the API.
+ */
 final class LinePay implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
 
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "linepay",
             "LINE Pay",
-            (reader, options) -> () -> CodedProvider.of(new LinePay(), RESPONSES, reader, Optional.empty()));
+            RESPONSES, _ -> new LinePay());
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)

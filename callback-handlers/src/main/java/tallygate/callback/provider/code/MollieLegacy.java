@@ -18,7 +18,7 @@ final class MollieLegacy implements Scheme {
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "mollie-legacy",
             "Mollie (classic webhook)",
-            (reader, options) -> () -> CodedProvider.of(new MollieLegacy(), RESPONSES, reader, Optional.empty()));
+            RESPONSES, _ -> new MollieLegacy());
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)

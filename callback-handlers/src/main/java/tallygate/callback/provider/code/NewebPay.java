@@ -1,5 +1,7 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
+import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -34,7 +36,7 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /** NewebPay (Taiwan): TradeInfo is AES-encrypted and signed with a digest. Other fields are not trusted. */
-final class NewebPay implements Scheme {
+record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
 
@@ -50,45 +52,21 @@ final class NewebPay implements Scheme {
                     CredentialKey.required("hash-iv", Kind.SECRET, "HashIV of the shop (16 characters)")),
             NewebPay::bindKeys);
 
-    /** HashKey and HashIV. */
-    private record Keys(String id, String key, String iv, BlockCipher cipher) {
-        byte[] sha(String tradeInfo) {
-            String text = "HashKey=" + key + "&" + tradeInfo + "&HashIV=" + iv;
-            return HashAlgorithm.SHA256.of(text.getBytes(StandardCharsets.UTF_8));
-        }
 
-        static Keys of(String key, String iv) {
-            byte[] keyBytes = key.getBytes(StandardCharsets.UTF_8);
-            BlockCipher cipher = BlockCipher.aesCbc(keyBytes, iv.getBytes(StandardCharsets.UTF_8));
-            return new Keys(KeyReader.secretId(key), key, iv, cipher);
-        }
 
-        @Override
-        public String toString() {
-            return "Keys[***]";
-        }
-    }
-
-    private final Keys keys;
-    private final EndpointOptions options;
-
-    private NewebPay(Keys keys, EndpointOptions options) {
-        this.keys = keys;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        String key = reader.secret("hash-key");
-        String iv = reader.text("hash-iv");
-        Optional<Keys> keys = reader.read("hash-key", () -> Keys.of(key, iv));
+        Secret key = reader.secret("hash-key");
+        Secret iv = Secret.of(reader.text("hash-iv"));
+        Optional<BlockCipher> cipher = reader.read("hash-key", () -> BlockCipher.aesCbc(key.bytes(), iv.bytes()));
         return () -> {
-            CallbackMaker maker = new CallbackGenerator<>(
-                    keys.orElseThrow(),
-                    () -> Keys.of(Forger.secret(key), iv),
-                    false,
-                    (event, url, at, own) -> generate(options, event, url, at, own));
-            return CodedProvider.of(new NewebPay(keys.orElseThrow(), options), RESPONSES, reader, Optional.of(maker));
+            var scheme = new NewebPay(key, iv, cipher.orElseThrow(), options);
+            return CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(key, scheme::generate));
         };
+    }
+
+    private byte[] tradeSha(String tradeInfo, Secret key) {
+        return HashAlgorithm.SHA256.of("HashKey=" + key.text() + "&" + tradeInfo + "&HashIV=" + hashIv.text());
     }
 
     @Override
@@ -99,7 +77,7 @@ final class NewebPay implements Scheme {
         String info = Forms.signature(fields, "TradeInfo");
         byte[] received = Require.decoded(WireText.HEX, sha, "field TradeSha");
         Require.signatureMatches(
-                MessageDigest.isEqual(keys.sha(info), received),
+                MessageDigest.isEqual(tradeSha(info, hashKey), received),
                 "HashKey and HashIV did not sign TradeInfo of " + info.length() + " characters");
         if (fields.text("EncryptType").equals("1")) {
             throw new VerificationException(
@@ -107,70 +85,63 @@ final class NewebPay implements Scheme {
         }
         byte[] content = WireText.HEX
                 .decode(info)
-                .flatMap(keys.cipher()::decrypt)
+                .flatMap(cipher::decrypt)
                 .orElseThrow(() -> new VerificationException(
                         Reason.DECRYPT_FAILED, "HashKey and HashIV cannot decrypt TradeInfo"));
-        UnaryOperator<String> read = reader(content);
-        Require.identity("MerchantID", options.merchantId(), read.apply("MerchantID"));
+        UnaryOperator<String> field = fieldsOf(content);
+        Require.identity("MerchantID", options.merchantId(), field.apply("MerchantID"));
         return new Judgement.Genuine(
-                List.of(event(read, content)),
+                List.of(event(field, content)),
                 new String(content, StandardCharsets.UTF_8),
-                keys.id(),
+                hashKey.id(),
                 RESPONSES.success());
     }
 
-    /** Content is JSON, or a query string when the shop asked for it. */
-    private static UnaryOperator<String> reader(byte[] content) throws UnreadableException {
+    /** Looks up fields by name. The content is JSON, or a query string if the shop asked for that. */
+    private static UnaryOperator<String> fieldsOf(byte[] content) throws UnreadableException {
         if (content.length > 0 && content[0] == '{') {
             JsonValue json = JsonReader.read(content);
-            return name -> {
-                String inner = json.scalarAt("/Result/" + name);
-                return inner.isEmpty() ? json.scalarAt("/" + name) : inner;
-            };
+            return name -> json.firstScalar("/Result/" + name, "/" + name);
         }
         FormFields fields = FormFields.decode(content, StandardCharsets.UTF_8);
         return name -> fields.sole("Result[" + name + "]").orElse(fields.text(name));
     }
 
-    private static PaymentEvent event(UnaryOperator<String> read, byte[] content) {
-        String trade = read.apply("TradeNo");
-        String status = read.apply("Status");
-        String paid = read.apply("PayTime");
-        boolean isPaid = status.equals("SUCCESS") && !paid.isEmpty();
+    private static PaymentEvent event(UnaryOperator<String> field, byte[] content) {
+        String trade = field.apply("TradeNo");
+        String status = field.apply("Status");
+        String payTime = field.apply("PayTime");
+        boolean isPaid = status.equals("SUCCESS") && !payTime.isEmpty();
         // Issuing an account number is a separate event; the payment follows under the same trade number.
         String id = trade.isEmpty() || !status.equals("SUCCESS") || isPaid ? trade : trade + ":issued";
         EventDraft draft = new EventDraft(EventIds.orDigest(id, content))
-                .type(read.apply("PaymentType"))
-                .order(read.apply("MerchantOrderNo"))
+                .type(field.apply("PaymentType"))
+                .order(field.apply("MerchantOrderNo"))
                 .transaction(trade)
                 .status(status)
-                .amount(read.apply("Amt"), AMOUNTS, "TWD")
-                .counting("MerchantID", read.apply("MerchantID"))
-                .counting("RespondCode", read.apply("RespondCode"))
-                .occurredAt(Times.local(paid, Times.DASHED, Times.CHINA)
-                        .or(() -> Times.local(paid, TIME_WITHOUT_BLANK, Times.CHINA)));
+                .amount(field.apply("Amt"), AMOUNTS, "TWD")
+                .digestField("MerchantID", field.apply("MerchantID"))
+                .digestField("RespondCode", field.apply("RespondCode"))
+                .occurredAt(Times.local(payTime, Times.DASHED, Times.CHINA)
+                        .or(() -> Times.local(payTime, TIME_WITHOUT_BLANK, Times.CHINA)));
         if (!trade.isEmpty() && !status.equals("SUCCESS")) {
             draft.replaceId(trade + ":" + status);
         }
-        return (isPaid ? draft.effect("paid", trade) : draft).build(content);
+        return draft.effectIf(isPaid, EffectKind.PAID, trade).build(content);
     }
 
-    private static RawRequest generate(EndpointOptions options, SampleEvent event, String url, Instant at, Keys keys) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, Secret key) {
         String merchant = options.merchantId().orElse("MS12345678");
-        String content =
-                "{\"Status\":\"SUCCESS\",\"Message\":\"OK\",\"Result\":{\"MerchantID\":" + TestRequests.quoted(merchant)
-                        + ",\"Amt\":" + AMOUNTS.text(event.amountMinor().orElse(0), "TWD")
-                        + ",\"TradeNo\":" + TestRequests.quoted(event.transactionId())
-                        + ",\"MerchantOrderNo\":" + TestRequests.quoted(event.orderId())
-                        + ",\"PaymentType\":" + TestRequests.quoted(event.type().isEmpty() ? "CREDIT" : event.type())
-                        + ",\"PayTime\":\"" + Times.text(at, Times.DASHED, Times.CHINA) + "\",\"RespondCode\":\"00\"}}";
-        String info = WireText.HEX.encode(keys.cipher().encrypt(content.getBytes(StandardCharsets.UTF_8)));
+        String content = TestRequests.fillJson("""
+                {"Status":"SUCCESS","Message":"OK","Result":{"MerchantID":%s,"Amt":%s,"TradeNo":%s,\
+                "MerchantOrderNo":%s,"PaymentType":%s,"PayTime":%s,"RespondCode":"00"}}""", merchant, new TestRequests.Raw(AMOUNTS.text(event.amountMinor().orElse(0), "TWD")), event.transactionId(), event.orderId(), event.typeOr("CREDIT"), Times.text(at, Times.DASHED, Times.CHINA));
+        String info = WireText.HEX.encode(BlockCipher.aesCbc(key.bytes(), hashIv.bytes()).encrypt(content.getBytes(StandardCharsets.UTF_8)));
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("Status", "SUCCESS");
         fields.put("MerchantID", merchant);
         fields.put("Version", "2.0");
         fields.put("TradeInfo", info);
-        fields.put("TradeSha", WireText.HEX.encode(keys.sha(info)).toUpperCase(Locale.ROOT));
-        return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        fields.put("TradeSha", WireText.HEX.encode(tradeSha(info, key)).toUpperCase(Locale.ROOT));
+        return TestRequests.form(url, fields);
     }
 }

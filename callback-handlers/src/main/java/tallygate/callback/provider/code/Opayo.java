@@ -28,13 +28,18 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.WireText;
 
 /**
- * Opayo (Sage Pay) Server: MD5 over fixed fields, the vendor and a security key; the response says where the buyer goes
- * next. Opayo gives every transaction a security key of its own, so this fits a shop that registers its payments with
- * one key.
+ * Opayo (Sage Pay) Server. The signature is an MD5 over fixed fields, the vendor name and a security key. The response
+ * tells Opayo where to send the buyer next.
+ *
+ * Opayo issues a security key for each transaction, whereas an endpoint holds only one. Notifications of other
+ * transactions are rejected.
+ *
+ * @param vendor in lower case, as it is signed
  */
-final class Opayo implements Scheme {
+record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
     private static final String VENDOR = "(vendor)";
     private static final String KEY = "(key)";
+    /** The signed fields in their order, with placeholders for the two values that are not sent. */
     private static final List<String> SIGNED = List.of(
             "VPSTxId",
             "VendorTxCode",
@@ -75,32 +80,16 @@ final class Opayo implements Scheme {
                             "redirect-url", Kind.PLAIN, "the shop's page that the buyer is sent to after payment")),
             Opayo::bindKeys);
 
-    private final String vendor;
-    private final String key;
-    private final Responses answers;
 
-    private Opayo(String vendor, String key, Responses answers) {
-        this.vendor = vendor.toLowerCase(Locale.ROOT);
-        this.key = key;
-        this.answers = answers;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        String vendor = reader.text("vendor");
-        String key = reader.secret("security-key");
         String redirect = reader.text("redirect-url");
-        return () -> {
-            Responses answers = Responses.of("text/plain", answer("OK", redirect), answer("ERROR", redirect));
-            CallbackMaker maker = new CallbackGenerator<>(
-                    key,
-                    () -> Forger.secret(key),
-                    false,
-                    (event, url, at, own) -> generate(vendor.toLowerCase(Locale.ROOT), event, url, own));
-            return CodedProvider.of(new Opayo(vendor, key, answers), answers, reader, Optional.of(maker));
-        };
+        Responses responses = Responses.of("text/plain", response("OK", redirect), response("ERROR", redirect));
+        var scheme = new Opayo(reader.text("vendor").toLowerCase(Locale.ROOT), reader.secret("security-key"), responses);
+        return () -> CodedProvider.of(scheme, responses, reader).generating(CallbackGenerator.withSecret(scheme.key, scheme::generate));
     }
 
-    private static String answer(String status, String redirect) {
+    private static String response(String status, String redirect) {
         return "Status=" + status + "\r\nRedirectURL=" + redirect + "\r\nStatusDetail=";
     }
 
@@ -110,18 +99,18 @@ final class Opayo implements Scheme {
         FormFields fields = Forms.parseUnique(request);
         byte[] received = Require.decoded(WireText.HEX, Forms.signature(fields, "VPSSignature"), "field VPSSignature");
         Require.signatureMatches(
-                MessageDigest.isEqual(signature(fields::text, vendor, key), received),
+                MessageDigest.isEqual(signature(fields::text, key), received),
                 "vendor and security-key did not sign these " + fields.fields().size()
                         + " fields; each transaction has its own security key");
         return new Judgement.Genuine(
-                List.of(event(fields, request.body())), "", KeyReader.secretId(key), answers.success());
+                List.of(event(fields, request.body())), "", key.id(), responses.success());
     }
 
-    private static byte[] signature(UnaryOperator<String> fields, String vendor, String key) {
+    private byte[] signature(UnaryOperator<String> fields, Secret key) {
         String text = SIGNED.stream()
-                .map(name -> name.equals(VENDOR) ? vendor : name.equals(KEY) ? key : fields.apply(name))
+                .map(name -> name.equals(VENDOR) ? vendor : name.equals(KEY) ? key.text() : fields.apply(name))
                 .collect(Collectors.joining());
-        return HashAlgorithm.MD5.of(text.getBytes(StandardCharsets.UTF_8));
+        return HashAlgorithm.MD5.of(text);
     }
 
     /** Neither amount nor transaction type is signed, so the event has no effect. */
@@ -134,24 +123,24 @@ final class Opayo implements Scheme {
                 .order(fields.text("VendorTxCode"))
                 .transaction(transaction)
                 .status(status);
-        SIGNED.forEach(name -> draft.counting(name, fields.text(name)));
+        SIGNED.forEach(name -> draft.digestField(name, fields.text(name)));
         return draft.build(body);
     }
 
-    private static RawRequest generate(String vendor, SampleEvent event, String url, String key) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, Secret key) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("VPSProtocol", "4.00");
         fields.put("VendorTxCode", event.orderId());
         fields.put("VPSTxId", event.transactionId());
-        fields.put("Status", event.type().isEmpty() ? "OK" : event.type());
+        fields.put("Status", event.typeOr("OK"));
         // The notification has no amount, so vary another signed field with it.
         fields.put("TxAuthNo", Long.toString(event.amountMinor().orElse(0)));
         fields.put("CardType", "VISA");
         fields.put(
                 "VPSSignature",
                 WireText.HEX
-                        .encode(signature(name -> fields.getOrDefault(name, ""), vendor, key))
+                        .encode(signature(name -> fields.getOrDefault(name, ""), key))
                         .toUpperCase(Locale.ROOT));
-        return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        return TestRequests.form(url, fields);
     }
 }

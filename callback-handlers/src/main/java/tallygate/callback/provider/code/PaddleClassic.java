@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -32,7 +33,7 @@ import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
 /** Paddle Classic alerts: RSA with SHA-1 over the sorted fields in the format of PHP's serialize(). */
-final class PaddleClassic implements Scheme {
+record PaddleClassic(List<KnownKey> keys) implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA1;
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
@@ -47,24 +48,15 @@ final class PaddleClassic implements Scheme {
             "Paddle Classic alerts",
             List.of(
                     CredentialKey.required("public-key", Kind.PUBLIC_KEY, "the public key of Paddle's dashboard"),
-                    CredentialKey.optional(KeyReader.TEST_PRIVATE_KEY, Kind.TEST_PRIVATE_KEY, "signs test callbacks")),
+                    KeyReader.TEST_KEY_SETTING),
             PaddleClassic::bindKeys);
 
-    private final List<KnownKey> keys;
 
-    private PaddleClassic(List<KnownKey> keys) {
-        this.keys = List.copyOf(keys);
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<KnownKey> keys = reader.publicKeys("public-key", ALGORITHM);
-        Optional<TestKey> testKey = reader.testKey(keys, ALGORITHM);
-        return () -> {
-            Optional<CallbackMaker> maker = testKey.map(key -> new CallbackGenerator<>(
-                            key.maker(), () -> Forger.of(ALGORITHM), false, PaddleClassic::generate)
-                    .withBodyTampering(form -> TestRequests.withLonger("passthrough", form)));
-            return CodedProvider.of(new PaddleClassic(keys), RESPONSES, reader, maker);
-        };
+        Optional<CallbackMaker> maker = reader.testKey(keys, ALGORITHM).map(key -> key.generator(PaddleClassic::generate).withBodyTampering(form -> TestRequests.withAlteredField("passthrough", form)));
+        return () -> CodedProvider.of(new PaddleClassic(keys), RESPONSES, reader).generating(maker);
     }
 
     @Override
@@ -72,11 +64,8 @@ final class PaddleClassic implements Scheme {
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.parseUnique(request);
         byte[] signature = Require.decoded(WireText.BASE64, Forms.signature(fields, SIGNATURE), "field " + SIGNATURE);
-        byte[] signed = serialized(TestRequests.ordered(fields));
-        KnownKey key = KnownKey.matching(keys, signed, signature)
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "no key signed these " + fields.fields().size() + " fields"));
+        byte[] signed = serialized(fields.toMap());
+        KnownKey key = Require.signer(keys, candidate -> candidate.verifies(signed, signature), "no key signed these " + fields.fields().size() + " fields");
         return new Judgement.Genuine(List.of(event(fields, request.body())), "", key.id(), RESPONSES.success());
     }
 
@@ -116,19 +105,15 @@ final class PaddleClassic implements Scheme {
         fields.fields().stream()
                 .filter(field ->
                         !field.name().equals(SIGNATURE) && !field.name().equals("event_time"))
-                .forEach(field -> draft.counting(field.name(), field.value()));
-        draft.payment(order);
-        if (isRefund) {
-            draft.effect(EffectKind.REFUNDED, fields.text("alert_id"));
-        }
-        return (PAID.contains(type) ? draft.effect("paid", order) : draft).build(body);
+                .forEach(field -> draft.digestField(field.name(), field.value()));
+        return draft.payment(order).effectIf(isRefund, EffectKind.REFUNDED, fields.text("alert_id")).effectIf(PAID.contains(type), EffectKind.PAID, order).build(body);
     }
 
     private static RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker key) {
-        String currency = event.currency().isEmpty() ? "USD" : event.currency();
+        String currency = event.currencyOr("USD");
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("alert_id", event.eventId());
-        fields.put("alert_name", event.type().isEmpty() ? "payment_succeeded" : event.type());
+        fields.put("alert_name", event.typeOr("payment_succeeded"));
         fields.put("order_id", event.transactionId());
         fields.put("passthrough", event.orderId());
         fields.put("sale_gross", AMOUNTS.text(event.amountMinor().orElse(0), currency));
@@ -136,6 +121,6 @@ final class PaddleClassic implements Scheme {
         fields.put("customer_name", "Zoë");
         fields.put("event_time", Times.text(at, Times.DASHED, ZoneOffset.UTC));
         fields.put(SIGNATURE, WireText.BASE64.encode(key.sign(serialized(fields))));
-        return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        return TestRequests.form(url, fields);
     }
 }

@@ -35,10 +35,13 @@ import tallygate.signature.TrustedRoots;
 import tallygate.signature.WireText;
 
 /**
- * PayPal webhooks: transmission id, time, webhook id and the body's CRC-32 signed with a certificate
- * (developer.paypal.com/api/rest/webhooks/rest). The certificate is a configured one, never fetched from the URL in a header.
+ * PayPal webhooks. An RSA signature covers transmission id, time, webhook id and the body's CRC-32
+ * (developer.paypal.com/api/rest/webhooks/rest). Verification uses only certificates that are configured or were
+ * downloaded earlier; it never fetches the URL in the header.
+ *
+ * @param trustError why a configured certificate was left out of {@code signers}
  */
-final class PayPal implements Scheme {
+record PayPal(String webhookId, List<Signer> signers, Optional<String> trustError, EndpointOptions options) implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Set<String> CERTIFICATE_HOSTS =
@@ -59,26 +62,15 @@ final class PayPal implements Scheme {
                                     + " once"),
                     CredentialKey.optional(
                             "root-certificate", Kind.CERTIFICATE, "the CA that the certificate must chain to"),
-                    CredentialKey.optional(KeyReader.TEST_PRIVATE_KEY, Kind.TEST_PRIVATE_KEY, "signs test callbacks")),
+                    KeyReader.TEST_KEY_SETTING),
             PayPal::bindKeys);
 
     /** A certificate that PayPal may sign with. */
     private record Signer(ProviderCertificate certificate, KnownKey key) {}
 
-    private final String webhookId;
-    private final List<Signer> signers;
-    private final Optional<String> trustError;
-    private final EndpointOptions options;
 
-    private PayPal(String webhookId, List<Signer> signers, Optional<String> trustError, EndpointOptions options) {
-        this.webhookId = webhookId;
-        this.signers = List.copyOf(signers);
-        this.trustError = trustError;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        String webhookId = reader.text("webhook-id");
         List<ProviderCertificate> all = reader.certificates("certificate");
         if (all.isEmpty() && !reader.downloadsCertificates()) {
             reader.problem(
@@ -98,21 +90,13 @@ final class PayPal implements Scheme {
             if (trustError.isPresent()) {
                 trustErrors.add(trustError.get());
             } else {
-                reader.certified("certificate", certificate.serial(), certificate, ALGORITHM)
+                reader.certifiedKey("certificate", certificate.serial(), certificate, ALGORITHM)
                         .ifPresent(key -> signers.add(new Signer(certificate, key)));
             }
         }
-        Optional<TestKey> testKey =
-                reader.testKey(signers.stream().map(Signer::key).toList(), ALGORITHM);
-        return () -> {
-            Optional<CallbackMaker> maker = testKey.map(key -> new CallbackGenerator<>(
-                    key.maker(),
-                    () -> Forger.of(ALGORITHM),
-                    options.tolerance().isPresent(),
-                    (event, url, at, signer) -> generate(webhookId, event, url, at, signer)));
-            Optional<String> trustError = trustErrors.stream().findFirst();
-            return CodedProvider.of(new PayPal(webhookId, signers, trustError, options), RESPONSES, reader, maker);
-        };
+        var scheme = new PayPal(reader.text("webhook-id"), signers, trustErrors.stream().findFirst(), options);
+        Optional<CallbackMaker> maker = reader.testKey(signers.stream().map(Signer::key).toList(), ALGORITHM).map(key -> key.generator(scheme::generate).signingTime(options.tolerance().isPresent()));
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
     /** The configured certificates without roots and intermediates. */
@@ -138,32 +122,16 @@ final class PayPal implements Scheme {
         checkUrl(Require.optionalHeader(request, "PAYPAL-CERT-URL"));
         byte[] signature = Require.decoded(WireText.BASE64, sig, "the signature");
         List<KnownKey> valid = keysAt(at);
-        boolean isSimulated = false;
-        Optional<KnownKey> key = KnownKey.matching(valid, signedText(id, time, webhookId, request.body()), signature);
-        if (key.isEmpty() && options.environment() == Environment.TEST) {
-            key = KnownKey.matching(valid, signedText(id, time, SIMULATOR_ID, request.body()), signature);
-            isSimulated = key.isPresent();
-        }
-        KnownKey known = key.orElseThrow(() -> {
-            byte[] simulated = signedText(id, time, SIMULATOR_ID, request.body());
-            return new VerificationException(
-                    Reason.SIGNATURE_MISMATCH,
-                    KnownKey.matching(valid, simulated, signature).isPresent()
-                            ? "simulator event signed for the webhook id WEBHOOK_ID; environment: test accepts and"
-                                    + " holds it"
-                            : "no certificate signed this id, time, webhook-id and CRC-32 of " + request.body().length
-                                    + " bytes");
-        });
-        if (options.tolerance().isPresent()) {
-            Instant signedAt = Moments.iso(time)
-                    .orElseThrow(() -> new VerificationException(
-                            Reason.TIMESTAMP_MISSING, "the transmission time is not a valid timestamp"));
-            ReplayWindow.inclusive(options.tolerance().get()).check(signedAt, at);
-        }
+        Optional<KnownKey> real = KnownKey.matching(valid, signedText(id, time, webhookId, request.body()), signature);
+        Optional<KnownKey> key = real.or(() -> KnownKey.matching(valid, signedText(id, time, SIMULATOR_ID, request.body()), signature));
+        Require.signatureMatches(key.isPresent(), "no certificate signed this id, time, webhook-id and CRC-32 of " + request.body().length + " bytes");
+        boolean isSimulated = real.isEmpty();
+        Require.signatureMatches(!isSimulated || options.environment() == Environment.TEST, "simulator event signed for the webhook id WEBHOOK_ID; environment: test accepts and holds it");
+        ReplayWindow.checkIfConfigured(options, Moments.iso(time), at, "the transmission time is not a valid timestamp");
         return new Judgement.Genuine(
                 List.of(PayPalEvents.read(JsonReader.read(request.body()), request.body(), isSimulated, options)),
                 "",
-                known.id(),
+                key.orElseThrow().id(),
                 RESPONSES.success());
     }
 
@@ -222,20 +190,10 @@ final class PayPal implements Scheme {
 
     @Override
     public List<Finding> explain(RawRequest request, Optional<Instant> at) {
-        List<Finding> findings = new ArrayList<>();
-        for (String name : List.of("PAYPAL-TRANSMISSION-SIG", "PAYPAL-TRANSMISSION-ID", "PAYPAL-TRANSMISSION-TIME")) {
-            int lines = request.headerValues(name).size();
-            if (lines != 1) {
-                findings.add(new Finding(
-                        lines == 0 ? Cause.HEADER_MISSING : Cause.HEADER_AMBIGUOUS,
-                        name + " appears " + lines + " times"));
-            }
-        }
-        return findings;
+        return Scheme.headerFindings(request, List.of("PAYPAL-TRANSMISSION-SIG", "PAYPAL-TRANSMISSION-ID", "PAYPAL-TRANSMISSION-TIME"));
     }
 
-    private static RawRequest generate(
-            String webhookId, SampleEvent event, String url, Instant at, SignatureMaker key) {
+    private RawRequest generate( SampleEvent event, String url, Instant at, SignatureMaker key) {
         String body = event.contentOr(PayPalEvents.sample(event, at));
         String id = TestRequests.nonce(event, "transmission", 32);
         byte[] signature = key.sign(signedText(id, at.toString(), webhookId, body.getBytes(StandardCharsets.UTF_8)));

@@ -19,7 +19,7 @@ import tallygate.callback.provider.read.PayPalLinks;
 /** Parses PayPal's events, including older resource versions. Amounts are in major units. */
 final class PayPalEvents {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
-    /** A payment that was refunded since had still been completed. */
+    /** The statuses of a completed payment or refund. They include those of a payment that has been refunded since. */
     private static final Set<String> COMPLETED = Set.of("", "completed", "partially_refunded", "refunded");
 
     private static final Set<String> SELLER_WON =
@@ -33,48 +33,45 @@ final class PayPalEvents {
     static PaymentEvent read(JsonValue event, byte[] body, boolean isSimulated, EndpointOptions options)
             throws VerificationException {
         String type = event.scalarAt("/event_type");
-        String transaction = JsonFields.first(event, "/resource/id", "/resource/dispute_id");
-        Require.identity("payee", options.merchantId(), event.scalarAt("/resource/payee/merchant_id"));
+        JsonValue resource = event.member("resource");
+        String transaction = resource.firstScalar("/id", "/dispute_id");
+        Require.identity("payee", options.merchantId(), resource.scalarAt("/payee/merchant_id"));
         EventDraft draft = new EventDraft(EventIds.orDigest(event.scalarAt("/id"), body))
                 .type(type)
                 .bizType(bizType(type))
-                .firstOrder(PayPalLinks.orderReferences(JsonFields.member(event, "resource")))
+                .firstOrder(PayPalLinks.orderReferences(resource))
                 .transaction(transaction)
-                .status(JsonFields.first(event, "/resource/status", "/resource/state"))
+                .status(resource.firstScalar( "/status", "/state"))
                 .amount(
-                        JsonFields.first(
-                                event,
-                                "/resource/amount/value",
-                                "/resource/amount/total",
-                                "/resource/dispute_amount/value",
-                                "/resource/purchase_units/0/amount/value"),
+                        resource.firstScalar(
+                                "/amount/value",
+                                "/amount/total",
+                                "/dispute_amount/value",
+                                "/purchase_units/0/amount/value"),
                         AMOUNTS,
-                        JsonFields.first(
-                                event,
-                                "/resource/amount/currency_code",
-                                "/resource/amount/currency",
-                                "/resource/dispute_amount/currency_code",
-                                "/resource/purchase_units/0/amount/currency_code"))
-                .counting("resource", JsonFields.member(event, "resource"))
+                        resource.firstScalar(
+                                "/amount/currency_code",
+                                "/amount/currency",
+                                "/dispute_amount/currency_code",
+                                "/purchase_units/0/amount/currency_code"))
+                .digestField("resource", resource)
                 .occurredAt(Moments.iso(event.scalarAt("/create_time")))
                 .hold(isSimulated ? "test" : "");
-        JsonValue resource = JsonFields.member(event, "resource");
-        link(draft.fixDigest(), type, resource);
+        link(draft.freezeDigest(), type, resource);
         effect(draft, type, transaction, resource);
         PayPalLinks.isSandbox(event).or(() -> PayPalLinks.isSandbox(resource)).ifPresent(draft::test);
         return (isSimulated ? draft.test(true) : draft).build(body);
     }
 
+    /** Ties the event to its payment and order, which each kind of resource names in a different place. */
     private static void link(EventDraft draft, String type, JsonValue resource) {
         String id = resource.scalarAt("/id");
         if (type.startsWith("CUSTOMER.DISPUTE.")) {
             draft.payment(resource.scalarAt("/disputed_transactions/0/seller_transaction_id"))
-                    .order(JsonFields.first(
-                            resource, "/disputed_transactions/0/custom", "/disputed_transactions/0/invoice_number"));
+                    .order(resource.firstScalar( "/disputed_transactions/0/custom", "/disputed_transactions/0/invoice_number"));
         } else if (type.startsWith("CHECKOUT.ORDER.")) {
             // PayPal fills in "default" where the shop gave no reference.
-            if (JsonFields.first(
-                            resource,
+            if (resource.firstScalar(
                             "/purchase_units/0/custom_id",
                             "/purchase_units/0/invoice_id",
                             "/purchase_units/0/reference_id")
@@ -84,8 +81,7 @@ final class PayPalEvents {
             draft.payment(resource.scalarAt("/purchase_units/0/payments/captures/0/id"));
         } else if (type.startsWith("PAYMENT.")) {
             draft.payment(Stream.of(
-                                    JsonFields.first(
-                                            resource,
+                                    resource.firstScalar(
                                             "/sale_id",
                                             "/capture_id",
                                             "/supplementary_data/related_ids/capture_id"),
@@ -99,7 +95,7 @@ final class PayPalEvents {
     }
 
     private static void effect(EventDraft draft, String type, String id, JsonValue resource) {
-        String status = JsonFields.first(resource, "/status", "/state").toLowerCase(Locale.ROOT);
+        String status = resource.firstScalar( "/status", "/state").toLowerCase(Locale.ROOT);
         String ifCompleted = COMPLETED.contains(status) ? id : "";
         draft.movesNoMoneyIf(status.equals("cancelled"));
         switch (type) {
@@ -107,15 +103,16 @@ final class PayPalEvents {
             case "PAYMENT.CAPTURE.REFUNDED", "PAYMENT.SALE.REFUNDED", "PAYMENT.REFUND.COMPLETED" ->
                 draft.effect(EffectKind.REFUNDED, ifCompleted);
             case "PAYMENT.REFUND.FAILED" ->
-                draft.effect(EffectKind.REFUND_REVERSED, id).reverses(EffectKind.REFUNDED, id);
+                draft.reversal(EffectKind.REFUND_REVERSED, EffectKind.REFUNDED, id);
             case "PAYMENT.CAPTURE.REVERSED", "PAYMENT.SALE.REVERSED" ->
                 draft.effect(EffectKind.CHARGED_BACK, status.equals("reversed") ? id : ifCompleted);
             case "CUSTOMER.DISPUTE.RESOLVED" -> {
                 String outcome = resource.scalarAt("/dispute_outcome/outcome_code");
-                // What the buyer gets is reported as a refund or reversal. A payout does not say who was paid.
+                // Money for the buyer arrives as a separate refund or reversal event. RESOLVED_WITH_PAYOUT does not
+                // say who was paid, so it is reported to an operator.
                 draft.movesNoMoneyIf(!outcome.equals("RESOLVED_WITH_PAYOUT"));
                 if (SELLER_WON.contains(outcome)) {
-                    // The dispute does not name the reversal that took the money, and often there was none.
+                    // The dispute does not name its chargeback, and there may be none. "*" matches any earlier one.
                     draft.effect(EffectKind.CHARGEBACK_REVERSED, id)
                             .reverses(EffectKind.CHARGED_BACK, "*")
                             .basis(PaymentFacts.Basis.AFTER_TARGET);
@@ -141,16 +138,11 @@ final class PayPalEvents {
     }
 
     static String sample(SampleEvent event, Instant at) {
-        String type = event.type().isEmpty() ? "PAYMENT.CAPTURE.COMPLETED" : event.type();
-        String currency = event.currency().isEmpty() ? "USD" : event.currency();
-        return "{\"id\":" + TestRequests.quoted(event.eventId())
-                + ",\"event_version\":\"1.0\",\"create_time\":\"" + at
-                + "\",\"resource_type\":\"capture\",\"resource_version\":\"2.0\",\"event_type\":"
-                + TestRequests.quoted(type)
-                + ",\"summary\":\"tallygate\",\"resource\":{\"id\":" + TestRequests.quoted(event.transactionId())
-                + ",\"amount\":{\"currency_code\":" + TestRequests.quoted(currency) + ",\"value\":\""
-                + AMOUNTS.text(event.amountMinor().orElse(0), currency)
-                + "\"},\"custom_id\":" + TestRequests.quoted(event.orderId())
-                + ",\"status\":\"COMPLETED\",\"breakdown\":{},\"items\":[]},\"links\":[]}";
+        String type = event.typeOr("PAYMENT.CAPTURE.COMPLETED");
+        String currency = event.currencyOr("USD");
+        return TestRequests.fillJson("""
+                {"id":%s,"event_version":"1.0","create_time":"%s","resource_type":"capture","resource_version":"2.0",\
+                "event_type":%s,"summary":"tallygate","resource":{"id":%s,"amount":{"currency_code":%s,"value":%s},\
+                "custom_id":%s,"status":"COMPLETED","breakdown":{},"items":[]},"links":[]}""", event.eventId(), at, type, event.transactionId(), currency, AMOUNTS.text(event.amountMinor().orElse(0), currency), event.orderId());
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -23,41 +24,42 @@ import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
 
 /** PayPal IPN is unsigned and is validated by posting the body back unchanged. The response is an empty 200. */
-final class PayPalIpn implements Scheme {
+record PayPalIpn(EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Charset DEFAULT_CHARSET = Charset.forName("windows-1252");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss MMM d, uuuu", Locale.ENGLISH);
     private static final int ZONE_LETTERS = 3;
 
-    /** These are {@code Completed} once they are captured, and the capture has a notification of its own. */
+    /**
+     * An authorisation or order is {@code Completed} once it is captured. The capture has its own notification, which
+     * is booked.
+     */
     private static final Set<String> NOT_PAYMENTS = Set.of("auth", "order");
 
     static final ProviderDefinition DEFINITION = Definition.unsigned(
             "paypal-ipn",
             "PayPal IPN",
-            (reader, options) -> () -> CodedProvider.of(new PayPalIpn(options), RESPONSES, reader, Optional.empty()));
+            RESPONSES, PayPalIpn::new);
 
-    private final EndpointOptions options;
 
-    private PayPalIpn(EndpointOptions options) {
-        this.options = options;
-    }
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.requireUnique(FormFields.decodeBy(request.body(), "charset", DEFAULT_CHARSET));
         Require.identity("receiver_id", options.merchantId(), fields.text("receiver_id"));
-        byte[] content = TestRequests.formText(TestRequests.ordered(fields), StandardCharsets.UTF_8)
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] content = Forms.encode(fields.toMap());
         PaymentEvent claimed = claim(fields, content);
         // PayPal validates one body, not a transaction, so only identical notifications can share an inquiry.
         String hint = claimed.providerTxnId() + ":" + HashAlgorithm.SHA256.hex(request.body());
         return new Judgement.NeedsConfirmation(hint, List.of(claimed), RESPONSES.success());
     }
 
-    /** One transaction reports several states under one id, Pending and later Completed: the state is part of the identity. */
+    /**
+     * The unconfirmed event. A transaction is reported as Pending and later as Completed, so the event id includes the
+     * status.
+     */
     static PaymentEvent claim(FormFields fields, byte[] content) {
         String transaction = fields.text("txn_id");
         String status = fields.text("payment_status");
@@ -71,17 +73,17 @@ final class PayPalIpn implements Scheme {
                 .transaction(transaction)
                 .status(status)
                 .amount(fields.text("mc_gross"), AMOUNTS, fields.text("mc_currency"))
-                .counting("receiver_email", fields.text("receiver_email"))
-                .counting("parent_txn_id", fields.text("parent_txn_id"))
+                .digestField("receiver_email", fields.text("receiver_email"))
+                .digestField("parent_txn_id", fields.text("parent_txn_id"))
                 .occurredAt(time(fields.text("payment_date")));
         boolean isAdjustment = fields.text("txn_type").equals("adjustment")
                 && !fields.text("parent_txn_id").isEmpty();
-        draft.fixDigest()
+        draft.freezeDigest()
                 .firstOrder(invoice, fields.text("custom"), fields.text("rp_invoice_id"))
                 .payment(
                         status.equals("Completed") && !isAdjustment
                                 ? transaction
-                                : Forms.first(fields, "parent_txn_id", "txn_id"))
+                                : fields.firstText( "parent_txn_id", "txn_id"))
                 .test(fields.text("test_ipn").equals("1"));
         switch (status) {
             case "Completed" -> {
@@ -109,7 +111,7 @@ final class PayPalIpn implements Scheme {
         }
     }
 
-    /** {@code 20:12:59 Jan 13, 2009 PST}: always PayPal's own time, winter or summer. */
+    /** Parses {@code 20:12:59 Jan 13, 2009 PST}. PayPal always uses Pacific time. */
     private static Optional<Instant> time(String text) {
         int zone = text.length() - ZONE_LETTERS;
         if (zone <= 0) {

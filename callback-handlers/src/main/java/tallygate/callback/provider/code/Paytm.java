@@ -1,5 +1,7 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
+import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -35,10 +37,10 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /**
- * Paytm: the checksum is an AES-encrypted salted digest. It covers the raw bytes of {@code body} in JSON, and the
- * sorted values in forms.
+ * Paytm. The signature, called a checksum, is {@code AES(sha256Hex(content + "|" + salt) + salt)} under the merchant
+ * key. The content is the raw member {@code body} of a JSON notification, or the values of a form, sorted by name.
  */
-final class Paytm implements Scheme {
+record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final byte[] IV = "@@@@&&&&####$$$$".getBytes(StandardCharsets.US_ASCII);
@@ -46,75 +48,57 @@ final class Paytm implements Scheme {
     private static final int DIGEST_DIGITS = 64;
     private static final int SALT_CHARACTERS = 4;
 
+    /** The form's name for each JSON field. */
+    private static final Map<String, String> FORM_NAMES = Map.of("orderId", "ORDERID", "txnId", "TXNID", "txnAmount", "TXNAMOUNT", "currency", "CURRENCY", "status", "STATUS", "txnDate", "TXNDATE", "txnType", "TXNTYPE", "refId", "REFID");
+
+
     static final ProviderDefinition DEFINITION = Definition.signed(
             "paytm",
             "Paytm",
             List.of(CredentialKey.required("merchant-key", Kind.SECRET, "the merchant key (16 characters)")),
             Paytm::bindKeys);
 
-    private final String keyId;
-    private final BlockCipher cipher;
-    private final EndpointOptions options;
 
-    private Paytm(String keyId, BlockCipher cipher, EndpointOptions options) {
-        this.keyId = keyId;
-        this.cipher = cipher;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        String key = reader.secret("merchant-key");
+        Secret key = reader.secret("merchant-key");
         Optional<BlockCipher> cipher = reader.read("merchant-key", () -> cipher(key));
         return () -> {
-            CallbackMaker maker = new CallbackGenerator<>(
-                    cipher.orElseThrow(),
-                    () -> cipher(Forger.secret(key)),
-                    false,
-                    (event, url, at, own) -> generate(options, event, url, at, own));
-            Paytm scheme = new Paytm(KeyReader.secretId(key), cipher.orElseThrow(), options);
-            return CodedProvider.of(scheme, RESPONSES, reader, Optional.of(maker));
+            var scheme = new Paytm(key.id(), cipher.orElseThrow(), options);
+            return CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(key, scheme::generate));
         };
     }
 
-    private static BlockCipher cipher(String key) {
-        return BlockCipher.aesCbc(key.getBytes(StandardCharsets.UTF_8), IV);
+    private static BlockCipher cipher(Secret key) {
+        return BlockCipher.aesCbc(key.bytes(), IV);
     }
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
-        boolean isJson = request.body().length > 0 && request.body()[0] == '{';
-        PaymentEvent event = isJson ? json(request.body()) : form(Forms.parseUnique(request), request.body());
+        PaymentEvent event = Forms.isJson(request) ? verifyJson(request.body()) : verifyForm(Forms.parseUnique(request), request.body());
         return new Judgement.Genuine(List.of(event), "", keyId, RESPONSES.success());
     }
 
-    private PaymentEvent json(byte[] body) throws VerificationException, UnreadableException {
+    private PaymentEvent verifyJson(byte[] body) throws VerificationException, UnreadableException {
         JsonValue notification = JsonReader.read(body);
         String checksum = Require.signature(notification, "/head/signature");
         byte[] signed = JsonSlice.member(body, "body")
                 .orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, "member body is missing"));
-        check(checksum, signed);
+        verifyChecksum(checksum, signed);
         Require.identity("mid", options.merchantId(), notification.scalarAt("/body/mid"));
         return event(name -> notification.scalarAt("/body/" + name), body);
     }
 
-    private PaymentEvent form(FormFields fields, byte[] body) throws VerificationException {
+    private PaymentEvent verifyForm(FormFields fields, byte[] body) throws VerificationException {
         String checksum = Forms.signature(fields, CHECKSUM);
-        check(checksum, values(TestRequests.ordered(fields)));
+        verifyChecksum(checksum, signedValues(fields.toMap()));
         Require.identity("MID", options.merchantId(), fields.text("MID"));
-        Map<String, String> names = Map.of(
-                "orderId", "ORDERID",
-                "txnId", "TXNID",
-                "txnAmount", "TXNAMOUNT",
-                "currency", "CURRENCY",
-                "status", "STATUS",
-                "txnDate", "TXNDATE",
-                "txnType", "TXNTYPE",
-                "refId", "REFID");
-        return event(name -> fields.text(names.getOrDefault(name, name)), body);
+        return event(name -> fields.text(FORM_NAMES.getOrDefault(name, name)), body);
     }
 
-    private static byte[] values(Map<String, String> fields) {
+    /** The values joined with bars, sorted by name. Paytm's SDKs sign the text {@code null} as an empty value. */
+    private static byte[] signedValues(Map<String, String> fields) {
         return new TreeMap<>(fields)
                 .entrySet().stream()
                         .filter(field -> !field.getKey().equals(CHECKSUM))
@@ -124,16 +108,16 @@ final class Paytm implements Scheme {
     }
 
     /** The checksum decrypts to a digest and its salt. A decryption failure means a different key. */
-    private void check(String checksum, byte[] signed) throws VerificationException {
+    private void verifyChecksum(String checksum, byte[] signed) throws VerificationException {
         byte[] ciphertext = Require.decoded(WireText.BASE64, checksum, "the checksum");
-        String opened = cipher.decrypt(ciphertext)
+        String digestAndSalt = cipher.decrypt(ciphertext)
                 .map(plain -> new String(plain, StandardCharsets.ISO_8859_1))
                 .filter(text -> text.length() == DIGEST_DIGITS + SALT_CHARACTERS)
                 .orElseThrow(() -> new VerificationException(
                         Reason.SIGNATURE_MISMATCH, "the merchant-key cannot decrypt the checksum"));
-        String salt = opened.substring(DIGEST_DIGITS);
+        String salt = digestAndSalt.substring(DIGEST_DIGITS);
         byte[] expected = digest(signed, salt).getBytes(StandardCharsets.US_ASCII);
-        byte[] received = opened.substring(0, DIGEST_DIGITS).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] received = digestAndSalt.substring(0, DIGEST_DIGITS).getBytes(StandardCharsets.ISO_8859_1);
         Require.signatureMatches(
                 MessageDigest.isEqual(expected, received),
                 "the checksum does not match these " + signed.length + " bytes");
@@ -148,41 +132,38 @@ final class Paytm implements Scheme {
                 cipher.encrypt((digest(signed, salt) + salt).getBytes(StandardCharsets.US_ASCII)));
     }
 
-    static PaymentEvent event(UnaryOperator<String> fields, byte[] body) {
-        String order = fields.apply("orderId");
-        String status = fields.apply("status");
-        String refund = fields.apply("refId");
-        String type = fields.apply("txnType").isEmpty() ? "SALE" : fields.apply("txnType");
-        String subject = refund.isEmpty() ? order : refund;
-        String transaction = fields.apply("txnId");
-        String currency = fields.apply("currency");
+    /**
+     * Paytm sends no event id, so the order or refund and its status identify the event.
+     *
+     * @param field looks up a value by its JSON name
+     */
+    static PaymentEvent event(UnaryOperator<String> field, byte[] body) {
+        String order = field.apply("orderId");
+        String transaction = field.apply("txnId");
+        String status = field.apply("status");
+        String refundId = field.apply("refId");
+        String type = field.apply("txnType");
+        String currency = field.apply("currency");
+        boolean isRefund = !refundId.isEmpty();
+        String subject = isRefund ? refundId : order;
         EventDraft draft = new EventDraft(EventIds.orDigest(subject.isEmpty() ? "" : subject + ":" + status, body))
-                .type(type)
-                .bizType(refund.isEmpty() ? "payment" : "refund")
-                .order(order)
-                .transaction(transaction)
-                .status(status)
-                .amount(
-                        refund.isEmpty() ? fields.apply("txnAmount") : fields.apply("refundAmount"),
-                        AMOUNTS,
-                        currency.isEmpty() ? "INR" : currency)
-                .counting("refId", refund)
-                .payment(transaction)
-                .occurredAt(Times.local(fields.apply("txnDate"), Times.DASHED, Times.INDIA));
+                .type(type.isEmpty() ? "SALE" : type).bizType(isRefund ? "refund" : "payment").order(order).transaction(transaction).status(status)
+                .amount(field.apply(isRefund ? "refundAmount" : "txnAmount"), AMOUNTS, currency.isEmpty() ? "INR" : currency)
+                .digestField("refId", refundId).payment(transaction).occurredAt(Times.local(field.apply("txnDate"), Times.DASHED, Times.INDIA));
         if (status.equals("TXN_SUCCESS")) {
-            draft.effect(refund.isEmpty() ? "paid" : "refunded", refund.isEmpty() ? transaction : refund);
-        } else if (!refund.isEmpty()
-                && status.isEmpty()
-                && !fields.apply("userCreditInitiateTimestamp").isEmpty()) {
-            // The Success Refund webhook has no status. Nor has the ARN notification, which would share its id.
-            draft.replaceId(refund + ":credited").effect("refunded", refund);
+            draft.effect(isRefund ? EffectKind.REFUNDED : EffectKind.PAID, isRefund ? refundId : transaction);
+        } else if (isRefund && status.isEmpty() && !field.apply("userCreditInitiateTimestamp").isEmpty()) {
+            // The "Success Refund" webhook has no status, only the time of the credit. It gets an id of its own,
+            // because the later notification with the bank's reference number has no status either.
+            draft.replaceId(refundId + ":credited").effect(EffectKind.REFUNDED, refundId);
+        } else {
+            // A pending or failed payment, or a refund's acceptance, failure or bank reference.
+            draft.movesNoMoneyIf(true);
         }
-        // The other refund notifications report its acceptance, its failure or its bank reference.
-        return draft.movesNoMoneyIf(true).build(body);
+        return draft.build(body);
     }
 
-    private static RawRequest generate(
-            EndpointOptions options, SampleEvent event, String url, Instant at, BlockCipher key) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, Secret key) {
         Map<String, String> body = new LinkedHashMap<>();
         body.put("mid", options.merchantId().orElse("TESTMI00000000000000"));
         body.put("orderId", event.orderId());
@@ -190,13 +171,13 @@ final class Paytm implements Scheme {
         body.put("txnAmount", AMOUNTS.text(event.amountMinor().orElse(0), "INR"));
         body.put("currency", "INR");
         body.put("status", "TXN_SUCCESS");
-        body.put("txnType", event.type().isEmpty() ? "SALE" : event.type());
+        body.put("txnType", event.typeOr("SALE"));
         body.put("txnDate", Times.text(at, Times.DASHED, Times.INDIA));
         String json = body.entrySet().stream()
                 .map(field -> TestRequests.quoted(field.getKey()) + ": " + TestRequests.quoted(field.getValue()))
                 .collect(Collectors.joining(", ", "{", "}"));
         String salt = TestRequests.nonce(event, "salt", SALT_CHARACTERS);
-        String checksum = checksum(key, json.getBytes(StandardCharsets.UTF_8), salt);
+        String checksum = checksum(cipher(key), json.getBytes(StandardCharsets.UTF_8), salt);
         return TestRequests.json(
                 url,
                 List.of(),

@@ -26,10 +26,14 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /**
- * PhonePe: today's webhooks carry the digest of a user name and password, which says nothing about the body; the older
- * callbacks sign a base64 text with a numbered salt key.
+ * PhonePe, which has two schemes. Webhooks carry the digest of a user name and password, which authenticates the sender
+ * but not the body. The older callbacks sign their base64 content with a numbered salt key.
+ *
+ * @param authorization the expected Authorization header of webhooks, under the password's id
+ * @param salts by index
+ * @param trustsBody whether webhooks are booked although their body is unsigned
  */
-final class PhonePe implements Scheme {
+record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolean trustsBody, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final String SALTS = "salt-keys";
     private static final String TRUST = "trust-unsigned-fields";
@@ -48,68 +52,30 @@ final class PhonePe implements Scheme {
                     CredentialKey.optional(SALTS, Kind.SECRETS_BY_ID, "salt keys by index, for the older callbacks")),
             PhonePe::bindKeys);
 
-    private final Optional<String> authorization;
-    private final String passwordId;
-    private final Map<String, String> salts;
-    private final EndpointOptions options;
-    private final boolean trustsBody;
 
-    private PhonePe(
-            Optional<String> authorization,
-            String passwordId,
-            Map<String, String> salts,
-            EndpointOptions options,
-            boolean trustsBody) {
-        this.trustsBody = trustsBody;
-        this.authorization = authorization;
-        this.passwordId = passwordId;
-        this.salts = Map.copyOf(salts);
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         String username = reader.text("username");
-        String password = reader.secret("password");
-        Map<String, String> salts = reader.secretsById(SALTS);
-        if (username.isEmpty() != password.isEmpty()) {
+        Secret password = reader.secret("password");
+        Map<String, Secret> salts = reader.secretsById(SALTS);
+        if (username.isEmpty() != password.text().isEmpty()) {
             reader.problem(username.isEmpty() ? "username" : "password", "is missing: set both username and password");
         }
-        if (password.isEmpty() && salts.isEmpty()) {
+        if (password.text().isEmpty() && salts.isEmpty()) {
             reader.problem("username", "is missing: set username and password, or salt-keys");
         }
-        return () -> {
-            Optional<String> authorization = password.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                            HashAlgorithm.SHA256.hex((username + ":" + password).getBytes(StandardCharsets.UTF_8)));
-            return CodedProvider.of(
-                    new PhonePe(
-                            authorization,
-                            KeyReader.secretId(password),
-                            salts,
-                            options,
-                            reader.text(TRUST).equals("true")),
-                    RESPONSES,
-                    reader,
-                    Optional.of(maker(authorization, salts)));
-        };
+        Optional<Secret> authorization = password.text().isEmpty() ? Optional.empty() : Optional.of(new Secret(password.id(), HashAlgorithm.SHA256.hex(username + ":" + password.text())));
+        var scheme = new PhonePe(authorization, salts, reader.text(TRUST).equals("true"), options);
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(scheme.generator());
     }
 
-    private static CallbackMaker maker(Optional<String> authorization, Map<String, String> salts) {
+    private CallbackMaker generator() {
         if (authorization.isPresent()) {
-            return new CallbackGenerator<>(
-                            authorization.get(),
-                            () -> Forger.secret(authorization.get()),
-                            false,
-                            PhonePe::generateWithPassword)
-                    .withBodyTampering(_ -> Optional.empty());
+            // A changed body would be accepted, so there is no tampered variant.
+            return CallbackGenerator.withSecret(authorization.get(), PhonePe::generateWithPassword).withBodyTampering(_ -> Optional.empty());
         }
-        Map.Entry<String, String> salt = salts.entrySet().iterator().next();
-        return new CallbackGenerator<>(
-                salt.getValue(),
-                () -> Forger.secret(salt.getValue()),
-                false,
-                (event, url, at, key) -> generateWithSalt(salt.getKey(), event, url, key));
+        Secret salt = salts.values().iterator().next();
+        return CallbackGenerator.withSecret(salt, (event, url, at, key) -> generateWithSalt(salt.id(), event, url, key));
     }
 
     @Override
@@ -119,20 +85,20 @@ final class PhonePe implements Scheme {
         return isLegacyCallback || authorization.isEmpty() ? bySalt(request) : byPassword(request, authorization.get());
     }
 
-    private Judgement byPassword(RawRequest request, String expected)
+    private Judgement byPassword(RawRequest request, Secret expected)
             throws VerificationException, UnreadableException {
         String received = Require.header(request, "Authorization", Reason.SIGNATURE_MISSING);
         Require.signatureMatches(
                 MessageDigest.isEqual(
-                        expected.getBytes(StandardCharsets.UTF_8), received.getBytes(StandardCharsets.UTF_8)),
+                        expected.bytes(), received.getBytes(StandardCharsets.UTF_8)),
                 "the Authorization header is not the digest of username and password");
         JsonValue notification = JsonReader.read(request.body());
-        if (JsonFields.member(notification, "payload").members().isEmpty()) {
+        if (notification.member( "payload").members().isEmpty()) {
             throw new VerificationException(Reason.BODY_MALFORMED, "member payload is missing");
         }
         Require.identity("merchantId", options.merchantId(), notification.scalarAt("/payload/merchantId"));
         PaymentEvent event = PhonePeEvents.webhook(notification, request.body(), trustsBody);
-        return new Judgement.Genuine(List.of(event), "", passwordId, RESPONSES.success());
+        return new Judgement.Genuine(List.of(event), "", expected.id(), RESPONSES.success());
     }
 
     private Judgement bySalt(RawRequest request) throws VerificationException, UnreadableException {
@@ -142,7 +108,7 @@ final class PhonePe implements Scheme {
             throw new VerificationException(Reason.SIGNATURE_MALFORMED, "X-VERIFY names no salt index");
         }
         String index = header.substring(separator + SEPARATOR.length());
-        String salt = salts.get(index);
+        Secret salt = salts.get(index);
         if (salt == null) {
             throw new VerificationException(
                     Reason.KEY_UNKNOWN, "no salt key with index '" + Require.sanitized(index) + "' is configured");
@@ -153,25 +119,23 @@ final class PhonePe implements Scheme {
                 MessageDigest.isEqual(digest(response, salt), received),
                 "salt key " + Require.sanitized(index) + " did not sign the response of " + response.length()
                         + " characters");
-        byte[] content = WireText.BASE64
-                .decode(response)
-                .orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, "the response is not base64"));
+        byte[] content = Require.base64(response, "the response");
         JsonValue notification = JsonReader.read(content);
         Require.identity("merchantId", options.merchantId(), notification.scalarAt("/data/merchantId"));
         return new Judgement.Genuine(
                 List.of(PhonePeEvents.callback(notification, content)), "", index, RESPONSES.success());
     }
 
-    private static byte[] digest(String response, String salt) {
-        return HashAlgorithm.SHA256.of((response + salt).getBytes(StandardCharsets.UTF_8));
+    private static byte[] digest(String response, Secret salt) {
+        return HashAlgorithm.SHA256.of(response + salt.text());
     }
 
-    private static RawRequest generateWithPassword(SampleEvent event, String url, Instant at, String authorization) {
+    private static RawRequest generateWithPassword(SampleEvent event, String url, Instant at, Secret authorization) {
         return TestRequests.json(
-                url, List.of(new Header("Authorization", authorization)), PhonePeEvents.webhookSample(event));
+                url, List.of(new Header("Authorization", authorization.text())), PhonePeEvents.webhookSample(event));
     }
 
-    private static RawRequest generateWithSalt(String index, SampleEvent event, String url, String salt) {
+    private static RawRequest generateWithSalt(String index, SampleEvent event, String url, Secret salt) {
         String response =
                 WireText.BASE64.encode(PhonePeEvents.callbackSample(event).getBytes(StandardCharsets.UTF_8));
         String signature = WireText.HEX.encode(digest(response, salt)) + SEPARATOR + index;

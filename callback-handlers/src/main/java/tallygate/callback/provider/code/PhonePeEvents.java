@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
@@ -8,38 +9,41 @@ import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonValue;
 
-/** Reads PhonePe's notifications. Amounts are paise; the state in the payload counts, not the event's name. */
+/** Reads PhonePe's notifications in both formats: current webhooks and legacy callbacks. Amounts are in paise. */
 final class PhonePeEvents {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
 
+    /**
+     * The webhook types that complete an order or refund. {@code event} writes them with dots, {@code type} with
+     * underscores.
+     */
+    private static final Pattern COMPLETION_TYPE = Pattern.compile("(?i)(checkout|pg|paylink)[._](order|refund)[._]completed");
+
+
     private PhonePeEvents() {}
 
-    /** Nothing signs the content of a webhook, so it has an effect only if the endpoint opts in. */
+    /**
+     * Reads a webhook. It has no event id, so the order or refund, the type and the state identify it.
+     *
+     * @param isTrusted whether to book it. The body is not signed, so the endpoint must opt in
+     */
     static PaymentEvent webhook(JsonValue notification, byte[] body, boolean isTrusted) {
-        String event = notification.scalarAt("/event");
-        String type = event.isEmpty() ? notification.scalarAt("/type") : event;
-        String state = notification.scalarAt("/payload/state");
-        String refund = notification.scalarAt("/payload/merchantRefundId");
-        String order = JsonFields.first(notification, "/payload/merchantOrderId", "/payload/originalMerchantOrderId");
-        String subject = refund.isEmpty() ? order : refund;
-        boolean isCompleted =
-                state.equals("COMPLETED") && type.matches("(?i)(checkout|pg|paylink)[._](order|refund)[._]completed");
+        JsonValue payload = notification.member("payload");
+        String type = notification.firstScalar("/event", "/type");
+        String state = payload.scalarAt("/state");
+        String order = payload.firstScalar("/merchantOrderId", "/originalMerchantOrderId");
+        String refundId = payload.scalarAt("/merchantRefundId");
+        boolean isRefund = !refundId.isEmpty();
+        String subject = isRefund ? refundId : order;
+        boolean isCompleted = state.equals("COMPLETED");
+        boolean isBooked = isTrusted && isCompleted && COMPLETION_TYPE.matcher(type).matches();
         return new EventDraft(EventIds.orDigest(subject.isEmpty() ? "" : subject + ":" + type + ":" + state, body))
-                .type(type)
-                .bizType(refund.isEmpty() ? "payment" : "refund")
-                .order(order)
-                .transaction(JsonFields.first(notification, "/payload/refundId", "/payload/orderId"))
-                .status(state)
-                .amount(notification.scalarAt("/payload/amount"), AMOUNTS, "INR")
-                .payment(order)
-                .movesNoMoneyIf(!state.equals("COMPLETED") && !refund.isEmpty())
-                .effect(
-                        refund.isEmpty() ? EffectKind.PAID : EffectKind.REFUNDED,
-                        isTrusted && isCompleted ? subject : "")
-                .counting("payload", JsonFields.member(notification, "payload"))
-                .build(body);
+                .type(type).bizType(isRefund ? "refund" : "payment").order(order).transaction(payload.firstScalar("/refundId", "/orderId")).status(state)
+                .amount(payload.scalarAt("/amount"), AMOUNTS, "INR").payment(order).effectIf(isBooked, isRefund ? EffectKind.REFUNDED : EffectKind.PAID, subject)
+                .movesNoMoneyIf(isRefund && !isCompleted).digestField("payload", payload).build(body);
     }
 
+    /** Reads the decoded content of a legacy callback, which is signed. */
     static PaymentEvent callback(JsonValue notification, byte[] content) {
         String code = notification.scalarAt("/code");
         String order = notification.scalarAt("/data/merchantTransactionId");
@@ -51,23 +55,23 @@ final class PhonePeEvents {
                 .transaction(transaction)
                 .status(state)
                 .amount(notification.scalarAt("/data/amount"), AMOUNTS, "INR")
-                .counting("data", JsonFields.member(notification, "data"));
+                .digestField("data", notification.member( "data"));
         boolean isPaid = code.equals("PAYMENT_SUCCESS") && state.equals("COMPLETED");
-        return (isPaid ? draft.effect("paid", transaction) : draft).build(content);
+        return draft.effectIf(isPaid, EffectKind.PAID, transaction).build(content);
     }
 
     static String webhookSample(SampleEvent event) {
-        return "{\"event\":" + TestRequests.quoted(event.type().isEmpty() ? "checkout.order.completed" : event.type())
-                + ",\"payload\":{\"merchantOrderId\":" + TestRequests.quoted(event.orderId())
-                + ",\"orderId\":" + TestRequests.quoted(event.transactionId())
-                + ",\"state\":\"COMPLETED\",\"amount\":" + event.amountMinor().orElse(0) + "}}";
+        return sample("""
+                {"event":%s,"payload":{"merchantOrderId":%s,"orderId":%s,"state":"COMPLETED","amount":%s}}""", "checkout.order.completed", event);
     }
 
     static String callbackSample(SampleEvent event) {
-        return "{\"success\":true,\"code\":"
-                + TestRequests.quoted(event.type().isEmpty() ? "PAYMENT_SUCCESS" : event.type())
-                + ",\"data\":{\"merchantTransactionId\":" + TestRequests.quoted(event.orderId())
-                + ",\"transactionId\":" + TestRequests.quoted(event.transactionId())
-                + ",\"amount\":" + event.amountMinor().orElse(0) + ",\"state\":\"COMPLETED\"}}";
+        return sample("""
+                {"success":true,"code":%s,\
+                "data":{"merchantTransactionId":%s,"transactionId":%s,"amount":%s,"state":"COMPLETED"}}""", "PAYMENT_SUCCESS", event);
+    }
+
+    private static String sample(String template, String usualType, SampleEvent event) {
+        return TestRequests.fillJson(template, event.typeOr(usualType), event.orderId(), event.transactionId(), event.amountMinor().orElse(0));
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -37,8 +38,11 @@ import tallygate.signature.Reason;
 import tallygate.signature.UnusableKeyException;
 import tallygate.signature.WireText;
 
-/** Redsys (Spain): base64 of JSON, signed with a key that is derived from the order number. */
-final class Redsys implements Scheme {
+/**
+ * Redsys (Spain). A form field holds JSON in base64, under an HMAC whose key is the order number encrypted with the
+ * terminal's secret.
+ */
+record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final ZoneId SPAIN = ZoneId.of("Europe/Madrid");
@@ -48,11 +52,19 @@ final class Redsys implements Scheme {
     /** The two differ only in the padding of their base64. */
     private static final Set<String> SHA512_VERSIONS = Set.of("HMAC_SHA512_V1", "HMAC_SHA512_V2");
 
-    /** A payment, and one made through a PayGold link. */
+    /** The transaction types of a payment, and of one made through a PayGold link. */
     private static final Set<String> PAYMENTS = Set.of("0", "38");
 
-    /** Confirmed authentication, refund without an original, prize, cancelled refund, cancelled confirmation, and partial confirmation. */
+    /**
+     * Transaction types that may move money but are only reported. In order: confirmed authentication, refund without
+     * an original, prize, cancelled refund, cancelled confirmation, and partial confirmation.
+     */
     private static final Set<String> UNBOOKED = Set.of("8", "34", "37", "46", "47", "48");
+
+    private static final String CAPTURE = "2";
+    private static final String REFUND = "3";
+    private static final String CANCELLED_PAYMENT = "45";
+
 
     private static final int AES_BYTES = 16;
     private static final int BLOCK_BYTES = 8;
@@ -64,14 +76,14 @@ final class Redsys implements Scheme {
             List.of(CredentialKey.required("secrets", Kind.SECRETS, "the signature key of the terminal")),
             Redsys::bindKeys);
 
-    private record Key(String id, BlockCipher cipher, BlockCipher aes) {
-        static Key of(String secret) {
-            byte[] bytes = WireText.BASE64.decode(secret).orElseThrow(() -> new UnusableKeyException("must be base64"));
+    private record Key(String id, BlockCipher tripleDes, BlockCipher aes) {
+        static Key of(Secret secret) {
+            byte[] bytes = WireText.BASE64.decode(secret.text()).orElseThrow(() -> new UnusableKeyException("must be base64"));
             return new Key(
-                    KeyReader.secretId(secret),
+                    secret.id(),
                     BlockCipher.tripleDesCbcZeroIv(bytes),
                     BlockCipher.aesCbc(
-                            Arrays.copyOf(secret.getBytes(StandardCharsets.US_ASCII), AES_BYTES), new byte[AES_BYTES]));
+                            Arrays.copyOf(secret.bytes(), AES_BYTES), new byte[AES_BYTES]));
         }
 
         /** The HMAC key is the base64 text of the encrypted order, not its bytes. */
@@ -80,41 +92,35 @@ final class Redsys implements Scheme {
             return Hmac.Hash.SHA512.keyed(derived.getBytes(StandardCharsets.US_ASCII));
         }
 
-        Hmac forOrder(String order) {
+        Hmac sha256ForOrder(String order) {
             byte[] text = order.getBytes(StandardCharsets.UTF_8);
             int blocks = (text.length + BLOCK_BYTES - 1) / BLOCK_BYTES;
-            return Hmac.Hash.SHA256.keyed(cipher.encrypt(Arrays.copyOf(text, blocks * BLOCK_BYTES)));
+            return Hmac.Hash.SHA256.keyed(tripleDes.encrypt(Arrays.copyOf(text, blocks * BLOCK_BYTES)));
         }
     }
 
-    private final List<Key> keys;
-    private final EndpointOptions options;
 
-    private Redsys(List<Key> keys, EndpointOptions options) {
-        this.keys = List.copyOf(keys);
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<Key> keys = reader.secrets("secrets").stream()
                 .flatMap(secret -> reader.read("secrets", () -> Key.of(secret)).stream())
                 .toList();
         return () -> {
-            CallbackMaker maker = new CallbackGenerator<>(
-                    keys.getFirst(),
-                    () -> Key.of(WireText.BASE64.encode(
-                            Forger.secret("x".repeat(KEY_BYTES)).getBytes(StandardCharsets.US_ASCII))),
-                    false,
-                    (event, url, at, key) -> generate(options, event, url, at, key));
-            return CodedProvider.of(new Redsys(keys, options), RESPONSES, reader, Optional.of(maker))
+            var scheme = new Redsys(keys, options);
+            return CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.of(keys.getFirst(), Redsys::unknownKey, scheme::generate))
                     .spelling(NumericCurrency::digits);
         };
     }
 
+    private static Key unknownKey() {
+        return Key.of(Secret.of(WireText.BASE64.encode(Secret.of("x".repeat(KEY_BYTES)).forged().bytes())));
+    }
+
+
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
-        FormFields fields = anyCase(Forms.parseUnique(request));
+        FormFields fields = withLowerCaseNames(Forms.parseUnique(request));
         String signature = Forms.signature(fields, "ds_signature");
         String version = fields.text("ds_signatureversion");
         boolean isSha512 = SHA512_VERSIONS.contains(version);
@@ -136,13 +142,8 @@ final class Redsys implements Scheme {
             throw new VerificationException(Reason.BODY_MALFORMED, "Ds_Order is missing, so the key cannot be derived");
         }
         byte[] signed = parameters.getBytes(StandardCharsets.US_ASCII);
-        Key key = keys.stream()
-                .filter(k -> (isSha512 ? k.sha512ForOrder(order) : k.forOrder(order)).matches(received, signed))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "none of " + keys.size() + " keys, derived for this order, signed these " + signed.length
-                                + " characters"));
+        Key key = Require.signer(keys, k -> (isSha512 ? k.sha512ForOrder(order) : k.sha256ForOrder(order)).matches(received, signed), "none of " + keys.size() + " keys, derived for this order, signed these " + signed.length
+                                + " characters");
         Require.identity("Ds_MerchantCode", options.merchantId(), values.getOrDefault("ds_merchantcode", ""));
         return new Judgement.Genuine(List.of(event(values, content)), "", key.id(), RESPONSES.success());
     }
@@ -152,7 +153,7 @@ final class Redsys implements Scheme {
         return base64.replace('+', '-').replace('/', '_').replace("=", "");
     }
 
-    private static FormFields anyCase(FormFields fields) throws VerificationException {
+    private static FormFields withLowerCaseNames(FormFields fields) throws VerificationException {
         return Forms.requireUnique(new FormFields(fields.fields().stream()
                 .map(field -> new FormFields.Field(field.name().toLowerCase(Locale.ROOT), field.value()))
                 .toList()));
@@ -180,7 +181,7 @@ final class Redsys implements Scheme {
         String response = values.getOrDefault("ds_response", "");
         String authorisation = values.getOrDefault("ds_authorisationcode", "").strip();
         String type = values.getOrDefault("ds_transactiontype", "");
-        boolean isRefund = type.equals("3");
+        boolean isRefund = type.equals(REFUND);
         EventDraft draft = new EventDraft(order + ":" + type + ":" + response + ":" + authorisation)
                 .type(type)
                 .bizType(isRefund ? "refund" : "payment")
@@ -191,14 +192,15 @@ final class Redsys implements Scheme {
                         values.getOrDefault("ds_amount", ""),
                         AMOUNTS,
                         NumericCurrency.letters(values.getOrDefault("ds_currency", "")))
-                .counting("merchant", values.getOrDefault("ds_merchantcode", ""))
-                .counting("data", values.getOrDefault("ds_merchantdata", ""))
+                .digestField("merchant", values.getOrDefault("ds_merchantcode", ""))
+                .digestField("data", values.getOrDefault("ds_merchantdata", ""))
                 .occurredAt(Times.local(
                         values.getOrDefault("ds_date", "") + " " + values.getOrDefault("ds_hour", ""), TIME, SPAIN));
         draft.payment(order);
+        // Success is 0000 to 0099 for a payment, 0900 for a capture or refund, and 0400 for a cancellation.
         if (!response.matches("00[0-9]{2}|0?[49]00")) {
             draft.movesNoMoneyIf(true);
-        } else if (type.equals("2") && response.endsWith("900")) {
+        } else if (type.equals(CAPTURE) && response.endsWith("900")) {
             draft.effect(EffectKind.CAPTURED, order);
         } else if (PAYMENTS.contains(type) && response.matches("00[0-9]{2}")) {
             draft.effect(EffectKind.PAID, order);
@@ -209,33 +211,25 @@ final class Redsys implements Scheme {
                             + ":" + values.getOrDefault("ds_amount", "");
             draft.replaceId(String.join(":", order, type, response, authorisation, refund))
                     .effect(EffectKind.REFUNDED, order + ":" + authorisation + ":" + refund);
-        } else if (type.equals("45")) {
-            draft.effect(EffectKind.PAYMENT_REVERSED, order).reverses(EffectKind.PAID, order);
+        } else if (type.equals(CANCELLED_PAYMENT)) {
+            draft.reversal(EffectKind.PAYMENT_REVERSED, EffectKind.PAID, order);
         } else {
             draft.mayMoveMoneyIf(UNBOOKED.contains(type));
         }
         return draft.build(content);
     }
 
-    private static RawRequest generate(EndpointOptions options, SampleEvent event, String url, Instant at, Key key) {
-        String currency = event.currency().isEmpty() ? "EUR" : event.currency();
+    private RawRequest generate( SampleEvent event, String url, Instant at, Key key) {
         String[] time = Times.text(at, TIME, SPAIN).split(" ", 2);
-        String json = "{\"Ds_Date\":\"" + time[0].replace("/", "%2F") + "\",\"Ds_Hour\":\""
-                + time[1].replace(":", "%3A")
-                + "\",\"Ds_Amount\":\"" + event.amountMinor().orElse(0)
-                + "\",\"Ds_Currency\":\"" + NumericCurrency.digits(currency)
-                + "\",\"Ds_Order\":" + TestRequests.quoted(event.orderId())
-                + ",\"Ds_MerchantCode\":"
-                + TestRequests.quoted(options.merchantId().orElse("999008881"))
-                + ",\"Ds_Terminal\":\"1\",\"Ds_Response\":\"0000\",\"Ds_TransactionType\":"
-                + TestRequests.quoted(event.type().isEmpty() ? "0" : event.type())
-                + ",\"Ds_AuthorisationCode\":" + TestRequests.quoted(event.transactionId()) + "}";
+        String json = TestRequests.fillJson("""
+                {"Ds_Date":%s,"Ds_Hour":%s,"Ds_Amount":"%s","Ds_Currency":%s,"Ds_Order":%s,"Ds_MerchantCode":%s,\
+                "Ds_Terminal":"1","Ds_Response":"0000","Ds_TransactionType":%s,"Ds_AuthorisationCode":%s}""", time[0].replace("/", "%2F"), time[1].replace(":", "%3A"), event.amountMinor().orElse(0), NumericCurrency.digits(event.currencyOr("EUR")), event.orderId(), options.merchantId().orElse("999008881"), event.typeOr("0"), event.transactionId());
         String parameters = WireText.BASE64.encode(event.contentOr(json).getBytes(StandardCharsets.UTF_8));
-        byte[] signature = key.forOrder(event.orderId()).of(parameters.getBytes(StandardCharsets.US_ASCII));
+        byte[] signature = key.sha256ForOrder(event.orderId()).of(parameters.getBytes(StandardCharsets.US_ASCII));
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("Ds_SignatureVersion", VERSION);
         fields.put("Ds_MerchantParameters", parameters);
         fields.put("Ds_Signature", WireText.BASE64URL.encode(signature));
-        return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        return TestRequests.form(url, fields);
     }
 }

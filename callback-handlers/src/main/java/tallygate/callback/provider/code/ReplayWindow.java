@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.EndpointOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,15 +12,20 @@ import tallygate.signature.Reason;
  * @param width exclusive bound, in either direction
  */
 record ReplayWindow(Duration width) {
-    /** Exclusive limit. */
-    static ReplayWindow exclusive(Duration width) {
-        return new ReplayWindow(width);
+    /**
+     * For providers that may resend an old timestamp: checks it only if the endpoint sets {@code tolerance}, which is
+     * inclusive.
+     *
+     * @param signedAt empty if the timestamp is unreadable
+     * @param whenUnreadable the error message for that case
+     */
+    static void checkIfConfigured(EndpointOptions options, Optional<Instant> signedAt, Optional<Instant> at, String whenUnreadable) throws VerificationException {
+        if (options.tolerance().isPresent()) {
+            Instant timestamp = signedAt.orElseThrow(() -> new VerificationException(Reason.TIMESTAMP_MISSING, whenUnreadable));
+            new ReplayWindow(options.tolerance().get().plusNanos(1)).check(timestamp, at);
+        }
     }
 
-    /** Inclusive limit. */
-    static ReplayWindow inclusive(Duration width) {
-        return new ReplayWindow(width.plusNanos(1));
-    }
 
     void check(Instant signedAt, Optional<Instant> at) throws VerificationException {
         if (at.isEmpty()) {

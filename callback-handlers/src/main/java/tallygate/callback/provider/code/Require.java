@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import java.util.function.Predicate;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.provider.read.JsonValue;
@@ -7,7 +8,10 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
-/** Preconditions of verification; each rejects the request if unmet. */
+/**
+ * The checks that schemes share. Each returns the checked value, or rejects the request with a
+ * {@link VerificationException}.
+ */
 final class Require {
     private static final int SHOWN_MAX = 40;
 
@@ -15,15 +19,7 @@ final class Require {
 
     /** Returns a required header. A duplicate is rejected as ambiguous. */
     static String header(RawRequest request, String name, Reason whenMissing) throws VerificationException {
-        List<String> values = request.headerValues(name);
-        if (values.size() > 1) {
-            throw new VerificationException(
-                    Reason.SIGNATURE_MALFORMED, "header " + name + " appears " + values.size() + " times");
-        }
-        if (values.isEmpty() || values.getFirst().isEmpty()) {
-            throw new VerificationException(whenMissing, "header " + name + " is missing");
-        }
-        return values.getFirst();
+        return optionalHeader(request, name).orElseThrow(() -> new VerificationException(whenMissing, "header " + name + " is missing"));
     }
 
     /** Returns an optional header. A duplicate is rejected as ambiguous. */
@@ -36,6 +32,11 @@ final class Require {
         return values.stream().filter(v -> !v.isEmpty()).findFirst();
     }
 
+    /**
+     * Decodes a signature.
+     *
+     * @param where names the signature's place in the error message
+     */
     static byte[] decoded(WireText form, String signature, String where) throws VerificationException {
         return form.decode(signature)
                 .orElseThrow(() -> new VerificationException(
@@ -56,6 +57,25 @@ final class Require {
             throw new VerificationException(Reason.SIGNATURE_MISMATCH, detail);
         }
     }
+
+    /**
+     * Returns the first key that made the request's signature.
+     *
+     * @param detail the error message if none did
+     */
+    static <K> K signer(List<K> keys, Predicate<K> hasSigned, String detail) throws VerificationException {
+        return keys.stream().filter(hasSigned).findFirst().orElseThrow(() -> new VerificationException(Reason.SIGNATURE_MISMATCH, detail));
+    }
+
+    /**
+     * Returns the bytes of base64 content.
+     *
+     * @param where names the content in the error message
+     */
+    static byte[] base64(String content, String where) throws VerificationException {
+        return WireText.BASE64.decode(content).orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, where + " is not base64"));
+    }
+
 
     /** Returns the JSON member that holds the signature. */
     static String signature(JsonValue body, String pointer) throws VerificationException {

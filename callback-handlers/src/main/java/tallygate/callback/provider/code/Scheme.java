@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import java.util.ArrayList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,4 +28,18 @@ interface Scheme {
     default List<PaymentEvent> readProven(RawRequest request) throws VerificationException, UnreadableException {
         return List.of();
     }
+
+    /** One finding for each of these required headers that is missing or repeated. */
+    static List<Finding> headerFindings(RawRequest request, List<String> names) {
+        List<Finding> findings = new ArrayList<>();
+        for (String name : names) {
+            int count = request.headerValues(name).size();
+            if (count != 1) {
+                Finding.Cause cause = count == 0 ? Finding.Cause.HEADER_MISSING : Finding.Cause.HEADER_AMBIGUOUS;
+                findings.add(new Finding(cause, name + " appears " + count + " times"));
+            }
+        }
+        return findings;
+    }
+
 }

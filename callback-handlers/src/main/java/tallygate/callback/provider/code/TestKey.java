@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.SignatureMaker;
 
 /**
@@ -7,4 +8,8 @@ import tallygate.signature.SignatureMaker;
  *
  * @param id of the configured public key that it pairs with
  */
-record TestKey(String id, SignatureMaker maker) {}
+record TestKey(String id, PublicKeyAlgorithm algorithm, SignatureMaker maker) {
+    CallbackGenerator<SignatureMaker> generator(CallbackGenerator.Build<SignatureMaker> build) {
+        return CallbackGenerator.of(maker, () -> Forger.of(algorithm), build);
+    }
+}

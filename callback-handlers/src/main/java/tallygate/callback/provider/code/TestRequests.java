@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -38,48 +39,49 @@ final class TestRequests {
         return post(url, all, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    static RawRequest form(String url, Map<String, String> fields, Charset charset) {
-        Header type = new Header("Content-Type", "application/x-www-form-urlencoded; charset=" + charset.name());
-        return post(url, List.of(type), formText(fields, charset).getBytes(StandardCharsets.US_ASCII));
+    static RawRequest form(String url, Map<String, String> fields) {
+        return post(url, List.of(new Header("Content-Type", "application/x-www-form-urlencoded; charset=UTF-8")), Forms.encode(fields));
     }
 
-    /** Appends a digit to a signed field and leaves the signature unchanged. */
-    static Optional<RawRequest> withLonger(String field, RawRequest form) {
+    /** Prefixes the value of a signed field with a digit and leaves the signature unchanged. */
+    static Optional<RawRequest> withAlteredField(String field, RawRequest form) {
         String body = new String(form.body(), StandardCharsets.US_ASCII).replace(field + "=", field + "=9");
-        return Optional.of(post(form.url(), form.headers(), body.getBytes(StandardCharsets.US_ASCII)));
+        return Optional.of(form.withBody(body.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    static String formText(Map<String, String> fields, Charset charset) {
-        return fields.entrySet().stream()
-                .map(f -> URLEncoder.encode(f.getKey(), charset) + "=" + URLEncoder.encode(f.getValue(), charset))
-                .collect(Collectors.joining("&"));
-    }
 
     /** The fields in which a sample differs from the usual one. */
     static Map<String, String> overrides(SampleEvent event) {
         try {
-            return ordered(FormFields.decode(event.content(), StandardCharsets.UTF_8));
+            return FormFields.decode(event.content(), StandardCharsets.UTF_8).toMap();
         } catch (UnreadableException e) {
             throw new IllegalArgumentException("the sample's content is not a form", e);
         }
     }
 
-    /** The fields of a form by name, in their order. */
-    static Map<String, String> ordered(FormFields fields) {
-        Map<String, String> ordered = new LinkedHashMap<>();
-        fields.fields().forEach(field -> ordered.put(field.name(), field.value()));
-        return ordered;
-    }
 
     /** A JSON text with its quotes. */
     static String quoted(String text) {
         return "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"";
     }
 
+    /** Fills each {@code %s} of a JSON template. Strings are quoted; numbers and {@link Raw} values are not. */
+    static String fillJson(String template, Object... values) {
+        return template.formatted(Stream.of(values).map(value -> value instanceof String text ? quoted(text) : value).toArray());
+    }
+
+    /** Text that is already JSON. */
+    record Raw(String json) {
+        @Override
+        public String toString() {
+            return json;
+        }
+    }
+
+
     /** An alphanumeric nonce derived from the delivery number and content. */
     static String nonce(SampleEvent event, String content, int length) {
         String seed = event.eventId() + "\n" + event.delivery() + "\n" + content;
-        byte[] digest = HashAlgorithm.SHA256.of(seed.getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().formatHex(Arrays.copyOf(digest, (length + 1) / 2)).substring(0, length);
+        return HashAlgorithm.SHA256.hex(seed).substring(0, length);
     }
 }

@@ -30,7 +30,7 @@ import tallygate.signature.WireText;
  * Toss Payments (Korea): payout and seller events are signed, deposits carry their payment's secret, and all others are
  * unsigned and need confirmation (docs.tosspayments.com, webhook events).
  */
-final class Toss implements Scheme {
+record Toss(List<HmacKey> keys, List<Secret> depositSecrets) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Set<String> SIGNED = Set.of("payout.changed", "seller.changed");
     private static final String DEPOSIT = "DEPOSIT_CALLBACK";
@@ -51,31 +51,14 @@ final class Toss implements Scheme {
                             "secrets", Kind.SECRETS, "secrets of payments into virtual accounts (DEPOSIT_CALLBACK)")),
             Toss::bindKeys);
 
-    private record Key(String id, Hmac hmac) {
-        static Key of(String secret) {
-            return new Key(KeyReader.secretId(secret), Hmac.Hash.SHA256.keyed(secret.getBytes(StandardCharsets.UTF_8)));
-        }
-    }
 
-    private final List<Key> keys;
-    private final List<String> depositSecrets;
 
-    private Toss(List<Key> keys, List<String> depositSecrets) {
-        this.keys = List.copyOf(keys);
-        this.depositSecrets = depositSecrets;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        List<String> securityKeys = reader.secrets("security-keys");
-        List<String> depositSecrets = reader.secrets("secrets");
-        return () -> {
-            List<Key> keys = securityKeys.stream().map(Key::of).toList();
-            Optional<CallbackMaker> maker = securityKeys.stream()
-                    .findFirst()
-                    .map(secret -> new CallbackGenerator<>(
-                            Key.of(secret), () -> Key.of(Forger.secret(secret)), false, Toss::generate));
-            return CodedProvider.of(new Toss(keys, depositSecrets), RESPONSES, reader, maker);
-        };
+        List<Secret> securityKeys = reader.secrets("security-keys");
+        var scheme = new Toss(securityKeys.stream().map(HmacKey::sha256).toList(), reader.secrets("secrets"));
+        Optional<CallbackMaker> maker = securityKeys.stream().findFirst().map(secret -> CallbackGenerator.withSecret(secret, Toss::generate));
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
     @Override
@@ -90,11 +73,11 @@ final class Toss implements Scheme {
                     List.of(TossEvents.entity(notification, request.body(), id)), "", key, RESPONSES.success());
         }
         if (type.equals(DEPOSIT) && !depositSecrets.isEmpty()) {
-            String secret = depositSecret(notification);
+            Secret secret = depositSecret(notification);
             return new Judgement.Genuine(
                     List.of(TossEvents.deposit(notification, request.body(), id)),
                     "",
-                    KeyReader.secretId(secret),
+                    secret.id(),
                     RESPONSES.success());
         }
         PaymentEvent claimed = TossEvents.claim(notification, request.body());
@@ -116,32 +99,21 @@ final class Toss implements Scheme {
             throw new VerificationException(Reason.SIGNATURE_MALFORMED, "no signature is base64");
         }
         byte[] suffix = (":" + time).getBytes(StandardCharsets.UTF_8);
-        return keys.stream()
-                .filter(key -> candidates.stream().anyMatch(c -> key.hmac().matches(c, request.body(), suffix)))
-                .map(Key::id)
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "none of " + keys.size() + " security keys matches any of " + candidates.size()
-                                + " signatures"));
+        return Require.signer(keys, key -> candidates.stream().anyMatch(candidate -> key.hmac().matches(candidate, request.body(), suffix)), "none of " + keys.size() + " security keys matches any of " + candidates.size() + " signatures").id();
     }
 
-    private String depositSecret(JsonValue notification) throws VerificationException {
+    private Secret depositSecret(JsonValue notification) throws VerificationException {
         String received = notification.scalarAt("/secret").isEmpty()
                 ? Require.signature(notification, "/data/secret")
                 : notification.scalarAt("/secret");
         byte[] bytes = received.getBytes(StandardCharsets.UTF_8);
-        return depositSecrets.stream()
-                .filter(secret -> MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), bytes))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH, "the deposit carries none of the configured secrets"));
+        return Require.signer(depositSecrets, secret -> MessageDigest.isEqual(secret.bytes(), bytes), "the deposit carries none of the configured secrets");
     }
 
-    private static RawRequest generate(SampleEvent event, String url, Instant at, Key key) {
+    private static RawRequest generate(SampleEvent event, String url, Instant at, Secret secret) {
         String body = TossEvents.sample(event, at);
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        byte[] signature = key.hmac().of(bytes, (":" + at).getBytes(StandardCharsets.UTF_8));
+        byte[] signature = HmacKey.sha256(secret).hmac().of(bytes, (":" + at).getBytes(StandardCharsets.UTF_8));
         return TestRequests.json(
                 url,
                 List.of(

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.time.Instant;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
@@ -30,23 +31,23 @@ final class TossEvents {
                         notification.scalarAt("/entityBody/amount/value"),
                         AMOUNTS,
                         notification.scalarAt("/entityBody/amount/currency"))
-                .counting("entity", JsonFields.member(notification, "entityBody"));
+                .digestField("entity", notification.member( "entityBody"));
         boolean isDone = type.equals("payout.changed") && status.equals("COMPLETED");
         return (isDone ? draft.effect("paid-out", entity) : draft).build(body);
     }
 
     /** A virtual account deposit. The secret authenticates the sender but not the body. */
     static PaymentEvent deposit(JsonValue notification, byte[] body, Optional<String> id) {
-        String order = notification.scalarAt("/orderId");
         String status = notification.scalarAt("/status");
         String transaction = notification.scalarAt("/transactionKey");
-        String own = transaction.isEmpty() ? "" : transaction + ":" + status;
-        return draft(notification, body, id.orElse(own))
-                .order(order.isEmpty() ? notification.scalarAt("/data/orderId") : order)
+        String derivedId = transaction.isEmpty() ? "" : transaction + ":" + status;
+        return draft(notification, body, id.orElse(derivedId))
+                .order(notification.firstScalar("/orderId", "/data/orderId"))
                 .transaction(transaction)
                 .status(status.isEmpty() ? notification.scalarAt("/data/status") : status)
+                // The status returns to "waiting" when the bank takes a deposit back.
                 .mayMoveMoneyIf(status.equals("WAITING_FOR_DEPOSIT"))
-                .counting("notice", notification)
+                .digestField("notice", notification)
                 .build(body);
     }
 
@@ -54,15 +55,14 @@ final class TossEvents {
     static PaymentEvent claim(JsonValue notification, byte[] body) {
         String payment = notification.scalarAt("/data/paymentKey");
         String status = notification.scalarAt("/data/status");
-        String currency = notification.scalarAt("/data/currency");
         // A deposit callback has no envelope and names only the order.
         String order = notification.scalarAt(notification.members().containsKey("data") ? "/data/orderId" : "/orderId");
         return draft(notification, body, payment.isEmpty() ? "" : payment + ":" + status)
                 .order(order)
                 .transaction(payment)
                 .status(status)
-                .amount(notification.scalarAt("/data/totalAmount"), AMOUNTS, currency.isEmpty() ? WON : currency)
-                .counting("data", JsonFields.member(notification, "data"))
+                .amount(notification.scalarAt("/data/totalAmount"), AMOUNTS, notification.scalarAt("/data/currency", WON))
+                .digestField("data", notification.member( "data"))
                 .build(body);
     }
 
@@ -73,11 +73,8 @@ final class TossEvents {
     }
 
     static String sample(SampleEvent event, Instant at) {
-        return "{\"eventType\":" + TestRequests.quoted(event.type().isEmpty() ? "payout.changed" : event.type())
-                + ",\"createdAt\":\"" + Times.text(at, Times.ISO_LOCAL, Times.KOREA)
-                + "\",\"entityType\":\"payout\",\"entityBody\":{\"id\":" + TestRequests.quoted(event.transactionId())
-                + ",\"refPayoutId\":" + TestRequests.quoted(event.orderId())
-                + ",\"status\":\"COMPLETED\",\"amount\":{\"currency\":\"KRW\",\"value\":"
-                + AMOUNTS.text(event.amountMinor().orElse(0), WON) + "}}}";
+        return TestRequests.fillJson("""
+                {"eventType":%s,"createdAt":%s,"entityType":"payout","entityBody":{"id":%s,"refPayoutId":%s,\
+                "status":"COMPLETED","amount":{"currency":"KRW","value":%s}}}""", event.typeOr("payout.changed"), Times.text(at, Times.ISO_LOCAL, Times.KOREA), event.transactionId(), event.orderId(), event.amountMinor().orElse(0));
     }
 }

@@ -1,5 +1,8 @@
 package tallygate.callback.provider.code;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -37,7 +40,7 @@ import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
 /** Tpay (Poland): a detached JWS over the body, and an MD5 sum with the merchant's security code (docs-api.tpay.com). */
-final class Tpay implements Scheme {
+record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateUrlPrefix, EndpointOptions options) implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
     private static final String PREFIX = "https://secure.tpay.com/";
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
@@ -58,37 +61,23 @@ final class Tpay implements Scheme {
                             "x5u-prefix",
                             Kind.PLAIN,
                             "required prefix of the signing certificate's URL; default: " + PREFIX),
-                    CredentialKey.optional(KeyReader.TEST_PRIVATE_KEY, Kind.TEST_PRIVATE_KEY, "signs test callbacks")),
+                    KeyReader.TEST_KEY_SETTING),
             Tpay::bindKeys);
 
-    private final List<KnownKey> keys;
-    private final List<String> codes;
-    private final String prefix;
-    private final EndpointOptions options;
 
-    private Tpay(List<KnownKey> keys, List<String> codes, String prefix, EndpointOptions options) {
-        this.keys = List.copyOf(keys);
-        this.codes = codes;
-        this.prefix = prefix;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<KnownKey> keys = reader.publicKeys("public-key", ALGORITHM);
-        List<String> codes = reader.secrets("secrets");
+        List<Secret> securityCodes = reader.secrets("secrets");
         String configured = reader.text("x5u-prefix");
         // The trailing slash prevents a match with a longer host name.
-        String prefix = configured.isEmpty() ? PREFIX : configured.endsWith("/") ? configured : configured + "/";
-        if (!prefix.startsWith("https://")) {
+        String certificateUrlPrefix = configured.isEmpty() ? PREFIX : configured.endsWith("/") ? configured : configured + "/";
+        if (!certificateUrlPrefix.startsWith("https://")) {
             reader.problem("x5u-prefix", "must be an https URL");
         }
-        Optional<TestKey> testKey = reader.testKey(keys, ALGORITHM);
-        return () -> {
-            Tpay scheme = new Tpay(keys, codes, prefix, options);
-            Optional<CallbackMaker> maker = testKey.map(
-                    key -> new CallbackGenerator<>(key.maker(), () -> Forger.of(ALGORITHM), false, scheme::generate));
-            return CodedProvider.of(scheme, RESPONSES, reader, maker);
-        };
+        var scheme = new Tpay(keys, securityCodes, certificateUrlPrefix, options);
+        Optional<CallbackMaker> maker = reader.testKey(keys, ALGORITHM).map(key -> key.generator(scheme::generate));
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
     @Override
@@ -99,12 +88,8 @@ final class Tpay implements Scheme {
                 .orElseThrow(() ->
                         new VerificationException(Reason.SIGNATURE_MALFORMED, "the header is not a detached JWS"));
         checkHeader(jws);
-        KnownKey key = KnownKey.matching(keys, jws.signingInput(request.body()), jws.signature())
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "no key signed the JWS over these " + request.body().length + " bytes"));
-        boolean isJson = request.body().length > 0 && request.body()[0] == '{';
-        PaymentEvent event = isJson ? notice(request.body()) : payment(Forms.parseUnique(request), request.body());
+        KnownKey key = Require.signer(keys, candidate -> candidate.verifies(jws.signingInput(request.body()), jws.signature()), "no key signed the JWS over these " + request.body().length + " bytes");
+        PaymentEvent event = Forms.isJson(request) ? notice(request.body()) : payment(Forms.parseUnique(request), request.body());
         return new Judgement.Genuine(List.of(event), "", key.id(), RESPONSES.success());
     }
 
@@ -122,19 +107,19 @@ final class Tpay implements Scheme {
                     Reason.ALGORITHM_NOT_ALLOWED, "alg is '" + Require.sanitized(algorithm) + "', RS256 is required");
         }
         String url = header.scalarAt("/x5u");
-        if (!url.startsWith(prefix)) {
+        if (!url.startsWith(certificateUrlPrefix)) {
             throw new VerificationException(
-                    Reason.CERTIFICATE_UNTRUSTED, "x5u is '" + Require.sanitized(url) + "', not under " + prefix);
+                    Reason.CERTIFICATE_UNTRUSTED, "x5u is '" + Require.sanitized(url) + "', not under " + certificateUrlPrefix);
         }
     }
 
     private PaymentEvent payment(FormFields fields, byte[] body) throws VerificationException {
         String transaction = fields.text("tr_id");
-        if (!transaction.isEmpty() && !codes.isEmpty()) {
+        if (!transaction.isEmpty() && !securityCodes.isEmpty()) {
             byte[] received = Require.decoded(WireText.HEX, Forms.signature(fields, "md5sum"), "field md5sum");
             Require.signatureMatches(
-                    codes.stream().anyMatch(code -> MessageDigest.isEqual(md5(fields::text, code), received)),
-                    "none of " + codes.size() + " security codes matches md5sum");
+                    securityCodes.stream().anyMatch(code -> MessageDigest.isEqual(md5(fields.toMap(), code.text()), received)),
+                    "none of " + securityCodes.size() + " security codes matches md5sum");
         }
         Require.identity("id", options.merchantId(), fields.text("id"));
         return event(fields, body);
@@ -150,30 +135,25 @@ final class Tpay implements Scheme {
                 .transaction(transaction)
                 .status(status)
                 .amount(fields.text("tr_amount"), AMOUNTS, "PLN")
-                .counting("tr_paid", fields.text("tr_paid"))
-                .counting("tr_error", fields.text("tr_error"))
-                .counting("id", fields.text("id"))
+                .digestField("tr_paid", fields.text("tr_paid"))
+                .digestField("tr_error", fields.text("tr_error"))
+                .digestField("id", fields.text("id"))
                 .occurredAt(Times.local(fields.text("tr_date"), Times.DASHED, POLAND))
                 .test(fields.text("test_mode").equals("1"))
                 .payment(transaction)
-                .fixDigest();
+                .freezeDigest();
         // The buyer may transfer more or less than was asked.
-        draft.amount(Forms.first(fields, "tr_paid", "tr_amount"), AMOUNTS, "PLN");
+        draft.amount(fields.firstText( "tr_paid", "tr_amount"), AMOUNTS, "PLN");
         if (status.equalsIgnoreCase("CHARGEBACK")) {
             // Tpay's word for a full refund from the merchant panel.
             draft.bizType("refund").effect(EffectKind.REFUNDED, transaction);
         }
-        return (status.equalsIgnoreCase("TRUE") ? draft.effect("paid", transaction) : draft).build(body);
+        return draft.effectIf(status.equalsIgnoreCase("TRUE"), EffectKind.PAID, transaction).build(body);
     }
 
-    private interface Fields {
-        String text(String name);
-    }
 
-    private static byte[] md5(Fields fields, String code) {
-        String text =
-                fields.text("id") + fields.text("tr_id") + fields.text("tr_amount") + fields.text("tr_crc") + code;
-        return HashAlgorithm.MD5.of(text.getBytes(StandardCharsets.UTF_8));
+    private static byte[] md5(Map<String, String> fields, String code) {
+        return HashAlgorithm.MD5.of(Stream.of("id", "tr_id", "tr_amount", "tr_crc").map(name -> fields.getOrDefault(name, "")).collect(Collectors.joining("", "", code)));
     }
 
     /** Tokens, aliases and the like come as JSON. */
@@ -182,7 +162,7 @@ final class Tpay implements Scheme {
         return new EventDraft(EventIds.orDigest("", body))
                 .type(notification.scalarAt("/type"))
                 .bizType("notice")
-                .counting("notice", notification)
+                .digestField("notice", notification)
                 .build(body);
     }
 
@@ -194,14 +174,14 @@ final class Tpay implements Scheme {
         fields.put("tr_crc", event.orderId());
         fields.put("tr_amount", AMOUNTS.text(event.amountMinor().orElse(0), "PLN"));
         fields.put("tr_paid", AMOUNTS.text(event.amountMinor().orElse(0), "PLN"));
-        fields.put("tr_status", event.type().isEmpty() ? "TRUE" : event.type());
+        fields.put("tr_status", event.typeOr("TRUE"));
         fields.put("tr_error", "none");
-        String code = codes.isEmpty() ? "" : codes.getFirst();
-        fields.put("md5sum", WireText.HEX.encode(md5(name -> fields.getOrDefault(name, ""), code)));
+        String code = securityCodes.isEmpty() ? "" : securityCodes.getFirst().text();
+        fields.put("md5sum", WireText.HEX.encode(md5(fields, code)));
         fields.put("test_mode", "0");
-        RawRequest unsigned = TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        RawRequest unsigned = TestRequests.form(url, fields);
         String header =
-                "{\"alg\":\"RS256\",\"x5u\":" + TestRequests.quoted(prefix + "x509/notifications-jws.pem") + "}";
+                "{\"alg\":\"RS256\",\"x5u\":" + TestRequests.quoted(certificateUrlPrefix + "x509/notifications-jws.pem") + "}";
         String jws = DetachedJws.make(header.getBytes(StandardCharsets.UTF_8), unsigned.body(), key);
         return TestRequests.post(
                 url,

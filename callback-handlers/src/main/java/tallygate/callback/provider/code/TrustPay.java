@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.EffectKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -28,8 +29,8 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
-/** TrustPay: all scalar values of the JSON, sorted, joined with slashes, under HMAC-SHA256. */
-final class TrustPay implements Scheme {
+/** TrustPay. The signature is an HMAC-SHA256 over all scalar values of the JSON, sorted and joined with slashes. */
+record TrustPay(List<HmacKey> keys) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final int NUMBER_DECIMALS = 2;
@@ -40,26 +41,13 @@ final class TrustPay implements Scheme {
             List.of(CredentialKey.required("secrets", Kind.SECRETS, "the secret key of the project")),
             TrustPay::bindKeys);
 
-    private record Key(String id, Hmac hmac) {
-        static Key of(String secret) {
-            return new Key(KeyReader.secretId(secret), Hmac.Hash.SHA256.keyed(secret.getBytes(StandardCharsets.UTF_8)));
-        }
-    }
 
-    private final List<Key> keys;
 
-    private TrustPay(List<Key> keys) {
-        this.keys = List.copyOf(keys);
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        List<String> secrets = reader.secrets("secrets");
-        return () -> {
-            List<Key> keys = secrets.stream().map(Key::of).toList();
-            CallbackMaker maker = new CallbackGenerator<>(
-                    keys.getFirst(), () -> Key.of(Forger.secret(secrets.getFirst())), false, TrustPay::generate);
-            return CodedProvider.of(new TrustPay(keys), RESPONSES, reader, Optional.of(maker));
-        };
+        List<Secret> secrets = reader.secrets("secrets");
+        var scheme = new TrustPay(secrets.stream().map(HmacKey::sha256).toList());
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(secrets.getFirst(), TrustPay::generate));
     }
 
     @Override
@@ -69,12 +57,7 @@ final class TrustPay implements Scheme {
         byte[] signature =
                 Require.decoded(WireText.HEX, Require.signature(notification, "/Signature"), "member Signature");
         byte[] signed = signedText(notification);
-        Key key = keys.stream()
-                .filter(k -> k.hmac().matches(signature, signed))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "none of " + keys.size() + " keys signed these " + signed.length + " bytes of values"));
+        HmacKey key = Require.signer(keys, k -> k.hmac().matches(signature, signed), "none of " + keys.size() + " keys signed these " + signed.length + " bytes of values");
         checkComplete(notification);
         return new Judgement.Genuine(List.of(event(notification, request.body())), "", key.id(), RESPONSES.success());
     }
@@ -90,7 +73,7 @@ final class TrustPay implements Scheme {
         if (notification.scalarAt("/PaymentInformation/References/EndToEndId").isEmpty()) {
             Require.present(notification, "/PaymentInformation/References/MerchantReference");
         }
-        if (first(notification, "InstructedAmount", "Amount").isEmpty()) {
+        if (amount(notification).isEmpty()) {
             throw new VerificationException(Reason.BODY_MALFORMED, "the notification has no amount");
         }
     }
@@ -139,53 +122,35 @@ final class TrustPay implements Scheme {
                 .transaction(payment)
                 .status(status)
                 .amount(
-                        first(notification, "InstructedAmount", "Amount"),
+                        amount(notification),
                         AMOUNTS,
                         notification.scalarAt("/PaymentInformation/Amount/Currency"))
-                .counting("information", JsonFields.member(notification, "PaymentInformation"));
-        // A refund can have a merchant reference of its own.
+                .digestField("information", notification.member( "PaymentInformation"));
+        // MerchantReference is the order, except in a refund, which can have a reference of its own.
         String reference = notification.scalarAt("/PaymentInformation/References/MerchantReference");
         boolean isChargeback = isDebit && status.equals("Chargebacked");
         if ((!isDebit || isChargeback) && !reference.isEmpty()) {
-            draft.fixDigest().order(reference);
+            draft.freezeDigest().order(reference);
         }
         if (isChargeback) {
-            draft.bizType("dispute").effect("charged-back", payment);
+            draft.bizType("dispute").effect(EffectKind.CHARGED_BACK, payment);
         } else if (status.equals("Paid") || (isDebit && status.equals("Refunded"))) {
-            draft.effect(isDebit ? "refunded" : "paid", payment);
+            draft.effect(isDebit ? EffectKind.REFUNDED : EffectKind.PAID, payment);
         }
         return draft.build(body);
     }
 
-    private static String first(JsonValue notification, String... names) {
-        for (String name : names) {
-            String found = notification.scalarAt("/PaymentInformation/Amount/" + name);
-            if (!found.isEmpty()) {
-                return found;
-            }
-        }
-        return "";
+    private static String amount(JsonValue notification) {
+        return notification.member("PaymentInformation").firstScalar("/Amount/InstructedAmount", "/Amount/Amount");
     }
 
-    private static RawRequest generate(SampleEvent event, String url, Instant at, Key key) {
-        String currency = event.currency().isEmpty() ? "EUR" : event.currency();
-        String information =
-                "{\"PaymentInformation\":{\"CreditDebitIndicator\":\"CRDT\",\"References\":{\"EndToEndId\":"
-                        + TestRequests.quoted(event.orderId()) + ",\"PaymentId\":"
-                        + TestRequests.quoted(event.transactionId())
-                        + "},\"Status\":" + TestRequests.quoted(event.type().isEmpty() ? "Paid" : event.type())
-                        + ",\"Amount\":{\"InstructedAmount\":\""
-                        + AMOUNTS.text(event.amountMinor().orElse(0), currency)
-                        + "\",\"Currency\":" + TestRequests.quoted(currency) + "}}";
-        try {
-            byte[] signature = key.hmac().of(signedText(JsonReader.read(information + "}")));
-            return TestRequests.json(
-                    url,
-                    List.of(),
-                    information + ",\"Signature\":\""
-                            + WireText.HEX.encode(signature).toUpperCase(Locale.ROOT) + "\"}");
-        } catch (UnreadableException e) {
-            throw new IllegalStateException("the generated notification is not JSON", e);
-        }
+    private static RawRequest generate(SampleEvent event, String url, Instant at, Secret secret) {
+        String currency = event.currencyOr("EUR");
+        String information = TestRequests.fillJson("""
+                {"CreditDebitIndicator":"CRDT","References":{"EndToEndId":%s,"PaymentId":%s},"Status":%s,\
+                "Amount":{"InstructedAmount":%s,"Currency":%s}}""", event.orderId(), event.transactionId(), event.typeOr("Paid"), AMOUNTS.text(event.amountMinor().orElse(0), currency), currency);
+        byte[] hmac = HmacKey.sha256(secret).hmac().of(signedText(JsonReader.readOrNothing(information)));
+        String signature = WireText.HEX.encode(hmac).toUpperCase(Locale.ROOT);
+        return TestRequests.json(url, List.of(), "{\"PaymentInformation\":" + information + ",\"Signature\":\"" + signature + "\"}");
     }
 }

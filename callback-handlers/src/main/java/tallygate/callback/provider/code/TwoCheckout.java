@@ -1,5 +1,7 @@
 package tallygate.callback.provider.code;
 
+import java.util.stream.Stream;
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -26,10 +28,10 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /**
- * 2Checkout (Verifone) instant payment notifications: values with their lengths, in the order of the form, under an
- * HMAC; the response must be signed too.
+ * 2Checkout (Verifone) instant payment notifications. An HMAC covers the form's values in their order, each prefixed
+ * with its length. The response must be signed too.
  */
-final class TwoCheckout implements Scheme {
+record TwoCheckout(List<Secret> secrets) implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
 
     static final ProviderDefinition DEFINITION = Definition.signed(
@@ -39,39 +41,31 @@ final class TwoCheckout implements Scheme {
             TwoCheckout::bindKeys);
 
     /** Signature variants, strongest first, with their names in the response. */
-    private enum Form {
+    private enum Variant {
         SHA3("SIGNATURE_SHA3_256", Hmac.Hash.SHA3_256, "sha3-256"),
         SHA2("SIGNATURE_SHA2_256", Hmac.Hash.SHA256, "sha256"),
         MD5("HASH", Hmac.Hash.MD5, "");
 
         private final String field;
         private final Hmac.Hash hash;
-        private final String answerName;
+        private final String receiptName;
 
-        Form(String field, Hmac.Hash hash, String answerName) {
+        Variant(String field, Hmac.Hash hash, String receiptName) {
             this.field = field;
             this.hash = hash;
-            this.answerName = answerName;
+            this.receiptName = receiptName;
         }
 
         static boolean isSignature(String field) {
-            return List.of(values()).stream().anyMatch(form -> form.field.equals(field));
+            return Stream.of(values()).anyMatch(variant -> variant.field.equals(field));
         }
     }
 
-    private final List<String> secrets;
 
-    private TwoCheckout(List<String> secrets) {
-        this.secrets = secrets;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        List<String> secrets = reader.secrets("secrets");
-        return () -> {
-            CallbackMaker maker = new CallbackGenerator<>(
-                    secrets.getFirst(), () -> Forger.secret(secrets.getFirst()), false, TwoCheckout::generate);
-            return CodedProvider.of(new TwoCheckout(secrets), RESPONSES, reader, Optional.of(maker));
-        };
+        List<Secret> secrets = reader.secrets("secrets");
+        return () -> CodedProvider.of(new TwoCheckout(secrets), RESPONSES, reader).generating(CallbackGenerator.withSecret(secrets.getFirst(), TwoCheckout::generate));
     }
 
     @Override
@@ -79,23 +73,19 @@ final class TwoCheckout implements Scheme {
             throws VerificationException, UnreadableException {
         FormFields fields = FormFields.decode(request.body(), StandardCharsets.UTF_8);
         checkRepeated(fields);
-        Form form = form(fields);
-        byte[] signature = Require.decoded(WireText.HEX, fields.text(form.field), "field " + form.field);
+        Variant variant = variant(fields);
+        byte[] signature = Require.decoded(WireText.HEX, fields.text(variant.field), "field " + variant.field);
         byte[] plain = signedText(fields, false);
+        // 2Checkout's PHP sample strips backslashes before it signs, so both texts are tried.
         byte[] stripped = signedText(fields, true);
-        String secret = secrets.stream()
-                .filter(s -> matches(form, s, signature, plain) || matches(form, s, signature, stripped))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "none of " + secrets.size() + " keys signed these " + plain.length + " bytes as "
-                                + form.field));
-        Forms.requireFields(fields, TwoCheckoutEvents.ALWAYS);
+        Secret secret = Require.signer(secrets, s -> matches(variant, s, signature, plain) || matches(variant, s, signature, stripped), "none of " + secrets.size() + " keys signed these " + plain.length + " bytes as "
+                                + variant.field);
+        Forms.requireFields(fields, TwoCheckoutEvents.REQUIRED_FIELDS);
         return new Judgement.Genuine(
                 List.of(TwoCheckoutEvents.read(fields, request.body())),
                 "",
-                KeyReader.secretId(secret),
-                answer(form, secret, fields, at));
+                secret.id(),
+                receipt(variant, secret, fields, at));
     }
 
     /** Array fields repeat a name that ends in brackets. Any other duplicate is rejected. */
@@ -105,24 +95,24 @@ final class TwoCheckout implements Scheme {
                 .toList()));
     }
 
-    private static Form form(FormFields fields) throws VerificationException {
-        for (Form form : Form.values()) {
-            if (!fields.text(form.field).isEmpty()) {
-                return form;
+    private static Variant variant(FormFields fields) throws VerificationException {
+        for (Variant variant : Variant.values()) {
+            if (!fields.text(variant.field).isEmpty()) {
+                return variant;
             }
         }
         throw new VerificationException(Reason.SIGNATURE_MISSING, "the signature field is missing");
     }
 
-    private static boolean matches(Form form, String secret, byte[] signature, byte[] text) {
-        return form.hash.keyed(secret.getBytes(StandardCharsets.UTF_8)).matches(signature, text);
+    private static boolean matches(Variant variant, Secret secret, byte[] signature, byte[] text) {
+        return variant.hash.keyed(secret.bytes()).matches(signature, text);
     }
 
     /** Concatenates the values in the order received, each prefixed with its length in bytes. */
     private static byte[] signedText(FormFields fields, boolean stripsSlashes) {
         StringBuilder text = new StringBuilder();
         for (FormFields.Field field : fields.fields()) {
-            if (!Form.isSignature(field.name())) {
+            if (!Variant.isSignature(field.name())) {
                 append(text, stripsSlashes ? unslashed(field.value()) : field.value());
             }
         }
@@ -138,7 +128,10 @@ final class TwoCheckout implements Scheme {
         return value.replaceAll("(?s)\\\\(.?)", "$1");
     }
 
-    private static Answer answer(Form form, String secret, FormFields fields, Optional<Instant> at) {
+    /**
+     * The signed receipt: an HMAC over the first product's id and name, the notification's date and the receipt's date.
+     */
+    private static Answer receipt(Variant variant, Secret secret, FormFields fields, Optional<Instant> at) {
         String date =
                 at.map(now -> Times.text(now, Times.DENSE, ZoneOffset.UTC)).orElse(fields.text("IPN_DATE"));
         StringBuilder text = new StringBuilder();
@@ -146,13 +139,13 @@ final class TwoCheckout implements Scheme {
         append(text, first(fields, "IPN_PNAME[]"));
         append(text, fields.text("IPN_DATE"));
         append(text, date);
-        byte[] hmac = form.hash
-                .keyed(secret.getBytes(StandardCharsets.UTF_8))
+        byte[] hmac = variant.hash
+                .keyed(secret.bytes())
                 .of(text.toString().getBytes(StandardCharsets.UTF_8));
         String hex = WireText.HEX.encode(hmac);
-        String body = form == Form.MD5
+        String body = variant == Variant.MD5
                 ? "<EPAYMENT>" + date + "|" + hex + "</EPAYMENT>"
-                : "<sig algo=\"" + form.answerName + "\" date=\"" + date + "\">" + hex + "</sig>";
+                : "<sig algo=\"" + variant.receiptName + "\" date=\"" + date + "\">" + hex + "</sig>";
         return Answer.of(200, "text/html", body);
     }
 
@@ -164,15 +157,15 @@ final class TwoCheckout implements Scheme {
                 .orElse("");
     }
 
-    private static RawRequest generate(SampleEvent event, String url, Instant at, String secret) {
+    private static RawRequest generate(SampleEvent event, String url, Instant at, Secret secret) {
         Map<String, String> values = TwoCheckoutEvents.sample(event, at);
         List<FormFields.Field> fields = new ArrayList<>();
         values.forEach((name, value) -> fields.add(new FormFields.Field(name, value)));
         byte[] text = signedText(new FormFields(fields), false);
         byte[] hmac =
-                Form.SHA3.hash.keyed(secret.getBytes(StandardCharsets.UTF_8)).of(text);
+                Variant.SHA3.hash.keyed(secret.bytes()).of(text);
         Map<String, String> signed = new LinkedHashMap<>(values);
-        signed.put(Form.SHA3.field, WireText.HEX.encode(hmac));
-        return TestRequests.form(url, signed, StandardCharsets.UTF_8);
+        signed.put(Variant.SHA3.field, WireText.HEX.encode(hmac));
+        return TestRequests.form(url, signed);
     }
 }

@@ -1,5 +1,7 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
+import tallygate.callback.EffectKind;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -16,7 +18,7 @@ import tallygate.callback.provider.read.FormFields;
 
 /** Parses 2Checkout's notifications. Amounts are in major units. */
 final class TwoCheckoutEvents {
-    static final List<String> ALWAYS = List.of("REFNO", "ORDERSTATUS");
+    static final List<String> REQUIRED_FIELDS = List.of("REFNO", "ORDERSTATUS");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
 
     private TwoCheckoutEvents() {}
@@ -33,15 +35,15 @@ final class TwoCheckoutEvents {
                 .transaction(reference)
                 .status(status)
                 .amount(fields.text("IPN_TOTALGENERAL"), AMOUNTS, fields.text("CURRENCY"))
-                .counting("ORDERNO", fields.text("ORDERNO"))
-                .counting("REFUND_TYPE", fields.text("REFUND_TYPE"))
-                .counting("CHARGEBACK_RESOLUTION", fields.text("CHARGEBACK_RESOLUTION"))
+                .digestField("ORDERNO", fields.text("ORDERNO"))
+                .digestField("REFUND_TYPE", fields.text("REFUND_TYPE"))
+                .digestField("CHARGEBACK_RESOLUTION", fields.text("CHARGEBACK_RESOLUTION"))
                 .occurredAt(Times.local(fields.text("PAYMENTDATE"), Times.DASHED, zone(fields))
                         .or(() -> Times.local(fields.text("IPN_DATE"), Times.DENSE, zone(fields))))
                 .payment(reference)
                 .test(fields.text("TEST_ORDER").equals("1"));
         boolean isPaid = type.equals("COMPLETE") && status.equals("COMPLETE");
-        return (isPaid ? draft.effect("paid", reference) : draft).build(body);
+        return draft.effectIf(isPaid, EffectKind.PAID, reference).build(body);
     }
 
     private static String id(FormFields fields, String status, String reference) {
@@ -59,7 +61,7 @@ final class TwoCheckoutEvents {
     }
 
     static Map<String, String> sample(SampleEvent event, Instant at) {
-        String currency = event.currency().isEmpty() ? "EUR" : event.currency();
+        String currency = event.currencyOr("EUR");
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("REFNO", event.transactionId());
         fields.put("REFNOEXT", event.orderId());
@@ -69,7 +71,7 @@ final class TwoCheckoutEvents {
         fields.put("IPN_PID[]", "1");
         fields.put("IPN_PNAME[]", "Product");
         fields.put("MESSAGE_ID", event.eventId());
-        fields.put("MESSAGE_TYPE", event.type().isEmpty() ? "COMPLETE" : event.type());
+        fields.put("MESSAGE_TYPE", event.typeOr("COMPLETE"));
         fields.put("IPN_TOTALGENERAL", AMOUNTS.text(event.amountMinor().orElse(0), currency));
         fields.put("TIMEZONE_OFFSET", "GMT+00:00");
         fields.put("IPN_DATE", Times.text(at, Times.DENSE, ZoneOffset.UTC));

@@ -30,7 +30,7 @@ import tallygate.signature.WireText;
  * China UnionPay online gateway 5.1.0. The form includes its signing certificate, which must chain to UnionPay's root
  * and be issued to UnionPay itself rather than to another customer of that CA.
  */
-final class UnionPay implements Scheme {
+record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions options) implements Scheme {
     /** The third part of the common name in UnionPay's certificates. */
     static final String OWNER = "中国银联股份有限公司";
 
@@ -60,55 +60,44 @@ final class UnionPay implements Scheme {
                             "owner of the signing certificate; default: " + OWNER),
                     CredentialKey.optional(
                             SECURE_KEY, Kind.SECRET, "the key of signMethod 11 and 12, where the merchant uses it"),
-                    CredentialKey.optional(KeyReader.TEST_PRIVATE_KEY, Kind.TEST_PRIVATE_KEY, "signs test callbacks"),
+                    KeyReader.TEST_KEY_SETTING,
                     CredentialKey.optional(
                             TEST_CERTIFICATE, Kind.CERTIFICATE, "the certificate of the test private key")),
             UnionPay::bindKeys);
 
-    private final Optional<UnionPayTrust> trust;
-    private final String secureKey;
-    private final EndpointOptions options;
 
-    private UnionPay(Optional<UnionPayTrust> trust, String secureKey, EndpointOptions options) {
-        this.trust = trust;
-        this.secureKey = secureKey;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<ProviderCertificate> roots = reader.certificates(ROOT);
-        List<ProviderCertificate> middle = reader.certificates(INTERMEDIATE);
-        String secureKey = reader.secret(SECURE_KEY);
+        List<ProviderCertificate> intermediates = reader.certificates(INTERMEDIATE);
+        Secret secureKey = reader.secret(SECURE_KEY);
         String owner = reader.text("expected-sign-cert-cn-org");
         Optional<TrustedRoots> trusted =
                 roots.isEmpty() ? Optional.empty() : reader.read(ROOT, () -> TrustedRoots.of(roots));
-        roots.forEach(root -> reader.hold(ROOT, root));
-        middle.forEach(certificate -> reader.hold(INTERMEDIATE, certificate));
+        roots.forEach(root -> reader.watchExpiry(ROOT, root));
+        intermediates.forEach(certificate -> reader.watchExpiry(INTERMEDIATE, certificate));
         String rootId =
                 roots.stream().map(ProviderCertificate::serial).findFirst().orElse("");
-        boolean takesCertificates = !roots.isEmpty() || secureKey.isEmpty();
+        boolean takesCertificates = !roots.isEmpty() || secureKey.text().isEmpty();
         if (roots.isEmpty() && takesCertificates && options.environment() == Environment.LIVE) {
             reader.problem(ROOT, "is missing: without it anyone could sign with a self-signed certificate");
         }
         Optional<CallbackMaker> maker = maker(reader, secureKey, options);
         return () -> {
             Optional<UnionPayTrust> trust = takesCertificates
-                    ? Optional.of(new UnionPayTrust(trusted, rootId, middle, owner.isEmpty() ? OWNER : owner))
+                    ? Optional.of(new UnionPayTrust(trusted, rootId, intermediates, owner.isEmpty() ? OWNER : owner))
                     : Optional.empty();
-            return CodedProvider.of(new UnionPay(trust, secureKey, options), RESPONSES, reader, maker)
+            return CodedProvider.of(new UnionPay(trust, secureKey, options), RESPONSES, reader).generating(maker)
                     .slow();
         };
     }
 
-    private static Optional<CallbackMaker> maker(KeyReader reader, String secureKey, EndpointOptions options) {
+    private static Optional<CallbackMaker> maker(KeyReader reader, Secret secureKey, EndpointOptions options) {
         List<ProviderCertificate> certificate = reader.certificates(TEST_CERTIFICATE);
         if (certificate.isEmpty()) {
-            return secureKey.isEmpty()
+            return secureKey.text().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new CallbackGenerator<>(
-                            secureKey,
-                            () -> Forger.secret(secureKey),
-                            false,
+                    : Optional.of(CallbackGenerator.withSecret(secureKey,
                             new UnionPayGenerator(options)::withSecureKey));
         }
         PublicKeyAlgorithm algorithm = PublicKeyAlgorithm.RSA_SHA256;
@@ -116,24 +105,21 @@ final class UnionPay implements Scheme {
                 TEST_CERTIFICATE,
                 () -> KnownKey.of("test", certificate.getFirst().key(algorithm.family()), algorithm));
         return known.flatMap(key -> reader.testKey(List.of(key), algorithm))
-                .map(key -> new CallbackGenerator<>(
-                                key.maker(),
-                                () -> Forger.of(algorithm),
-                                false,
+                .map(key -> key.generator(
                                 new UnionPayGenerator(options).withCertificate(certificate.getFirst()))
-                        .withBodyTampering(request -> TestRequests.withLonger("orderId", request)));
+                        .withBodyTampering(request -> TestRequests.withAlteredField("orderId", request)));
     }
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
-        FormFields bytes = Forms.bytes(request);
-        String signature = Forms.signature(bytes, SIGNATURE);
-        String method = bytes.text("signMethod");
+        FormFields raw = Forms.parseLatin1(request);
+        String signature = Forms.signature(raw, SIGNATURE);
+        String method = raw.text("signMethod");
         UnionPayTrust.Signer signer = switch (method) {
-            case "01" -> byCertificate(bytes, signature, at);
-            case "11" -> byKey(bytes, signature, HashAlgorithm.SHA256);
-            case "12" -> byKey(bytes, signature, HashAlgorithm.SM3);
+            case "01" -> byCertificate(raw, signature, at);
+            case "11" -> bySecureKey(raw, signature, HashAlgorithm.SHA256);
+            case "12" -> bySecureKey(raw, signature, HashAlgorithm.SM3);
             default ->
                 throw new VerificationException(
                         Reason.ALGORITHM_NOT_ALLOWED, "signMethod is '" + Require.sanitized(method) + "'");
@@ -144,64 +130,62 @@ final class UnionPay implements Scheme {
         return new Judgement.Genuine(List.of(event), "", signer.id(), RESPONSES.success());
     }
 
-    private UnionPayTrust.Signer byCertificate(FormFields bytes, String signature, Optional<Instant> at)
+    private UnionPayTrust.Signer byCertificate(FormFields raw, String signature, Optional<Instant> at)
             throws VerificationException {
         UnionPayTrust trusted = trust.orElseThrow(() -> new VerificationException(
                 Reason.ALGORITHM_NOT_ALLOWED, "signMethod is 01, this endpoint accepts secure-key signatures only"));
-        if (bytes.text("version").startsWith("5.0")) {
+        if (raw.text("version").startsWith("5.0")) {
             throw new VerificationException(
                     Reason.ALGORITHM_NOT_ALLOWED, "version 5.0 signs with SHA-1: 5.1.0 is required");
         }
-        UnionPayTrust.Signer signer = trusted.signer(bytes.text("signPubKeyCert"), at);
+        UnionPayTrust.Signer signer = trusted.signer(raw.text("signPubKeyCert"), at);
         byte[] received = Require.decoded(WireText.BASE64, signature, "field signature");
-        boolean matches = signer.key().verifier().verify(message(bytes, false), received)
-                || (hasEmpty(bytes) && signer.key().verifier().verify(message(bytes, true), received));
+        boolean matches = signer.key().verifies(message(raw, false), received)
+                || (hasEmpty(raw) && signer.key().verifies(message(raw, true), received));
         Require.signatureMatches(matches, "the certificate's key did not sign these fields");
         return signer;
     }
 
-    private UnionPayTrust.Signer byKey(FormFields bytes, String signature, HashAlgorithm hash)
+    private UnionPayTrust.Signer bySecureKey(FormFields raw, String signature, HashAlgorithm hash)
             throws VerificationException {
-        if (secureKey.isEmpty()) {
+        if (secureKey.text().isEmpty()) {
             throw new VerificationException(
                     Reason.ALGORITHM_NOT_ALLOWED, "signMethod is 11 or 12, and no secure-key is configured");
         }
         byte[] received = Require.decoded(WireText.HEX, signature, "field signature");
-        boolean matches = MessageDigest.isEqual(keyed(bytes, false, hash, secureKey), received)
-                || (hasEmpty(bytes) && MessageDigest.isEqual(keyed(bytes, true, hash, secureKey), received));
+        boolean matches = MessageDigest.isEqual(secureKeyDigest(raw, false, hash, secureKey), received)
+                || (hasEmpty(raw) && MessageDigest.isEqual(secureKeyDigest(raw, true, hash, secureKey), received));
         Require.signatureMatches(matches, "the secure-key did not sign these fields");
-        return UnionPayTrust.Signer.secret(KeyReader.secretId(secureKey));
+        return UnionPayTrust.Signer.secret(secureKey.id());
     }
 
     /** The message of the RSA signature is the hexadecimal digest of the fields, as text. */
-    static byte[] message(FormFields bytes, boolean keepsEmpty) {
-        return HashAlgorithm.SHA256.hex(text(bytes, keepsEmpty)).getBytes(StandardCharsets.US_ASCII);
+    static byte[] message(FormFields raw, boolean keepsEmpty) {
+        return HashAlgorithm.SHA256.hex(text(raw, keepsEmpty)).getBytes(StandardCharsets.US_ASCII);
     }
 
-    static byte[] keyed(FormFields bytes, boolean keepsEmpty, HashAlgorithm hash, String secureKey) {
-        String key = hash.hex(secureKey.getBytes(StandardCharsets.UTF_8));
-        return hash.of(text(bytes, keepsEmpty), ("&" + key).getBytes(StandardCharsets.US_ASCII));
+    /** The signature of methods 11 and 12: a digest over the fields and the secure key's own digest. */
+    static byte[] secureKeyDigest(FormFields raw, boolean keepsEmpty, HashAlgorithm hash, Secret secureKey) {
+        String key = hash.hex(secureKey.text());
+        return hash.of(text(raw, keepsEmpty), ("&" + key).getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Public SDKs disagree whether empty values are signed; UnionPay normally sends none. */
-    private static byte[] text(FormFields bytes, boolean keepsEmpty) {
+    private static byte[] text(FormFields raw, boolean keepsEmpty) {
         return Forms.sortedPairs(
-                        bytes,
+                        raw,
                         field -> !field.name().equals(SIGNATURE)
                                 && (keepsEmpty || !field.value().isEmpty()))
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private static boolean hasEmpty(FormFields bytes) {
-        return bytes.fields().stream().anyMatch(field -> field.value().isEmpty());
+    private static boolean hasEmpty(FormFields raw) {
+        return raw.fields().stream().anyMatch(field -> field.value().isEmpty());
     }
 
     private static byte[] content(byte[] body, FormFields fields) {
         String encoding = fields.text("encoding");
         boolean isUtf8 = encoding.isEmpty() || encoding.equalsIgnoreCase(StandardCharsets.UTF_8.name());
-        Charset utf8 = StandardCharsets.UTF_8;
-        return isUtf8
-                ? body
-                : TestRequests.formText(TestRequests.ordered(fields), utf8).getBytes(utf8);
+        return isUtf8 ? body : Forms.encode(fields.toMap());
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.util.Map;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
@@ -49,9 +50,9 @@ final class UnionPayEvents {
                 .transaction(id)
                 .status(status)
                 .amount(fields.text("txnAmt"), AMOUNTS, NumericCurrency.letters(fields.text("currencyCode")))
-                .counting("merId", fields.text("merId"))
-                .counting("settleAmt", fields.text("settleAmt"))
-                .counting("origQryId", fields.text("origQryId"))
+                .digestField("merId", fields.text("merId"))
+                .digestField("settleAmt", fields.text("settleAmt"))
+                .digestField("origQryId", fields.text("origQryId"))
                 .occurredAt(Times.local(fields.text("txnTime"), Times.DENSE, Times.CHINA))
                 .hold(hold);
         // A follow-up transaction has an orderId of its own and names the original in origQryId.

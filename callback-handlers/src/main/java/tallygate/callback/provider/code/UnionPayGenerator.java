@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -16,11 +17,11 @@ import tallygate.signature.WireText;
 
 /** Generates signed UnionPay notifications. */
 record UnionPayGenerator(EndpointOptions options) {
-    RawRequest withSecureKey(SampleEvent event, String url, Instant at, String secureKey) {
+    RawRequest withSecureKey(SampleEvent event, String url, Instant at, Secret secureKey) {
         Map<String, String> fields = fields(event, at, "11");
-        byte[] signature = UnionPay.keyed(bytes(fields), false, HashAlgorithm.SHA256, secureKey);
+        byte[] signature = UnionPay.secureKeyDigest(raw(fields), false, HashAlgorithm.SHA256, secureKey);
         fields.put(UnionPay.SIGNATURE, WireText.HEX.encode(signature));
-        return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+        return TestRequests.form(url, fields);
     }
 
     CallbackGenerator.Build<SignatureMaker> withCertificate(ProviderCertificate certificate) {
@@ -30,19 +31,20 @@ record UnionPayGenerator(EndpointOptions options) {
         return (event, url, at, key) -> {
             Map<String, String> fields = fields(event, at, "01");
             fields.put("signPubKeyCert", pem);
-            byte[] signature = key.sign(UnionPay.message(bytes(fields), false));
+            byte[] signature = key.sign(UnionPay.message(raw(fields), false));
             fields.put(UnionPay.SIGNATURE, WireText.BASE64.encode(signature));
-            return TestRequests.form(url, fields, StandardCharsets.UTF_8);
+            return TestRequests.form(url, fields);
         };
     }
 
-    private static FormFields bytes(Map<String, String> fields) {
+    /** The fields as the verifier sees them: their UTF-8 bytes read as ISO 8859-1. */
+    private static FormFields raw(Map<String, String> fields) {
         return new FormFields(fields.entrySet().stream()
-                .map(field -> new FormFields.Field(field.getKey(), asBytes(field.getValue())))
+                .map(field -> new FormFields.Field(field.getKey(), asLatin1(field.getValue())))
                 .toList());
     }
 
-    private static String asBytes(String text) {
+    private static String asLatin1(String text) {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
@@ -51,12 +53,12 @@ record UnionPayGenerator(EndpointOptions options) {
         fields.put("version", "5.1.0");
         fields.put("encoding", "UTF-8");
         fields.put("signMethod", method);
-        fields.put("txnType", event.type().isEmpty() ? "01" : event.type());
+        fields.put("txnType", event.typeOr("01"));
         fields.put("merId", options.merchantId().orElse("777290058110048"));
         fields.put("orderId", event.orderId());
         fields.put("queryId", event.transactionId());
         fields.put("txnAmt", Long.toString(event.amountMinor().orElse(0)));
-        fields.put("currencyCode", NumericCurrency.digits(event.currency().isEmpty() ? "CNY" : event.currency()));
+        fields.put("currencyCode", NumericCurrency.digits(event.currencyOr("CNY")));
         fields.put("txnTime", Times.text(at, Times.DENSE, Times.CHINA));
         fields.put("respCode", "00");
         fields.put("respMsg", "成功");

@@ -19,6 +19,11 @@ final class UnionPayTrust {
     /** The test CA. Its certificates are accepted without a root, for test events only. */
     private static final String TEST_ISSUER = "CN=CFCA TEST OCA1,";
 
+    /**
+     * The key that signed a notification.
+     *
+     * @param hold {@code test} if its events must not be delivered, otherwise empty
+     */
     record Signer(String id, KnownKey key, String hold) {
         static Signer secret(String id) {
             return new Signer(id, KnownKey.NONE, "");

@@ -27,10 +27,10 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /**
- * WeChat Pay v2: XML, payments signed with MD5 or HMAC-SHA256, refunds encrypted and not signed at all
- * (pay.weixin.qq.com, chapter 4.3 and refund result notification).
+ * WeChat Pay v2, in XML. Payment notifications are signed with MD5 or HMAC-SHA256. Refund notifications are encrypted
+ * instead of signed (pay.weixin.qq.com, chapter 4.3 and refund result notification).
  */
-final class WechatPayV2 implements Scheme {
+record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) implements Scheme {
     static final String MD5 = "MD5";
     static final String HMAC = "HMAC-SHA256";
 
@@ -49,35 +49,20 @@ final class WechatPayV2 implements Scheme {
                             "MD5 (default) or HMAC-SHA256; must match the type used to place orders")),
             WechatPayV2::bindKeys);
 
-    private record Key(String id, String secret, Hmac hmac, BlockCipher refunds) {
-        static Key of(String secret) {
-            byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
-            return new Key(KeyReader.secretId(secret), secret, Hmac.Hash.SHA256.keyed(bytes), refundCipher(secret));
+    private record Key(Secret secret, Hmac hmac, BlockCipher refundCipher) {
+        static Key of(Secret secret) {
+            return new Key(secret, Hmac.Hash.SHA256.keyed(secret.bytes()), WechatPayV2.refundCipher(secret));
         }
     }
 
-    private final List<Key> keys;
-    private final String signType;
-    private final EndpointOptions options;
 
-    private WechatPayV2(List<Key> keys, String signType, EndpointOptions options) {
-        this.keys = keys;
-        this.signType = signType;
-        this.options = options;
-    }
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        List<String> secrets = reader.secrets("secrets");
-        String signType = reader.word(SIGN_TYPE, List.of(MD5, HMAC));
-        return () -> {
-            CallbackMaker maker = new CallbackGenerator<>(
-                    secrets.getFirst(),
-                    () -> Forger.secret(secrets.getFirst()),
-                    false,
-                    new WechatPayV2Generator(signType, options)::make);
-            WechatPayV2 scheme = new WechatPayV2(secrets.stream().map(Key::of).toList(), signType, options);
-            return CodedProvider.of(scheme, RESPONSES, reader, Optional.of(maker));
-        };
+        List<Secret> secrets = reader.secrets("secrets");
+        String signType = reader.oneOf(SIGN_TYPE, List.of(MD5, HMAC));
+        var scheme = new WechatPayV2(secrets.stream().map(Key::of).toList(), signType, options);
+        var generator = new WechatPayV2Generator(signType, options);
+        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(secrets.getFirst(), generator::make));
     }
 
     private static String response(String code, String message) {
@@ -86,8 +71,8 @@ final class WechatPayV2 implements Scheme {
     }
 
     /** AES-256 under the lower-case MD5 of the API key, all 32 digits of it: a leading zero counts. */
-    static BlockCipher refundCipher(String secret) {
-        String key = HashAlgorithm.MD5.hex(secret.getBytes(StandardCharsets.UTF_8));
+    static BlockCipher refundCipher(Secret secret) {
+        String key = HashAlgorithm.MD5.hex(secret.text());
         return BlockCipher.aesEcb(key.getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -114,28 +99,22 @@ final class WechatPayV2 implements Scheme {
         }
         byte[] signature = Require.decoded(WireText.HEX, sign, "element sign");
         String signed = signedText(notification);
-        Key key = keys.stream()
-                .filter(k -> matches(k, signed, signature))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH,
-                        "none of " + keys.size() + " keys signed these " + signed.length() + " characters"));
-        identify(notification);
-        return new Judgement.Genuine(WechatPayV2Events.payments(notification, body), "", key.id(), RESPONSES.success());
+        Key key = Require.signer(keys, candidate -> MessageDigest.isEqual(signature(candidate, signed, signType), signature), "none of " + keys.size() + " keys signed these " + signed.length() + " characters");
+        checkIdentity(notification);
+        return new Judgement.Genuine(WechatPayV2Events.payments(notification, body), "", key.secret().id(), RESPONSES.success());
     }
 
-    private boolean matches(Key key, String fields, byte[] signature) {
-        byte[] text = (fields + "&key=" + key.secret()).getBytes(StandardCharsets.UTF_8);
-        byte[] expected = signType.equals(HMAC) ? key.hmac().of(text) : HashAlgorithm.MD5.of(text);
-        return MessageDigest.isEqual(expected, signature);
+    private static byte[] signature(Key key, String fields, String signType) {
+        byte[] text = (fields + "&key=" + key.secret().text()).getBytes(StandardCharsets.UTF_8);
+        return signType.equals(HMAC) ? key.hmac().of(text) : HashAlgorithm.MD5.of(text);
     }
 
     /** All non-empty elements except the signature, including unknown ones, sorted by name. */
     private static String signedText(XmlElement notification) throws VerificationException {
         Map<String, String> fields = new TreeMap<>();
         for (XmlElement field : notification.children()) {
-            boolean counts = !field.name().equals("sign") && !field.text().isEmpty();
-            if (counts && fields.put(field.name(), field.text()) != null) {
+            boolean isSigned = !field.name().equals("sign") && !field.text().isEmpty();
+            if (isSigned && fields.put(field.name(), field.text()) != null) {
                 throw new VerificationException(
                         Reason.BODY_MALFORMED,
                         "element " + Require.sanitized(field.name()) + " appears more than once");
@@ -144,10 +123,8 @@ final class WechatPayV2 implements Scheme {
         return Forms.pairs(fields);
     }
 
-    static String sign(Map<String, String> fields, String signType, String secret) {
-        byte[] text = (Forms.pairs(new TreeMap<>(fields)) + "&key=" + secret).getBytes(StandardCharsets.UTF_8);
-        byte[] key = secret.getBytes(StandardCharsets.UTF_8);
-        byte[] signature = signType.equals(HMAC) ? Hmac.Hash.SHA256.keyed(key).of(text) : HashAlgorithm.MD5.of(text);
+    static String sign(Map<String, String> fields, String signType, Secret secret) {
+        byte[] signature = signature(Key.of(secret), Forms.pairs(new TreeMap<>(fields)), signType);
         return WireText.HEX.encode(signature).toUpperCase(Locale.ROOT);
     }
 
@@ -155,15 +132,15 @@ final class WechatPayV2 implements Scheme {
         byte[] ciphertext = WireText.BASE64
                 .decode(encrypted.replaceAll("\\s", ""))
                 .orElseThrow(() -> new VerificationException(Reason.DECRYPT_FAILED, "req_info is not base64"));
-        identify(notification);
+        checkIdentity(notification);
         for (Key key : keys) {
-            Optional<byte[]> content = key.refunds().decrypt(ciphertext);
-            Optional<XmlElement> opened = content.flatMap(WechatPayV2::decrypt);
-            if (content.isPresent() && opened.isPresent()) {
+            Optional<byte[]> content = key.refundCipher().decrypt(ciphertext);
+            Optional<XmlElement> refund = content.flatMap(WechatPayV2::parseRefund);
+            if (content.isPresent() && refund.isPresent()) {
                 return new Judgement.Genuine(
-                        List.of(WechatPayV2Events.refund(opened.get(), content.get())),
+                        List.of(WechatPayV2Events.refund(refund.get(), content.get())),
                         new String(content.get(), StandardCharsets.UTF_8),
-                        key.id(),
+                        key.secret().id(),
                         RESPONSES.success());
             }
         }
@@ -172,7 +149,7 @@ final class WechatPayV2 implements Scheme {
     }
 
     /** Only the merchant and WeChat Pay have the key, so well-formed plaintext authenticates the notification. */
-    private static Optional<XmlElement> decrypt(byte[] content) {
+    private static Optional<XmlElement> parseRefund(byte[] content) {
         try {
             XmlElement root = XmlReader.read(content);
             return root.textAt("refund_id").isEmpty() ? Optional.empty() : Optional.of(root);
@@ -181,7 +158,7 @@ final class WechatPayV2 implements Scheme {
         }
     }
 
-    private void identify(XmlElement notification) throws VerificationException {
+    private void checkIdentity(XmlElement notification) throws VerificationException {
         Require.identity("combine_mch_id", options.merchantId(), notification.textAt("combine_mch_id"));
         Require.identity("combine_appid", options.appIds(), notification.textAt("combine_appid"));
         Require.identity("mch_id", options.merchantId(), notification.textAt("mch_id"));

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.util.ArrayList;
 import java.util.List;
 import tallygate.callback.EffectKind;
@@ -64,7 +65,7 @@ final class WechatPayV2Events {
                     .transaction(transaction)
                     .amount(order.scalarAt("/total_fee"), AMOUNTS, currency(order.scalarAt("/fee_type")))
                     .occurredAt(Times.local(order.scalarAt("/time_end"), Times.DENSE, Times.CHINA))
-                    .effect(EffectKind.PAID, isPaid ? transaction : "")
+                    .effectIf(isPaid, EffectKind.PAID, transaction)
                     .build(body));
         }
         return events.isEmpty()
@@ -72,13 +73,9 @@ final class WechatPayV2Events {
                 : events;
     }
 
+    /** The element holds JSON. */
     private static List<JsonValue> subOrders(XmlElement notification) {
-        try {
-            return JsonFields.member(JsonReader.read(notification.textAt("sub_order_list")), "order_list")
-                    .elements();
-        } catch (UnreadableException _) {
-            return List.of();
-        }
+        return JsonReader.readOrNothing(notification.textAt("sub_order_list")).member("order_list").elements();
     }
 
     private static EventDraft draft(XmlElement notification, byte[] body) {
@@ -89,12 +86,12 @@ final class WechatPayV2Events {
                 .transaction(transaction)
                 .status(notification.textAt("result_code"))
                 .amount(notification.textAt("total_fee"), AMOUNTS, currency(notification.textAt("fee_type")))
-                .counting("mch_id", notification.textAt("mch_id"))
-                .counting("appid", notification.textAt("appid"))
-                .counting("attach", notification.textAt("attach"))
-                .counting("cash_fee", notification.textAt("cash_fee"))
+                .digestField("mch_id", notification.textAt("mch_id"))
+                .digestField("appid", notification.textAt("appid"))
+                .digestField("attach", notification.textAt("attach"))
+                .digestField("cash_fee", notification.textAt("cash_fee"))
                 .occurredAt(Times.local(notification.textAt("time_end"), Times.DENSE, Times.CHINA))
-                .fixDigest();
+                .freezeDigest();
     }
 
     private static String currency(String written) {
@@ -113,9 +110,9 @@ final class WechatPayV2Events {
                 .status(status)
                 .amount(refund.textAt("refund_fee"), AMOUNTS, "CNY")
                 .movesNoMoneyIf(status.equals("REFUNDCLOSE"))
-                .counting("out_refund_no", refund.textAt("out_refund_no"))
-                .counting("total_fee", refund.textAt("total_fee"))
+                .digestField("out_refund_no", refund.textAt("out_refund_no"))
+                .digestField("total_fee", refund.textAt("total_fee"))
                 .occurredAt(Times.local(refund.textAt("success_time"), Times.DASHED, Times.CHINA));
-        return (status.equals(SUCCESS) ? draft.effect("refunded", id) : draft).build(content);
+        return draft.effectIf(status.equals(SUCCESS), EffectKind.REFUNDED, id).build(content);
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -16,7 +17,7 @@ import tallygate.signature.WireText;
 record WechatPayV2Generator(String signType, EndpointOptions options) {
     private static final int NONCE_LENGTH = 32;
 
-    RawRequest make(SampleEvent event, String url, Instant at, String secret) {
+    RawRequest make(SampleEvent event, String url, Instant at, Secret secret) {
         String body = event.type().equals("refund") ? refund(event, at, secret) : payment(event, at, secret);
         return TestRequests.post(
                 url, List.of(new Header("Content-Type", "text/xml")), body.getBytes(StandardCharsets.UTF_8));
@@ -31,19 +32,19 @@ record WechatPayV2Generator(String signType, EndpointOptions options) {
         return fields;
     }
 
-    private String payment(SampleEvent event, Instant at, String secret) {
+    private String payment(SampleEvent event, Instant at, Secret secret) {
         Map<String, String> fields = head(event);
         fields.put("result_code", "SUCCESS");
         fields.put("out_trade_no", event.orderId());
         fields.put("transaction_id", event.transactionId());
         fields.put("total_fee", Long.toString(event.amountMinor().orElse(0)));
-        fields.put("fee_type", event.currency().isEmpty() ? "CNY" : event.currency());
+        fields.put("fee_type", event.currencyOr("CNY"));
         fields.put("time_end", Times.text(at, Times.DENSE, Times.CHINA));
         fields.put("sign", WechatPayV2.sign(fields, signType, secret));
         return xml("xml", fields);
     }
 
-    private String refund(SampleEvent event, Instant at, String secret) {
+    private String refund(SampleEvent event, Instant at, Secret secret) {
         Map<String, String> content = new LinkedHashMap<>();
         content.put("out_trade_no", event.orderId());
         content.put("out_refund_no", "R" + event.orderId());

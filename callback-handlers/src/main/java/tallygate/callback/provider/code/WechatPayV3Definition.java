@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,9 +18,14 @@ import tallygate.signature.AeadCipher;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.PublicKeyAlgorithm;
 
-/** WeChat Pay API v3, its variant with Chinese cryptography, and Douyin Pay. */
+/**
+ * The settings of WeChat Pay API v3, of its variant with Chinese cryptography (SM2, SM4), and of Douyin Pay.
+ *
+ * @param apiKeySetting the name of the setting that holds the decryption key
+ * @param takesCertificates whether the provider's keys may also be given as certificates
+ */
 record WechatPayV3Definition(
-        String name, String title, WechatPayV3Variant dialect, String apiKey, boolean takesCertificates)
+        String name, String title, WechatPayV3Variant variant, String apiKeySetting, boolean takesCertificates)
         implements ProviderDefinition {
     static final WechatPayV3Definition WECHAT = new WechatPayV3Definition(
             "wechatpay-v3", "WeChat Pay API v3", WechatPayV3Variant.WECHAT_RSA, "api-v3-key", true);
@@ -38,7 +44,7 @@ record WechatPayV3Definition(
     public List<CredentialKey> keys() {
         List<CredentialKey> keys = new ArrayList<>();
         keys.add(CredentialKey.required(
-                apiKey, Kind.SECRET, "the key of 32 characters that the merchant set at the provider for decryption"));
+                apiKeySetting, Kind.SECRET, "the key of 32 characters that the merchant set at the provider for decryption"));
         keys.add(CredentialKey.optional(
                 PUBLIC_KEYS, Kind.PUBLIC_KEYS_BY_ID, "the provider's public keys by their id (PUB_KEY_ID_…)"));
         if (takesCertificates) {
@@ -59,15 +65,12 @@ record WechatPayV3Definition(
     public Binding bind(Credentials credentials, EndpointOptions options) {
         KeyReader reader = new KeyReader(credentials);
         Map<String, KnownKey> keys = new LinkedHashMap<>();
-        reader.publicKeysById(PUBLIC_KEYS, dialect.algorithm())
-                .forEach((id, key) -> keys.put(WechatPayV3Scheme.normalizeKeyId(id), key));
+        reader.publicKeysById(PUBLIC_KEYS, variant.algorithm())
+                .forEach((id, key) -> keys.put(WechatSigning.normalizeKeyId(id), key));
         reader.certificatesById(CERTIFICATES)
                 .forEach((id, certificate) ->
                         certified(reader, id, certificate).ifPresent(key -> keys.put(key.id(), key)));
-        if (keys.isEmpty()
-                && !(takesCertificates && reader.downloadsCertificates())
-                && credentials.byId(PUBLIC_KEYS).isEmpty()
-                && credentials.byId(CERTIFICATES).isEmpty()) {
+        if (!reader.isSet(PUBLIC_KEYS) && !reader.isSet(CERTIFICATES) && !(takesCertificates && reader.downloadsCertificates())) {
             reader.problem(
                     PUBLIC_KEYS,
                     takesCertificates
@@ -76,36 +79,35 @@ record WechatPayV3Definition(
                             : "is missing: the provider's public key by its serial");
         }
         Optional<AeadCipher> cipher = cipher(reader);
-        Optional<TestKey> testKey = reader.testKey(keys.values(), dialect.algorithm());
+        Optional<TestKey> testKey = reader.testKey(keys.values(), variant.algorithm());
         return reader.bind(() -> {
-            AeadCipher resource = cipher.orElseThrow();
-            Optional<CallbackMaker> maker =
-                    testKey.map(key -> new WechatPayV3Generator(dialect, key, resource, options));
-            WechatPayV3Scheme scheme = new WechatPayV3Scheme(dialect, keys, resource, options);
-            CodedProvider provider = CodedProvider.of(scheme, RESPONSES, reader, maker);
-            return dialect.algorithm() == PublicKeyAlgorithm.SM2_SM3 ? provider.slow() : provider;
+            Optional<CallbackMaker> maker = testKey.map(key -> key.generator(new WechatPayV3Generator(variant, key.id(), cipher.orElseThrow(), options)::generate).signingTime(variant.checksTime(options)));
+            var scheme = new WechatPayV3Scheme(variant, keys, cipher.orElseThrow(), options);
+            CodedProvider provider = CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
+            return variant.algorithm() == PublicKeyAlgorithm.SM2_SM3 ? provider.slow() : provider;
         });
     }
 
     private Optional<AeadCipher> cipher(KeyReader reader) {
-        byte[] key = reader.text(apiKey).getBytes(StandardCharsets.UTF_8);
-        return reader.read(apiKey, () -> dialect.cipher().apply(key));
+        byte[] key = reader.text(apiKeySetting).getBytes(StandardCharsets.UTF_8);
+        return reader.read(apiKeySetting, () -> variant.cipher().apply(key));
     }
 
     private Optional<KnownKey> certified(KeyReader reader, String id, ProviderCertificate certificate) {
         String slot = CERTIFICATES + "[" + id + "]";
-        if (!WechatPayV3Scheme.normalizeKeyId(id).equals(certificate.serial())) {
+        if (!WechatSigning.normalizeKeyId(id).equals(certificate.serial())) {
             reader.problem(slot, "the certificate has serial " + certificate.serial());
             return Optional.empty();
         }
+        // A merchant's own certificate is issued to its merchant id.
         boolean isMerchantCertificate = certificate.commonName().matches("[0-9]{8,12}");
-        if (isMerchantCertificate && dialect.equals(WechatPayV3Variant.WECHAT_RSA)) {
+        if (isMerchantCertificate && variant.equals(WechatPayV3Variant.WECHAT_RSA)) {
             reader.problem(
                     slot,
                     "this is the merchant's own API certificate (" + certificate.commonName()
                             + "): use the provider's platform certificate instead");
             return Optional.empty();
         }
-        return reader.certified(slot, certificate.serial(), certificate, dialect.algorithm());
+        return reader.certifiedKey(slot, certificate.serial(), certificate, variant.algorithm());
     }
 }

@@ -35,30 +35,30 @@ final class WechatPayV3Events {
             throws VerificationException {
         String type = notification.scalarAt("/event_type");
         String id = EventIds.orDigest(notification.scalarAt("/id"), type.getBytes(StandardCharsets.UTF_8), content);
-        JsonValue opened;
+        JsonValue resource;
         try {
-            opened = JsonReader.read(content);
+            resource = JsonReader.read(content);
         } catch (UnreadableException _) {
             return List.of(new EventDraft(id)
                     .type(type)
                     .bizType("notice")
-                    .counting("content", new String(content, StandardCharsets.UTF_8))
+                    .digestField("content", new String(content, StandardCharsets.UTF_8))
                     .hold("unreadable")
                     .build(content));
         }
-        checkIdentity(opened, options);
+        checkIdentity(resource, options);
         List<JsonValue> orders =
-                opened.members().getOrDefault("sub_orders", opened).elements();
+                resource.members().getOrDefault("sub_orders", resource).elements();
         List<PaymentEvent> events = new ArrayList<>();
         for (JsonValue order : orders) {
             // Sub-orders may belong to other merchants than the one that combined them.
-            if (opened.scalarAt("/combine_mchid").isEmpty()) {
+            if (resource.scalarAt("/combine_mchid").isEmpty()) {
                 checkIdentity(order, options);
             }
-            String part = JsonFields.first(order, "/transaction_id", "/out_trade_no");
+            String part = order.firstScalar( "/transaction_id", "/out_trade_no");
             events.add(event(id + ":" + part, type, notification, order).build(content));
         }
-        return orders.isEmpty() ? List.of(event(id, type, notification, opened).build(content)) : events;
+        return orders.isEmpty() ? List.of(event(id, type, notification, resource).build(content)) : events;
     }
 
     private static void checkIdentity(JsonValue content, EndpointOptions options) throws VerificationException {
@@ -73,7 +73,7 @@ final class WechatPayV3Events {
     private static EventDraft event(String id, String type, JsonValue notification, JsonValue content) {
         EventDraft draft = new EventDraft(id)
                 .type(type)
-                .counting("content", content)
+                .digestField("content", content)
                 .occurredAt(Moments.iso(content.scalarAt("/success_time"))
                         .or(() -> Moments.iso(notification.scalarAt("/create_time"))));
         if (type.startsWith("TRANSACTION.")) {
@@ -83,11 +83,11 @@ final class WechatPayV3Events {
             return refund(draft, type, content);
         }
         draft.bizType("notice")
-                .order(JsonFields.first(content, "/out_trade_no", "/out_order_no", "/out_bill_no", "/out_batch_no"))
+                .order(content.firstScalar( "/out_trade_no", "/out_order_no", "/out_bill_no", "/out_batch_no"))
                 .transaction(
-                        JsonFields.first(content, "/transaction_id", "/order_id", "/transfer_bill_no", "/batch_id"))
-                .status(JsonFields.first(content, "/state", "/status"));
-        draft.fixDigest();
+                        content.firstScalar( "/transaction_id", "/order_id", "/transfer_bill_no", "/batch_id"))
+                .status(content.firstScalar( "/state", "/status"));
+        draft.freezeDigest();
         if (type.equals("PAYSCORE.USER_PAID")) {
             return payScore(draft, content);
         }
@@ -97,25 +97,24 @@ final class WechatPayV3Events {
         return type.startsWith(SELF_TEST_PREFIX) ? draft.hold(Judgement.Genuine.PROBE) : draft;
     }
 
+    /** WeChat Pay Score: a service is used first and collected later, possibly in several transactions. */
     private static EventDraft payScore(EventDraft draft, JsonValue content) {
-        String transaction = JsonFields.first(content, "/collection/details/0/transaction_id", "/order_id");
-        JsonFields.member(JsonFields.member(content, "collection"), "details")
+        String transaction = content.firstScalar( "/collection/details/0/transaction_id", "/order_id");
+        content.member("collection").member("details")
                 .elements()
                 .forEach(detail -> draft.reference(detail.scalarAt("/transaction_id")));
         draft.bizType("payment")
                 .transaction(transaction)
                 .amount(
-                        JsonFields.first(content, "/collection/paid_amount", "/total_amount"),
+                        content.firstScalar( "/collection/paid_amount", "/total_amount"),
                         AMOUNTS,
                         DEFAULT_CURRENCY);
-        return content.scalarAt("/collection/state").equals("USER_PAID")
-                ? draft.effect(EffectKind.PAID, transaction)
-                : draft;
+        return draft.effectIf(content.scalarAt("/collection/state").equals("USER_PAID"), EffectKind.PAID, transaction);
     }
 
     private static EventDraft transfer(EventDraft draft, JsonValue content) {
         return draft.amount(
-                JsonFields.first(content, "/transfer_amount", "/receiver/amount", "/success_amount", "/total_amount"),
+                content.firstScalar( "/transfer_amount", "/receiver/amount", "/success_amount", "/total_amount"),
                 AMOUNTS,
                 DEFAULT_CURRENCY);
     }
@@ -126,16 +125,16 @@ final class WechatPayV3Events {
         draft.order(content.scalarAt("/out_trade_no"))
                 .transaction(transaction)
                 .status(state)
-                .amount(JsonFields.first(content, "/amount/total", "/amount/total_amount"), AMOUNTS, currency(content));
-        draft.fixDigest();
+                .amount(content.firstScalar( "/amount/total", "/amount/total_amount"), AMOUNTS, currency(content));
+        draft.freezeDigest();
         if (state.isEmpty() && !content.scalarAt("/out_order_no").isEmpty()) {
             // Profit sharing uses the event type of payments.
             return transfer(draft, content).bizType("transfer").order(content.scalarAt("/out_order_no"));
         }
         // The cross-border API calls the transaction "id".
-        String payment = JsonFields.first(content, "/transaction_id", "/id");
+        String payment = content.firstScalar( "/transaction_id", "/id");
         draft.transaction(payment).payment(payment);
-        return state.equals(SUCCESS) ? draft.effect(EffectKind.PAID, payment) : draft;
+        return draft.effectIf(state.equals(SUCCESS), EffectKind.PAID, payment);
     }
 
     private static EventDraft refund(EventDraft draft, String type, JsonValue content) {
@@ -149,12 +148,10 @@ final class WechatPayV3Events {
         // An ABNORMAL refund has left the merchant's account without reaching the buyer, so it is reported.
         draft.payment(content.scalarAt("/transaction_id")).movesNoMoneyIf(state.startsWith("CLOSE"));
         boolean isDone = type.equals("REFUND.SUCCESS") && state.equals(SUCCESS);
-        return isDone ? draft.effect("refunded", refund) : draft;
+        return draft.effectIf(isDone, EffectKind.REFUNDED, refund);
     }
 
     private static String currency(JsonValue content) {
-        return Optional.of(content.scalarAt("/amount/currency"))
-                .filter(c -> !c.isEmpty())
-                .orElse(DEFAULT_CURRENCY);
+        return content.scalarAt("/amount/currency", DEFAULT_CURRENCY);
     }
 }

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -16,46 +17,34 @@ import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
 /** Generates notifications in the WeChat Pay API v3 format. */
-record WechatPayV3Generator(WechatPayV3Variant dialect, TestKey key, AeadCipher cipher, EndpointOptions options)
-        implements CallbackMaker {
+record WechatPayV3Generator(WechatPayV3Variant variant, String keyId, AeadCipher cipher, EndpointOptions options)
+         {
     private static final DateTimeFormatter CHINA_TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssxxx", Locale.ROOT).withZone(ZoneOffset.ofHours(8));
     private static final int RESOURCE_NONCE_LENGTH = 12;
     private static final int NONCE_LENGTH = 32;
 
-    @Override
-    public RawRequest genuine(SampleEvent event, String url, Instant at) {
-        return signed(event, url, at, key.maker());
-    }
 
-    @Override
-    public RawRequest forged(SampleEvent event, String url, Instant at) {
-        return signed(event, url, at, Forger.of(dialect.algorithm()));
-    }
 
-    @Override
-    public boolean signsTime() {
-        return dialect.checksTime(options);
-    }
 
-    private RawRequest signed(SampleEvent event, String url, Instant at, SignatureMaker maker) {
+    RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker maker) {
         String body = body(event, at);
         String timestamp = Long.toString(at.getEpochSecond());
         String nonce = TestRequests.nonce(event, timestamp, NONCE_LENGTH);
-        byte[] signature = maker.sign(dialect.signedText(timestamp, nonce, body.getBytes(StandardCharsets.UTF_8)));
+        byte[] signature = maker.sign(WechatSigning.signedText(timestamp, nonce, body.getBytes(StandardCharsets.UTF_8)));
         return TestRequests.json(
                 url,
                 List.of(
-                        new Header(dialect.header("Timestamp"), timestamp),
-                        new Header(dialect.header("Nonce"), nonce),
-                        new Header(dialect.header("Serial"), key.id()),
-                        new Header(dialect.header("Signature-Type"), dialect.signatureType()),
-                        new Header(dialect.header("Signature"), WireText.BASE64.encode(signature))),
+                        new Header(variant.header("Timestamp"), timestamp),
+                        new Header(variant.header("Nonce"), nonce),
+                        new Header(variant.header("Serial"), keyId),
+                        new Header(variant.header("Signature-Type"), variant.signatureType()),
+                        new Header(variant.header("Signature"), WireText.BASE64.encode(signature))),
                 body);
     }
 
     private String body(SampleEvent event, Instant at) {
-        String type = event.type().isEmpty() ? "TRANSACTION.SUCCESS" : event.type();
+        String type = event.typeOr("TRANSACTION.SUCCESS");
         String original = type.startsWith("REFUND.") ? "refund" : "transaction";
         String content = event.contentOr(original.equals("refund") ? refund(event) : payment(event));
         String nonce = TestRequests.nonce(event, content, RESOURCE_NONCE_LENGTH);
@@ -63,35 +52,24 @@ record WechatPayV3Generator(WechatPayV3Variant dialect, TestKey key, AeadCipher 
                 nonce.getBytes(StandardCharsets.UTF_8),
                 original.getBytes(StandardCharsets.UTF_8),
                 content.getBytes(StandardCharsets.UTF_8));
-        return "{\"id\":" + TestRequests.quoted(event.eventId())
-                + ",\"create_time\":\"" + CHINA_TIME.format(at)
-                + "\",\"resource_type\":\"encrypt-resource\",\"event_type\":" + TestRequests.quoted(type)
-                + ",\"summary\":\"tallygate\",\"resource\":{\"original_type\":\"" + original
-                + "\",\"algorithm\":\"" + dialect.resourceAlgorithm()
-                + "\",\"ciphertext\":\"" + WireText.BASE64.encode(ciphertext)
-                + "\",\"associated_data\":\"" + original + "\",\"nonce\":\"" + nonce + "\"}}";
+        return TestRequests.fillJson("""
+                {"id":%s,"create_time":%s,"resource_type":"encrypt-resource","event_type":%s,"summary":"tallygate",\
+                "resource":{"original_type":%s,"algorithm":%s,"ciphertext":%s,"associated_data":%4$s,"nonce":%s}}""", event.eventId(), CHINA_TIME.format(at), type, original, variant.resourceAlgorithm(), WireText.BASE64.encode(ciphertext), nonce);
     }
 
     private String payment(SampleEvent event) {
-        String currency = event.currency().isEmpty() ? "CNY" : event.currency();
-        long amount = event.amountMinor().orElse(0);
-        return "{" + merchant() + ",\"out_trade_no\":" + TestRequests.quoted(event.orderId())
-                + ",\"transaction_id\":" + TestRequests.quoted(event.transactionId())
-                + ",\"trade_type\":\"JSAPI\",\"trade_state\":\"SUCCESS\",\"amount\":{\"total\":" + amount
-                + ",\"payer_total\":" + amount + ",\"currency\":" + TestRequests.quoted(currency) + "}}";
+        return TestRequests.fillJson("""
+                {%s,"out_trade_no":%s,"transaction_id":%s,"trade_type":"JSAPI","trade_state":"SUCCESS",\
+                "amount":{"total":%s,"payer_total":%<s,"currency":%s}}""", merchant(), event.orderId(), event.transactionId(), event.amountMinor().orElse(0), event.currencyOr("CNY"));
     }
 
     private String refund(SampleEvent event) {
-        long amount = event.amountMinor().orElse(0);
-        return "{" + merchant() + ",\"out_trade_no\":" + TestRequests.quoted(event.orderId())
-                + ",\"refund_id\":" + TestRequests.quoted(event.transactionId())
-                + ",\"out_refund_no\":" + TestRequests.quoted("R" + event.orderId())
-                + ",\"refund_status\":\"SUCCESS\",\"amount\":{\"total\":" + amount
-                + ",\"refund\":" + amount + "}}";
+        return TestRequests.fillJson("""
+                {%s,"out_trade_no":%s,"refund_id":%s,"out_refund_no":%s,"refund_status":"SUCCESS",\
+                "amount":{"total":%s,"refund":%<s}}""", merchant(), event.orderId(), event.transactionId(), "R" + event.orderId(), event.amountMinor().orElse(0));
     }
 
-    private String merchant() {
-        return "\"mchid\":" + TestRequests.quoted(options.merchantId().orElse("1900000001")) + ",\"appid\":"
-                + TestRequests.quoted(options.appId().orElse("wx0000000000000001"));
+    private TestRequests.Raw merchant() {
+        return new TestRequests.Raw(TestRequests.fillJson("\"mchid\":%s,\"appid\":%s", options.merchantId().orElse("1900000001"), options.appId().orElse("wx0000000000000001")));
     }
 }

@@ -1,5 +1,7 @@
 package tallygate.callback.provider.code;
 
+import java.util.stream.Stream;
+import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,32 +27,16 @@ import tallygate.signature.WireText;
 /**
  * Verifies and decrypts notifications in the WeChat Pay API v3 format (pay.weixin.qq.com, signature and callback
  * decryption rules).
+ *
+ * @param keys by normalised id
  */
-final class WechatPayV3Scheme implements Scheme, Resigner {
+record WechatPayV3Scheme(
+            WechatPayV3Variant variant, Map<String, KnownKey> keys, AeadCipher cipher, EndpointOptions options) implements Scheme, Resigner {
     /** WeChat Pay's own test of whether a merchant checks signatures: such a notification must be rejected. */
     static final String PROBE = "WECHATPAY/SIGNTEST/";
 
-    private final WechatPayV3Variant dialect;
-    private final Map<String, KnownKey> keys;
-    private final AeadCipher cipher;
-    private final EndpointOptions options;
-    private final ReplayWindow window;
 
-    /** @param keys by normalised id */
-    WechatPayV3Scheme(
-            WechatPayV3Variant dialect, Map<String, KnownKey> keys, AeadCipher cipher, EndpointOptions options) {
-        this.dialect = dialect;
-        this.keys = Map.copyOf(keys);
-        this.cipher = cipher;
-        this.options = options;
-        this.window = ReplayWindow.exclusive(options.tolerance().orElse(WechatPayV3Variant.WINDOW));
-    }
 
-    /** Ignores case and leading zeros in hexadecimal serials. Other ids are unchanged. */
-    static String normalizeKeyId(String id) {
-        boolean isSerial = !id.isEmpty() && id.chars().allMatch(c -> Character.digit(c, 16) >= 0 && c < 128);
-        return isSerial ? id.toUpperCase(Locale.ROOT).replaceFirst("^0+(?=.)", "") : id;
-    }
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
@@ -66,33 +52,33 @@ final class WechatPayV3Scheme implements Scheme, Resigner {
     }
 
     private String verifySignature(RawRequest request, Optional<Instant> at) throws VerificationException {
-        String signature = Require.header(request, dialect.header("Signature"), Reason.SIGNATURE_MISSING);
+        String signature = Require.header(request, variant.header("Signature"), Reason.SIGNATURE_MISSING);
         if (signature.contains(PROBE)) {
             throw new VerificationException(Reason.PROBE, "the provider's probe with a deliberately invalid signature");
         }
-        String timestamp = Require.header(request, dialect.header("Timestamp"), Reason.TIMESTAMP_MISSING);
-        String nonce = Require.header(request, dialect.header("Nonce"), Reason.SIGNATURE_MISSING);
-        checkType(Require.optionalHeader(request, dialect.header("Signature-Type")));
+        String timestamp = Require.header(request, variant.header("Timestamp"), Reason.TIMESTAMP_MISSING);
+        String nonce = Require.header(request, variant.header("Nonce"), Reason.SIGNATURE_MISSING);
+        checkType(Require.optionalHeader(request, variant.header("Signature-Type")));
         KnownKey key = key(request);
         byte[] bytes = Require.decoded(WireText.BASE64, signature, "the signature");
-        byte[] signed = dialect.signedText(timestamp, nonce, request.body());
+        byte[] signed = WechatSigning.signedText(timestamp, nonce, request.body());
         Require.signatureMatches(
-                key.verifier().verify(signed, bytes),
+                key.verifies(signed, bytes),
                 "key " + Require.sanitized(key.id()) + " did not sign these " + signed.length + " bytes");
         Instant signedAt = Moments.epochSeconds(timestamp)
                 .orElseThrow(() -> new VerificationException(
                         Reason.TIMESTAMP_MISSING,
                         "the timestamp '" + Require.sanitized(timestamp) + "' is not a number"));
-        if (dialect.checksTime(options)) {
-            window.check(signedAt, at);
+        if (variant.checksTime(options)) {
+            new ReplayWindow(options.tolerance().orElse(WechatPayV3Variant.WINDOW)).check(signedAt, at);
         }
         return key.id();
     }
 
     @Override
     public Optional<SignedTime> signedTime(RawRequest request) {
-        Optional<Duration> limit = Optional.of(WechatPayV3Variant.WINDOW).filter(_ -> dialect.checksTime(options));
-        return request.headerValues(dialect.header("Timestamp")).stream()
+        Optional<Duration> limit = Optional.of(WechatPayV3Variant.WINDOW).filter(_ -> variant.checksTime(options));
+        return request.headerValues(variant.header("Timestamp")).stream()
                 .findFirst()
                 .flatMap(Moments::epochSeconds)
                 .map(at -> new SignedTime(at, limit, true));
@@ -109,16 +95,16 @@ final class WechatPayV3Scheme implements Scheme, Resigner {
         }
         OwnKey own = signing.own().get();
         String timestamp = Long.toString(now.getEpochSecond());
-        String nonce = request.headerValues(dialect.header("Nonce")).getFirst();
+        String nonce = request.headerValues(variant.header("Nonce")).getFirst();
         byte[] signature =
-                dialect.algorithm().maker(own.key()).sign(dialect.signedText(timestamp, nonce, request.body()));
-        return Optional.of(request.withHeader(dialect.header("Timestamp"), timestamp)
-                .withHeader(dialect.header("Serial"), own.id())
-                .withHeader(dialect.header("Signature"), WireText.BASE64.encode(signature)));
+                variant.algorithm().maker(own.key()).sign(WechatSigning.signedText(timestamp, nonce, request.body()));
+        return Optional.of(request.withHeader(variant.header("Timestamp"), timestamp)
+                .withHeader(variant.header("Serial"), own.id())
+                .withHeader(variant.header("Signature"), WireText.BASE64.encode(signature)));
     }
 
     private void checkType(Optional<String> type) throws VerificationException {
-        if (type.isEmpty() || dialect.signatureType().isEmpty() || type.get().equals(dialect.signatureType())) {
+        if (type.isEmpty() || variant.signatureType().isEmpty() || type.get().equals(variant.signatureType())) {
             return;
         }
         // An RSA signature cannot come from an SM2 key.
@@ -126,12 +112,12 @@ final class WechatPayV3Scheme implements Scheme, Resigner {
         throw new VerificationException(
                 isRsaForSm ? Reason.SIGNATURE_MISMATCH : Reason.ALGORITHM_NOT_ALLOWED,
                 "the signature type is '" + Require.sanitized(type.get()) + "', this endpoint accepts "
-                        + dialect.signatureType());
+                        + variant.signatureType());
     }
 
     private KnownKey key(RawRequest request) throws VerificationException {
-        String serial = Require.header(request, dialect.header("Serial"), Reason.KEY_UNKNOWN);
-        KnownKey key = keys.get(normalizeKeyId(serial));
+        String serial = Require.header(request, variant.header("Serial"), Reason.KEY_UNKNOWN);
+        KnownKey key = keys.get(WechatSigning.normalizeKeyId(serial));
         if (key == null) {
             throw new VerificationException(
                     Reason.KEY_UNKNOWN, "no key with id '" + Require.sanitized(serial) + "' is configured");
@@ -140,15 +126,15 @@ final class WechatPayV3Scheme implements Scheme, Resigner {
     }
 
     private byte[] decrypt(JsonValue notification) throws VerificationException {
-        JsonValue resource = notification.members().getOrDefault("resource", new JsonValue.Nothing());
+        JsonValue resource = notification.member("resource");
         String algorithm = resource.scalarAt("/algorithm");
         // Douyin Pay spells the name with hyphens, third-party libraries with underscores.
-        if (!algorithm.equals(dialect.resourceAlgorithm())
-                && !algorithm.replace('_', '-').equals(dialect.resourceAlgorithm())) {
+        if (!algorithm.equals(variant.resourceAlgorithm())
+                && !algorithm.replace('_', '-').equals(variant.resourceAlgorithm())) {
             throw new VerificationException(
                     algorithm.isEmpty() ? Reason.DECRYPT_FAILED : Reason.ALGORITHM_NOT_ALLOWED,
                     "the resource is encrypted with '" + Require.sanitized(algorithm) + "', this endpoint accepts "
-                            + dialect.resourceAlgorithm());
+                            + variant.resourceAlgorithm());
         }
         return WireText.BASE64
                 .decode(resource.scalarAt("/ciphertext"))
@@ -163,32 +149,22 @@ final class WechatPayV3Scheme implements Scheme, Resigner {
 
     @Override
     public List<Finding> explain(RawRequest request, Optional<Instant> at) {
-        List<Finding> findings = new ArrayList<>();
-        for (String header : List.of("Signature", "Timestamp", "Nonce", "Serial")) {
-            int lines = request.headerValues(dialect.header(header)).size();
-            if (lines != 1) {
-                findings.add(new Finding(
-                        lines == 0 ? Cause.HEADER_MISSING : Cause.HEADER_AMBIGUOUS,
-                        dialect.header(header) + " appears " + lines + " times"));
-            }
-        }
-        if (findings.isEmpty()) {
-            explainSignature(request).ifPresent(findings::add);
-        }
-        return findings;
+        List<String> headers = Stream.of("Signature", "Timestamp", "Nonce", "Serial").map(variant::header).toList();
+        List<Finding> findings = Scheme.headerFindings(request, headers);
+        return findings.isEmpty() ? explainSignature(request).stream().toList() : findings;
     }
 
     private Optional<Finding> explainSignature(RawRequest request) {
         Optional<byte[]> signature = WireText.BASE64.decode(
-                request.headerValues(dialect.header("Signature")).getFirst());
-        byte[] signed = dialect.signedText(
-                request.headerValues(dialect.header("Timestamp")).getFirst(),
-                request.headerValues(dialect.header("Nonce")).getFirst(),
+                request.headerValues(variant.header("Signature")).getFirst());
+        byte[] signed = WechatSigning.signedText(
+                request.headerValues(variant.header("Timestamp")).getFirst(),
+                request.headerValues(variant.header("Nonce")).getFirst(),
                 request.body());
-        String serial = request.headerValues(dialect.header("Serial")).getFirst();
+        String serial = request.headerValues(variant.header("Serial")).getFirst();
         return signature
                 .flatMap(bytes -> KnownKey.matching(List.copyOf(keys.values()), signed, bytes))
-                .filter(key -> !key.id().equals(normalizeKeyId(serial)))
+                .filter(key -> !key.id().equals(WechatSigning.normalizeKeyId(serial)))
                 .map(key -> new Finding(
                         Cause.WRONG_KEY,
                         "signed by the key configured as " + key.id() + ", but the notification names '"

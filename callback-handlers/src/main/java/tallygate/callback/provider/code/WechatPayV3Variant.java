@@ -1,5 +1,6 @@
 package tallygate.callback.provider.code;
 
+import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -30,7 +31,6 @@ record WechatPayV3Variant(
     /** The official Go SDK rejects a skew of 300 s or more in either direction; the Java SDK does not check. */
     static final Duration WINDOW = Duration.ofSeconds(300);
 
-    private static final int SM4_KEY_BYTES = 16;
 
     static final WechatPayV3Variant WECHAT_RSA = new WechatPayV3Variant(
             "Wechatpay", "WECHATPAY2-SHA256-RSA2048", PublicKeyAlgorithm.RSA_SHA256, "AEAD_AES_256_GCM", AesGcm::new);
@@ -40,7 +40,7 @@ record WechatPayV3Variant(
             "WECHATPAY2-SM2-WITH-SM3",
             PublicKeyAlgorithm.SM2_SM3,
             "AEAD_SM4_GCM",
-            WechatPayV3Variant::sm4);
+            WechatSigning::sm4Cipher);
 
     static final WechatPayV3Variant DOUYIN =
             new WechatPayV3Variant("Douyinpay", "", PublicKeyAlgorithm.RSA_SHA256, "AEAD-AES-256-GCM", AesGcm::new);
@@ -50,20 +50,9 @@ record WechatPayV3Variant(
         return !headerPrefix.equals(DOUYIN.headerPrefix) || options.tolerance().isPresent();
     }
 
-    String header(String last) {
-        return headerPrefix + "-" + last;
+    String header(String suffix) {
+        return headerPrefix + "-" + suffix;
     }
 
-    /** SM4 takes the first half of the API key's SM3 digest. */
-    private static AeadCipher sm4(byte[] apiKey) {
-        return new Sm4Gcm(Arrays.copyOf(HashAlgorithm.SM3.of(apiKey), SM4_KEY_BYTES));
-    }
 
-    byte[] signedText(String timestamp, String nonce, byte[] body) {
-        byte[] head = (timestamp + "\n" + nonce + "\n").getBytes(StandardCharsets.UTF_8);
-        byte[] text = Arrays.copyOf(head, head.length + body.length + 1);
-        System.arraycopy(body, 0, text, head.length, body.length);
-        text[text.length - 1] = '\n';
-        return text;
-    }
 }

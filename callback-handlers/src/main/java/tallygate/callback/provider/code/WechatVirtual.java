@@ -41,7 +41,7 @@ import tallygate.signature.WireText;
  * WeChat mini-program virtual payment, which uses the mini-program's message push. Only encrypted messages are accepted,
  * because the signature of a plain one does not cover its body.
  */
-record WechatVirtual(List<String> tokens, BlockCipher cipher, EndpointOptions options) implements Scheme {
+record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.of("text/plain", "success", "fail");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final String DELIVER = "xpay_goods_deliver_notify";
@@ -57,16 +57,13 @@ record WechatVirtual(List<String> tokens, BlockCipher cipher, EndpointOptions op
             WechatVirtual::bindKeys);
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        List<String> tokens = reader.secrets("secrets");
+        List<Secret> tokens = reader.secrets("secrets");
         Optional<BlockCipher> cipher = reader.read("aes-key", () -> cipher(reader.text("aes-key")));
         return () -> {
             var scheme = new WechatVirtual(tokens, cipher.orElseThrow(), options);
             return CodedProvider.of(
                     scheme,
-                    RESPONSES,
-                    reader,
-                    Optional.of(new CallbackGenerator<>(
-                            tokens.getFirst(), () -> Forger.secret(tokens.getFirst()), false, scheme::generate)));
+                    RESPONSES, reader).generating(CallbackGenerator.withSecret(tokens.getFirst(), scheme::generate));
         };
     }
 
@@ -95,23 +92,19 @@ record WechatVirtual(List<String> tokens, BlockCipher cipher, EndpointOptions op
                     Reason.SIGNATURE_MISSING,
                     "the message is not encrypted; choose secure mode (安全模式) for the message push");
         }
-        String token = signedBy(query, "msg_signature", encrypted);
+        Secret token = signedBy(query, "msg_signature", encrypted);
         byte[] message = decrypt(encrypted);
         return new Judgement.Genuine(
                 List.of(event(message)),
                 new String(message, StandardCharsets.UTF_8),
-                KeyReader.secretId(token),
+                token.id(),
                 RESPONSES.success());
     }
 
-    private String signedBy(FormFields query, String parameter, String content) throws VerificationException {
+    private Secret signedBy(FormFields query, String parameter, String content) throws VerificationException {
         byte[] signature = Require.decoded(WireText.HEX, Forms.signature(query, parameter), "parameter " + parameter);
-        return tokens.stream()
-                .filter(token -> MessageDigest.isEqual(
-                        signature, sign(token, query.text("timestamp"), query.text("nonce"), content)))
-                .findFirst()
-                .orElseThrow(() -> new VerificationException(
-                        Reason.SIGNATURE_MISMATCH, "none of " + tokens.size() + " tokens signed this request"));
+        return Require.signer(tokens, token -> MessageDigest.isEqual(
+                        signature, sign(token.text(), query.text("timestamp"), query.text("nonce"), content)), "none of " + tokens.size() + " tokens signed this request");
     }
 
     private static byte[] sign(String... parts) {
@@ -168,31 +161,27 @@ record WechatVirtual(List<String> tokens, BlockCipher cipher, EndpointOptions op
                     .transaction(refund)
                     .amount(fields.apply("RefundFee"), AMOUNTS, "CNY")
                     .occurredAt(Moments.epochSeconds(fields.apply("RefundSuccTimestamp")))
-                    .effect(EffectKind.REFUNDED, result.equals("0") ? refund : "")
+                    .effectIf(result.equals("0"), EffectKind.REFUNDED, refund)
                     .movesNoMoneyIf(!result.equals("0"));
         } else if (type.equals(DELIVER)) {
-            // WeChat does not say whether ActualPrice is for one item or for all, so only a single item has a known
-            // amount.
+            // WeChat does not say whether ActualPrice is per item, so the amount is known only for a single item.
             boolean isSingle = fields.apply("GoodsInfo/Quantity").matches("1?");
             draft.transaction(fields.apply("WeChatPayInfo/TransactionId"))
                     .amount(isSingle ? fields.apply("GoodsInfo/ActualPrice") : "", AMOUNTS, "CNY")
                     .occurredAt(Moments.epochSeconds(fields.apply("WeChatPayInfo/PaidTime")))
                     .effect(EffectKind.PAID, order);
         } else {
-            // Coins that are spent, complaints, and Apple's question whether to refund.
+            // Spent virtual coins, complaints, and refund inquiries for purchases on iOS.
             draft.bizType("notice").movesNoMoneyIf(type.endsWith("_query_notify"));
         }
         return draft.build(message);
     }
 
-    private RawRequest generate(SampleEvent event, String url, Instant at, String token) {
-        byte[] message = event.contentOr(
-                        "{\"Event\":\"" + DELIVER + "\",\"OutTradeNo\":" + TestRequests.quoted(event.orderId())
-                                + ",\"Env\":0,\"WeChatPayInfo\":{\"TransactionId\":"
-                                + TestRequests.quoted(event.transactionId())
-                                + "},\"GoodsInfo\":{\"Quantity\":1,\"ActualPrice\":"
-                                + event.amountMinor().orElse(0) + "}}")
-                .getBytes(StandardCharsets.UTF_8);
+    private RawRequest generate(SampleEvent event, String url, Instant at, Secret token) {
+        String sample = TestRequests.fillJson("""
+                {"Event":%s,"OutTradeNo":%s,"Env":0,"WeChatPayInfo":{"TransactionId":%s},\
+                "GoodsInfo":{"Quantity":1,"ActualPrice":%s}}""", DELIVER, event.orderId(), event.transactionId(), event.amountMinor().orElse(0));
+        byte[] message = event.contentOr(sample).getBytes(StandardCharsets.UTF_8);
         byte[] app = options.appId().orElse("wx0000000000000001").getBytes(StandardCharsets.UTF_8);
         int length = RANDOM_BYTES + Integer.BYTES + message.length + app.length;
         int padding = KEY_BYTES - length % KEY_BYTES;
@@ -208,14 +197,9 @@ record WechatVirtual(List<String> tokens, BlockCipher cipher, EndpointOptions op
         String time = Long.toString(at.getEpochSecond());
         return TestRequests.json(
                 url + "?timestamp=" + time + "&nonce=" + nonce + "&encrypt_type=aes&msg_signature="
-                        + WireText.HEX.encode(sign(token, time, nonce, encrypted)),
+                        + WireText.HEX.encode(sign(token.text(), time, nonce, encrypted)),
                 List.of(),
                 "{\"Encrypt\":\"" + encrypted + "\"}");
     }
 
-    /** Omits the tokens. */
-    @Override
-    public String toString() {
-        return "WechatVirtual[" + options.endpoint() + "]";
-    }
 }

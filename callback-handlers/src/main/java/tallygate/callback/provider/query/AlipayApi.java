@@ -95,11 +95,11 @@ record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<S
     /** The error in a response whose signature is absent or wrong. It is for diagnosis only. */
     static ApiResult.Failure unverified(ApiResult.Response response, String node) throws UnreadableException {
         JsonValue json = JsonReader.read(recode(response.body(), charset(response), StandardCharsets.UTF_8));
-        String code = JsonFields.first(json, "/error_response/code", "/" + node + "/code");
-        String detail = JsonFields.first(json, "/error_response/sub_code", "/" + node + "/sub_code");
+        String code = json.firstScalar( "/error_response/code", "/" + node + "/code");
+        String detail = json.firstScalar( "/error_response/sub_code", "/" + node + "/sub_code");
         return new ApiResult.Failure(
-                "Alipay's response (HTTP " + response.status() + ", code " + JsonFields.errorCode(code) + " "
-                        + JsonFields.errorCode(detail) + ") has no valid signature",
+                "Alipay's response (HTTP " + response.status() + ", code " + ApiJson.errorCode(code) + " "
+                        + ApiJson.errorCode(detail) + ") has no valid signature",
                 CREDENTIAL_ERRORS.contains(code),
                 Optional.empty());
     }
@@ -118,6 +118,6 @@ record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<S
     /** The number that identifies a certificate in requests and responses: MD5 over issuer and serial (AntCertificationUtil). */
     static String number(ProviderCertificate certificate) {
         String text = certificate.issuer() + new BigInteger(certificate.serial(), HEX);
-        return HashAlgorithm.MD5.hex(text.getBytes(StandardCharsets.UTF_8));
+        return HashAlgorithm.MD5.hex(text);
     }
 }

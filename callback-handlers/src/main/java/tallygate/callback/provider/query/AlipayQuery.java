@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -130,7 +131,7 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
             return new Found.NotAskable("Alipay is queried by trade or order number");
         }
         String content = "{\"" + (isByTrade ? "trade_no" : "out_trade_no") + "\":"
-                + JsonWriter.write(new JsonValue.Text(number)) + "}";
+                + JsonWriter.quoted(number) + "}";
         return ApiResult.state(
                 alipay.call("alipay.trade.query", content, tools),
                 tools,
@@ -144,8 +145,8 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
     public Found queryRefund(Subject subject, String refundNumber, QueryTools tools) throws InterruptedException {
         String content = "{\"trade_no\":%s,\"out_request_no\":%s,\"query_options\":[\"gmt_refund_pay\"]}"
                 .formatted(
-                        JsonWriter.write(new JsonValue.Text(subject.transactionId())),
-                        JsonWriter.write(new JsonValue.Text(refundNumber)));
+                        JsonWriter.quoted(subject.transactionId()),
+                        JsonWriter.quoted(refundNumber));
         return ApiResult.state(
                 alipay.call("alipay.trade.fastpay.refund.query", content, tools),
                 tools,
@@ -169,7 +170,7 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
                 .status(status)
                 .amount(refund.scalarAt("/refund_amount"), AMOUNTS, "CNY")
                 .occurredAt(time(refund.scalarAt("/gmt_refund_pay")))
-                .effect("refunded", id);
+                .effect(EffectKind.REFUNDED, id);
         return new Found.Known(Standing.PAID_THEN_REFUNDED, List.of(draft.build(node)));
     }
 
@@ -204,7 +205,7 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
                 .status(status)
                 .amount(trade.scalarAt("/total_amount"), AMOUNTS, "CNY")
                 .occurredAt(time(trade.scalarAt("/send_pay_date")));
-        return (PAID.contains(status) ? draft.effect("paid", number) : draft).build(node);
+        return draft.effectIf(PAID.contains(status), EffectKind.PAID, number).build(node);
     }
 
     private static Standing standing(JsonValue trade) {

@@ -62,7 +62,7 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
     }
 
     private static String quoted(String text) {
-        return JsonWriter.write(new JsonValue.Text(text));
+        return JsonWriter.quoted(text);
     }
 
     private static Found read(ApiResult.Response response, PaymentEvent webhook) throws UnreadableException {
@@ -71,7 +71,7 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
         String id = webhook.providerTxnId();
         // The signed webhook proves that the transaction exists, so "not found" is retried too.
         if (!details.scalarAt("/transaction/transId").equals(id)) {
-            String code = JsonFields.errorCode(details.scalarAt("/messages/message/0/code"));
+            String code = ApiJson.errorCode(details.scalarAt("/messages/message/0/code"));
             return ACCESS_DENIED.contains(code)
                     ? Found.Failed.misconfigured("Authorize.Net returned " + code
                             + "; check the credentials and enable the Transaction Details API")

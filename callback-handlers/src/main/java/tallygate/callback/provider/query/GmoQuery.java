@@ -118,18 +118,18 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
                 .status(status)
                 // GMO trades in yen and names no currency here.
                 .amount(amount, AMOUNTS, "JPY")
-                .counting("access", access)
+                .digestField("access", access)
                 .payment(access)
                 .occurredAt(time(trade.text("ProcessDate")));
-        draft.fixDigest().amount(total(amount, trade.text("Tax")), AMOUNTS, "JPY");
+        draft.freezeDigest().amount(total(amount, trade.text("Tax")), AMOUNTS, "JPY");
         if (standing == Standing.PAID) {
             // A changed amount replaces the earlier one.
             draft.effect(EffectKind.PAID, reference).basis(PaymentFacts.Basis.RUNNING_TOTAL);
         } else if (isReturned) {
             // Cancelling a mere authorisation has the same status.
-            draft.effect(EffectKind.REFUNDED, reference).reverses(EffectKind.PAID, reference);
+            draft.reversal(EffectKind.REFUNDED, EffectKind.PAID, reference);
         } else if (status.equals("CANCEL")) {
-            draft.effect(EffectKind.PAYMENT_REVERSED, reference).reverses(EffectKind.PAID, reference);
+            draft.reversal(EffectKind.PAYMENT_REVERSED, EffectKind.PAID, reference);
         }
         // Remove the passwords that GMO includes.
         String content = trade.fields().stream()

@@ -120,7 +120,7 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
                 .status(status)
                 .amount(refund.scalarAt("/amount"), AMOUNTS, refund.scalarAt("/currency"))
                 .occurredAt(Moments.iso(refund.scalarAt("/created_at")))
-                .effect(EffectKind.REFUNDED, isPaid ? id : "")
+                .effectIf(isPaid, EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(!status.equals("funds_returned"))
                 .build(response.body());
         return new Found.Known(isPaid ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
@@ -148,13 +148,13 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
     private static Listed events(ApiResult.Response response) throws UnreadableException {
         JsonValue list = response.json();
         List<ListedEvent> events = new ArrayList<>();
-        for (JsonValue event : JsonFields.list(list, "events")) {
+        for (JsonValue event : ApiJson.list(list, "events")) {
             // Callbacks carry a list of events, so wrap this one.
             String body = "{\"events\":[" + JsonWriter.write(event) + "]}";
             events.add(new ListedEvent(
                     event.scalarAt("/id"),
                     event.scalarAt("/resource_type") + "." + event.scalarAt("/action"),
-                    Moments.iso(event.scalarAt("/created_at")).orElseThrow(() -> JsonFields.missing("created_at")),
+                    Moments.iso(event.scalarAt("/created_at")).orElseThrow(() -> ApiJson.missing("created_at")),
                     body.getBytes(StandardCharsets.UTF_8)));
         }
         return new Page(

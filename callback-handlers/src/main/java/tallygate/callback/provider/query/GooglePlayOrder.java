@@ -48,7 +48,7 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
         drafts.add(draft(id, "order.processed", total)
                 .effect(EffectKind.PAID, id)
                 .occurredAt(
-                        Moments.iso(JsonFields.first(order, "/orderHistory/processedEvent/eventTime", "/createTime"))));
+                        Moments.iso(order.firstScalar( "/orderHistory/processedEvent/eventTime", "/createTime"))));
         long refundedMinor = 0;
         for (JsonValue refund : partialRefunds()) {
             if (isProcessed(refund)) {
@@ -59,7 +59,7 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
                 drafts.add(draft(reference, "order.partially_refunded", amount)
                         .bizType("refund")
                         .effect(EffectKind.REFUNDED, reference)
-                        .occurredAt(Moments.iso(JsonFields.first(refund, "/processTime", "/createTime"))));
+                        .occurredAt(Moments.iso(refund.firstScalar( "/processTime", "/createTime"))));
             }
         }
         if (state().equals("REFUNDED")) {
@@ -92,7 +92,7 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
                 .transaction(id)
                 .payment(id)
                 .amount(amount, AMOUNTS, currency())
-                .fixDigest()
+                .freezeDigest()
                 .firstOrder(reference("obfuscatedExternalProfileId"), reference("obfuscatedExternalAccountId"), id);
         boolean isTest = purchase.members().containsKey("testPurchase")
                 || purchase.members().containsKey("testPurchaseContext");
@@ -100,12 +100,11 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
     }
 
     private String reference(String name) {
-        return JsonFields.first(purchase, "/" + name, "/externalAccountIdentifiers/" + name);
+        return purchase.firstScalar( "/" + name, "/externalAccountIdentifiers/" + name);
     }
 
     private List<JsonValue> partialRefunds() {
-        return JsonFields.listOrNone(
-                order.members().getOrDefault("orderHistory", new JsonValue.Nothing()), "partialRefundEvents");
+        return order.member("orderHistory").member("partialRefundEvents").elements();
     }
 
     private static boolean isProcessed(JsonValue refund) {

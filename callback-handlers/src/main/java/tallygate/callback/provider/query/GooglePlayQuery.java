@@ -96,7 +96,7 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
                     && !order.state().equals("CANCELED");
             if (movesMoney && (order.isInProgress() || awaitsRefund)) {
                 // No further notification follows when the order catches up.
-                return Found.Failed.later("the order is still " + JsonFields.errorCode(order.state()));
+                return Found.Failed.later("the order is still " + ApiJson.errorCode(order.state()));
             }
             events.addAll(order.events());
         }
@@ -108,8 +108,7 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
     }
 
     private static String purchasePath(JsonValue notification) {
-        String token = JsonFields.first(
-                notification,
+        String token = notification.firstScalar(
                 "/subscriptionNotification/purchaseToken",
                 "/oneTimeProductNotification/purchaseToken",
                 VOIDED + "/purchaseToken");
@@ -121,7 +120,7 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
     private static List<String> orderIds(JsonValue purchase) {
         return Stream.concat(
                         Stream.of(purchase.scalarAt("/orderId")),
-                        JsonFields.listOrNone(purchase, "lineItems").stream()
+                        purchase.member("lineItems").elements().stream()
                                 .map(item -> item.scalarAt("/latestSuccessfulOrderId")))
                 .filter(id -> !id.isEmpty())
                 .distinct()
@@ -151,7 +150,7 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
     private static JsonValue requireUnknownObject(ApiResult.Response response) throws QueryFailure {
         String reason;
         try {
-            reason = JsonFields.errorCode(response.json().scalarAt("/error/errors/0/reason"));
+            reason = ApiJson.errorCode(response.json().scalarAt("/error/errors/0/reason"));
         } catch (UnreadableException _) {
             reason = "";
         }

@@ -40,7 +40,7 @@ record GoogleServiceAccount(String email, SignatureMaker signer) {
     OutboundRequest tokenRequest(Api api, String scope, Instant now) {
         String unsigned = CompactJws.unsigned(
                 "{\"alg\":\"RS256\",\"typ\":\"JWT\"}",
-                "{\"iss\":" + JsonWriter.write(new JsonValue.Text(email)) + ",\"scope\":\"" + scope + "\",\"aud\":\""
+                "{\"iss\":" + JsonWriter.quoted(email) + ",\"scope\":\"" + scope + "\",\"aud\":\""
                         + TOKEN_HOST + "/token\",\"iat\":" + now.getEpochSecond() + ",\"exp\":"
                         + now.plus(ASSERTION_LIFETIME).getEpochSecond() + "}");
         String signature = CompactJws.encode(signer.sign(unsigned.getBytes(StandardCharsets.US_ASCII)));

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.EffectKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -125,7 +126,7 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
                     ? Found.Failed.later("LINE Pay reports the request as paid but does not return the payment yet")
                     : failed(response, code);
         }
-        for (JsonValue payment : JsonFields.list(answer, "info")) {
+        for (JsonValue payment : ApiJson.list(answer, "info")) {
             if (payment.scalarAt("/transactionId").equals(transaction)) {
                 return known(payment, transaction, response.body());
             }
@@ -144,8 +145,8 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
                 .amount(total(payment), AMOUNTS, currency)
                 .occurredAt(Moments.iso(payment.scalarAt("/transactionDate")));
         List<PaymentEvent> events = new ArrayList<>();
-        events.add((status.equals("CAPTURE") ? draft.effect("paid", transaction) : draft).build(body));
-        List<JsonValue> refunds = JsonFields.listOrNone(payment, "refundList");
+        events.add(draft.effectIf(status.equals("CAPTURE"), EffectKind.PAID, transaction).build(body));
+        List<JsonValue> refunds = payment.member("refundList").elements();
         for (JsonValue refund : refunds) {
             String id = refund.scalarAt("/refundTransactionId");
             events.add(new EventDraft(id + ":refunded")
@@ -156,9 +157,9 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
                     .transaction(id)
                     .status("refunded")
                     .amount(refund.scalarAt("/refundAmount").replaceFirst("^-", ""), AMOUNTS, currency)
-                    .counting("payment", transaction)
+                    .digestField("payment", transaction)
                     .occurredAt(Moments.iso(refund.scalarAt("/refundTransactionDate")))
-                    .effect("refunded", id)
+                    .effect(EffectKind.REFUNDED, id)
                     .build(body));
         }
         if (!status.equals("CAPTURE")) {
@@ -171,10 +172,10 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
     /** The sum over all payment methods, including points. */
     private static String total(JsonValue payment) throws UnreadableException {
         BigDecimal sum = BigDecimal.ZERO;
-        for (JsonValue method : JsonFields.list(payment, "payInfo")) {
+        for (JsonValue method : ApiJson.list(payment, "payInfo")) {
             String amount = method.scalarAt("/amount");
             if (!amount.matches("[0-9]{1,15}(\\.[0-9]{1,4})?")) {
-                throw JsonFields.missing("amount");
+                throw ApiJson.missing("amount");
             }
             sum = sum.add(new BigDecimal(amount));
         }

@@ -99,11 +99,11 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
                 .type("chargeback")
                 .bizType("dispute")
                 .transaction(id)
-                .payment(JsonFields.first(chargeback, "/payment_id", "/payments/0"))
+                .payment(chargeback.firstScalar( "/payment_id", "/payments/0"))
                 .amount(
                         chargeback.scalarAt("/amount"),
                         AMOUNTS,
-                        JsonFields.first(chargeback, "/currency_id", "/currency"))
+                        chargeback.firstScalar( "/currency_id", "/currency"))
                 .occurredAt(Moments.iso(chargeback.scalarAt("/date_created")))
                 .build(response.body());
         return new Found.Known(Standing.PAID_THEN_REFUNDED, List.of(event));
@@ -121,7 +121,7 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
         if (!response.isFound() || !payment.scalarAt("/id").equals(id)) {
             return failure(response, "payment");
         }
-        String collector = JsonFields.first(payment, "/collector_id", "/collector/id");
+        String collector = payment.firstScalar( "/collector_id", "/collector/id");
         if (!collector.isEmpty() && !collectorId.orElse(collector).equals(collector)) {
             return new Found.NoSuch("the payment was made to another merchant");
         }
@@ -131,10 +131,10 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
         // Every later state includes the payment, in case its own notification was missed.
         drafts.add(draft(payment, "payment", id, wasPaid ? APPROVED : status)
                 .amount(payment.scalarAt("/transaction_amount"), AMOUNTS, currency(payment))
-                .effect(EffectKind.PAID, wasPaid ? id : "")
-                .occurredAt(Moments.iso(JsonFields.first(payment, "/date_approved", "/date_created"))));
+                .effectIf(wasPaid, EffectKind.PAID, id)
+                .occurredAt(Moments.iso(payment.firstScalar( "/date_approved", "/date_created"))));
         long left = minor(payment, payment.scalarAt("/transaction_amount"));
-        for (JsonValue refund : JsonFields.listOrNone(payment, "refunds")) {
+        for (JsonValue refund : payment.member("refunds").elements()) {
             drafts.add(refund(payment, refund));
             left -= isApproved(refund) ? minor(payment, refund.scalarAt("/amount")) : 0;
         }
@@ -142,8 +142,7 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
             drafts.add(dispute(payment, "charged_back", left).effect(EffectKind.CHARGED_BACK, id));
             if (payment.scalarAt("/status_detail").equals("reimbursed")) {
                 drafts.add(dispute(payment, "reimbursed", left)
-                        .effect(EffectKind.CHARGEBACK_REVERSED, id)
-                        .reverses(EffectKind.CHARGED_BACK, id));
+                        .reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id));
             }
         } else if (status.equals("refunded") && left > 0) {
             // The listed refunds do not add up to the payment, so the rest is reported.
@@ -169,7 +168,7 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
         return draft(payment, "refund", id, status)
                 .bizType("refund")
                 .amount(refund.scalarAt("/amount"), AMOUNTS, currency(payment))
-                .effect(EffectKind.REFUNDED, isApproved(refund) ? id : "")
+                .effectIf(isApproved(refund), EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(status.equals("in_process") || ENDED.contains(status))
                 .occurredAt(Moments.iso(refund.scalarAt("/date_created")));
     }

@@ -143,7 +143,7 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         }
         order.filter(event -> !event.bizId().isEmpty())
                 .ifPresent(event -> drafts.forEach(draft ->
-                        draft.fixDigest().order(event.bizId(), event.facts().orderRank())));
+                        draft.freezeDigest().order(event.bizId(), event.facts().orderRank())));
         return new Found.Known(
                 standing(payment),
                 drafts.stream().map(draft -> draft.build(response.body())).toList());
@@ -189,9 +189,9 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
                         .or(() -> Moments.iso(payment.scalarAt("/createdAt"))));
         amount(draft, payment, "/amount");
         if (status.equals("paid") && !isZero(payment.scalarAt("/amountCaptured/value"))) {
-            amount(draft.fixDigest(), payment, "/amountCaptured");
+            amount(draft.freezeDigest(), payment, "/amountCaptured");
         }
-        return status.equals("paid") ? draft.effect(EffectKind.PAID, id) : draft;
+        return draft.effectIf(status.equals("paid"), EffectKind.PAID, id);
     }
 
     private EventDraft refund(JsonValue payment, JsonValue refund) {
@@ -201,12 +201,12 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
                 .bizType("refund")
                 .transaction(id)
                 .status(status)
-                .counting("payment", payment.scalarAt("/id"))
+                .digestField("payment", payment.scalarAt("/id"))
                 .occurredAt(Moments.iso(refund.scalarAt("/createdAt")));
         amount(draft, refund, "/amount");
         return switch (status) {
             case "refunded" -> draft.effect(EffectKind.REFUNDED, id);
-            case "failed" -> draft.effect(EffectKind.REFUND_REVERSED, id).reverses(EffectKind.REFUNDED, id);
+            case "failed" -> draft.reversal(EffectKind.REFUND_REVERSED, EffectKind.REFUNDED, id);
             default -> draft.movesNoMoneyIf(status.equals("canceled"));
         };
     }
@@ -218,12 +218,12 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
                 .bizType("dispute")
                 .transaction(id)
                 .status(status)
-                .counting("payment", payment.scalarAt("/id"))
+                .digestField("payment", payment.scalarAt("/id"))
                 .occurredAt(Moments.iso(chargeback.scalarAt("/createdAt")));
         amount(draft, chargeback, "/amount");
         return status.equals("charged-back")
                 ? draft.effect(EffectKind.CHARGED_BACK, id)
-                : draft.effect(EffectKind.CHARGEBACK_REVERSED, id).reverses(EffectKind.CHARGED_BACK, id);
+                : draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id);
     }
 
     private EventDraft draft(JsonValue payment, String eventId, String type) {

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -136,7 +137,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         }
         List<PaymentEvent> events = new ArrayList<>();
         EventDraft draft = draft(capture, id + ":" + status).type("capture." + status);
-        events.add((PAID.contains(status) ? draft.effect("paid", id) : draft).build(response.body()));
+        events.add(draft.effectIf(PAID.contains(status), EffectKind.PAID, id).build(response.body()));
         Standing standing = status.equals("COMPLETED")
                 ? Standing.PAID
                 : PAID.contains(status)
@@ -161,7 +162,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
                 .bizType("refund")
                 .payment(PayPalLinks.paymentId(refund));
         PaymentEvent event =
-                (isDone ? draft.effect("refunded", id) : draft.movesNoMoneyIf(true)).build(response.body());
+                (isDone ? draft.effect(EffectKind.REFUNDED, id) : draft.movesNoMoneyIf(true)).build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }
 
@@ -203,14 +204,14 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
     private Listed events(ApiResult.Response response) throws UnreadableException {
         JsonValue list = response.json();
         List<ListedEvent> events = new ArrayList<>();
-        for (JsonValue event : JsonFields.list(list, "events")) {
+        for (JsonValue event : ApiJson.list(list, "events")) {
             events.add(new ListedEvent(
                     event.scalarAt("/id"),
                     event.scalarAt("/event_type"),
-                    Moments.iso(event.scalarAt("/create_time")).orElseThrow(() -> JsonFields.missing("create_time")),
+                    Moments.iso(event.scalarAt("/create_time")).orElseThrow(() -> ApiJson.missing("create_time")),
                     JsonWriter.write(event).getBytes(StandardCharsets.UTF_8)));
         }
-        Optional<String> next = JsonFields.listOrNone(list, "links").stream()
+        Optional<String> next = list.member("links").elements().stream()
                 .filter(link -> link.scalarAt("/rel").equals("next"))
                 .map(link -> link.scalarAt("/href"))
                 .findFirst();

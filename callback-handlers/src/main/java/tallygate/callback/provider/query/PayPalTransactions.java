@@ -161,7 +161,7 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
     private static Step read(ApiResult.Response response, Window window, Position position, Path into)
             throws UnreadableException, IOException {
         JsonValue page = response.json();
-        String error = JsonFields.errorCode(page.scalarAt("/name"));
+        String error = ApiJson.errorCode(page.scalarAt("/name"));
         if (error.equals("RESULTSET_TOO_LARGE") && position.page() == 1 && window.seconds() > 1) {
             return new Position(1, position.rows(), position.bytes(), position.start(), window.seconds() / 2);
         }
@@ -180,7 +180,7 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
             line(text, "SH", Stream.of("", "", page.scalarAt("/account_number"), ""));
             line(text, "CH", COLUMNS.stream());
         }
-        List<JsonValue> details = JsonFields.listOrNone(page, "transaction_details").stream()
+        List<JsonValue> details = page.member("transaction_details").elements().stream()
                 .filter(detail -> !UNSETTLED.contains(detail.scalarAt("/transaction_info/transaction_status")))
                 .toList();
         for (JsonValue detail : details) {
@@ -250,7 +250,7 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
     private static String timestamp(String text) throws UnreadableException {
         Matcher timestamp = TIMESTAMP.matcher(text);
         if (!timestamp.matches()) {
-            throw JsonFields.missing("transaction_initiation_date");
+            throw ApiJson.missing("transaction_initiation_date");
         }
         String offset =
                 timestamp.group(5).equals("Z") ? "+0000" : timestamp.group(5).replace(":", "");

@@ -93,7 +93,7 @@ record PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnable
                 .status(status)
                 .payment(result.scalarAt(refund + "/mihpayid"))
                 .amount(result.scalarAt(refund + "/amt"), Amounts.in(AmountUnit.MAJOR), "INR")
-                .effect(EffectKind.REFUNDED, isDone ? id : "")
+                .effectIf(isDone, EffectKind.REFUNDED, id)
                 .movesNoMoneyIf(status.equalsIgnoreCase("in progress"))
                 .build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ record SquareQuery(Api api, String accessToken, Optional<String> merchantId) imp
                 .status(status)
                 .amount(payment.scalarAt("/total_money/amount"), AMOUNTS, payment.scalarAt("/total_money/currency"))
                 .occurredAt(Moments.iso(payment.scalarAt("/created_at")));
-        PaymentEvent event = (isPaid ? draft.effect("paid", id) : draft).build(response.body());
+        PaymentEvent event = draft.effectIf(isPaid, EffectKind.PAID, id).build(response.body());
         boolean isRefunded =
                 isPaid && !payment.scalarAt("/refunded_money/amount").matches("0?");
         return new Found.Known(
@@ -105,7 +106,7 @@ record SquareQuery(Api api, String accessToken, Optional<String> merchantId) imp
     public Listed page(Span span, String cursor, QueryTools tools) throws InterruptedException {
         // The list covers every seller who authorised the application.
         String merchant = merchantId
-                .map(id -> "\"merchant_ids\":[" + JsonWriter.write(new JsonValue.Text(id)) + "],")
+                .map(id -> "\"merchant_ids\":[" + JsonWriter.quoted(id) + "],")
                 .orElse("");
         String filter = "\"query\":{\"filter\":{" + merchant + "\"created_at\":{\"start_at\":\"" + span.since()
                 + "\",\"end_at\":\"" + span.until() + "\"}}},\"limit\":100";
@@ -120,11 +121,11 @@ record SquareQuery(Api api, String accessToken, Optional<String> merchantId) imp
     private static Listed events(ApiResult.Response response) throws UnreadableException {
         JsonValue list = response.json();
         List<ListedEvent> events = new ArrayList<>();
-        for (JsonValue event : JsonFields.listOrNone(list, "events")) {
+        for (JsonValue event : list.member("events").elements()) {
             events.add(new ListedEvent(
                     event.scalarAt("/event_id"),
                     event.scalarAt("/type"),
-                    Moments.iso(event.scalarAt("/created_at")).orElseThrow(() -> JsonFields.missing("created_at")),
+                    Moments.iso(event.scalarAt("/created_at")).orElseThrow(() -> ApiJson.missing("created_at")),
                     JsonWriter.write(event).getBytes(StandardCharsets.UTF_8)));
         }
         return new Page(events, Optional.of(list.scalarAt("/cursor")).filter(c -> !c.isEmpty()));

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,7 +139,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                     ? missing(json, "payment")
                     : Found.Failed.misconfigured("Stripe returned HTTP " + response.status());
         }
-        List<JsonValue> objects = json.members().containsKey("data") ? JsonFields.list(json, "data") : List.of(json);
+        List<JsonValue> objects = json.members().containsKey("data") ? ApiJson.list(json, "data") : List.of(json);
         return new Found.Known(
                 Standing.PAID,
                 objects.stream()
@@ -168,7 +169,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                         intent.scalarAt(isPaid ? "/amount_received" : "/amount"),
                         AMOUNTS,
                         intent.scalarAt("/currency"));
-        PaymentEvent event = (isPaid ? draft.effect("paid", id) : draft).build(response.body());
+        PaymentEvent event = draft.effectIf(isPaid, EffectKind.PAID, id).build(response.body());
         return new Found.Known(standing(intent, status), List.of(event));
     }
 
@@ -208,7 +209,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                 .bizType("refund")
                 .amount(refund.scalarAt("/amount"), AMOUNTS, refund.scalarAt("/currency"));
         PaymentEvent event =
-                (isDone ? draft.effect("refunded", id) : draft.movesNoMoneyIf(true)).build(response.body());
+                (isDone ? draft.effect(EffectKind.REFUNDED, id) : draft.movesNoMoneyIf(true)).build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }
 
@@ -217,7 +218,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
         if (object.members().containsKey("livemode")) {
             draft.test(object.scalarAt("/livemode").equals("false"));
         }
-        return draft.payment(JsonFields.first(object, "/payment_intent", "/charge", "/id"))
+        return draft.payment(object.firstScalar( "/payment_intent", "/charge", "/id"))
                 .firstOrder(ORDER_FIELDS.stream().map(object::scalarAt).toArray(String[]::new))
                 .transaction(object.scalarAt("/id"))
                 .status(object.scalarAt("/status"))
@@ -261,11 +262,11 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
     private Listed events(ApiResult.Response response) throws UnreadableException {
         JsonValue list = response.json();
         List<ListedEvent> events = new ArrayList<>();
-        for (JsonValue event : JsonFields.list(list, "data")) {
+        for (JsonValue event : ApiJson.list(list, "data")) {
             events.add(new ListedEvent(
                     event.scalarAt("/id"),
                     event.scalarAt("/type"),
-                    seconds(event.scalarAt("/created")).orElseThrow(() -> JsonFields.missing("created")),
+                    seconds(event.scalarAt("/created")).orElseThrow(() -> ApiJson.missing("created")),
                     JsonWriter.write(event).getBytes(StandardCharsets.UTF_8)));
         }
         boolean hasMore = list.scalarAt("/has_more").equals("true") && !events.isEmpty();

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,7 @@ record TossQuery(Api api, String authorization) implements StateQuery {
                 .amount(payment.scalarAt("/totalAmount"), AMOUNTS, currency(payment))
                 .occurredAt(Moments.iso(payment.scalarAt("/approvedAt"))
                         .or(() -> Moments.iso(payment.scalarAt("/requestedAt"))));
-        return (status.equals(DONE) ? draft.effect("paid", key) : draft).build(body);
+        return draft.effectIf(status.equals(DONE), EffectKind.PAID, key).build(body);
     }
 
     private static PaymentEvent cancel(JsonValue payment, JsonValue cancel, String key, byte[] body) {
@@ -131,10 +132,10 @@ record TossQuery(Api api, String authorization) implements StateQuery {
                 .transaction(id)
                 .status(status)
                 .amount(cancel.scalarAt("/cancelAmount"), AMOUNTS, currency(payment))
-                .counting("payment", key)
+                .digestField("payment", key)
                 .occurredAt(Moments.iso(cancel.scalarAt("/canceledAt")));
         boolean wasPaid = !payment.scalarAt("/approvedAt").isEmpty();
-        return (status.equals(DONE) && wasPaid ? draft.effect("refunded", id) : draft.movesNoMoneyIf(true)).build(body);
+        return (status.equals(DONE) && wasPaid ? draft.effect(EffectKind.REFUNDED, id) : draft.movesNoMoneyIf(true)).build(body);
     }
 
     private static EventDraft draft(JsonValue payment, String eventId) {

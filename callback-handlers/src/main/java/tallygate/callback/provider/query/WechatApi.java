@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +80,7 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
             return Optional.of(
                     "HTTP " + response.status() + " " + errorCode(response) + " (the response is not signed)");
         }
-        String serial = normalizeKeyId(response.header("Wechatpay-Serial"));
+        String serial = WechatSigning.normalizeKeyId(response.header("Wechatpay-Serial"));
         SignatureVerifier verifier = platform.get(serial);
         if (verifier == null) {
             return Optional.of("the response is signed by a key that is not configured here");
@@ -99,7 +100,7 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
         if (skew.compareTo(WINDOW) > 0) {
             return Optional.of("the response was signed " + skew.toSeconds() + " s away from this node's time");
         }
-        return verifier.verify(signedText(timestamp, nonce, response.body()), signature.get())
+        return verifier.verify(WechatSigning.signedText(timestamp, nonce, response.body()), signature.get())
                 ? Optional.empty()
                 : Optional.of("the response signature is invalid");
     }
@@ -111,24 +112,11 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
 
     private static String errorCode(ApiResult.Response response) {
         try {
-            return JsonFields.errorCode(response.json().scalarAt("/code"));
+            return ApiJson.errorCode(response.json().scalarAt("/code"));
         } catch (UnreadableException _) {
             return "without an error code";
         }
     }
 
-    private static byte[] signedText(String timestamp, String nonce, byte[] body) {
-        byte[] head = (timestamp + "\n" + nonce + "\n").getBytes(StandardCharsets.UTF_8);
-        byte[] text = new byte[head.length + body.length + 1];
-        System.arraycopy(head, 0, text, 0, head.length);
-        System.arraycopy(body, 0, text, head.length, body.length);
-        text[text.length - 1] = '\n';
-        return text;
-    }
 
-    /** Serials are hex in any case and may have leading zeros; public key ids are kept as they are. */
-    static String normalizeKeyId(String id) {
-        boolean isSerial = !id.isEmpty() && id.chars().allMatch(c -> c < 128 && Character.digit(c, 16) >= 0);
-        return isSerial ? id.toUpperCase(Locale.ROOT).replaceFirst("^0+(?=.)", "") : id;
-    }
 }

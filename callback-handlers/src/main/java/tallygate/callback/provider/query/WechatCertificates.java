@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +44,7 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
     public Optional<String> named(RawRequest refused) {
         List<String> serials = refused.headerValues("Wechatpay-Serial");
         return serials.size() == 1 && serials.getFirst().matches("[0-9A-Fa-f]{8,64}")
-                ? Optional.of(WechatApi.normalizeKeyId(serials.getFirst()))
+                ? Optional.of(WechatSigning.normalizeKeyId(serials.getFirst()))
                 : Optional.empty();
     }
 
@@ -67,10 +68,10 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
     private Fetched verified(ApiResult.Response response, Instant now) throws UnreadableException {
         Map<String, String> pems = new HashMap<>();
         Map<String, SignatureVerifier> knownAndIncluded = new HashMap<>(wechat.platform());
-        for (JsonValue item : JsonFields.list(response.json(), "data")) {
+        for (JsonValue item : ApiJson.list(response.json(), "data")) {
             String pem = decrypt(item);
             ProviderCertificate certificate = ProviderCertificate.read(pem);
-            if (!certificate.serial().equals(WechatApi.normalizeKeyId(item.scalarAt("/serial_no")))) {
+            if (!certificate.serial().equals(WechatSigning.normalizeKeyId(item.scalarAt("/serial_no")))) {
                 throw UnreadableException.notThisForm("a certificate's serial differs from the listed one");
             }
             if (now.isBefore(certificate.notAfter())) {
@@ -78,7 +79,7 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
                 knownAndIncluded.put(certificate.serial(), algorithm.verifier(certificate.key(algorithm.family())));
             }
         }
-        SignatureVerifier signer = knownAndIncluded.get(WechatApi.normalizeKeyId(response.header("Wechatpay-Serial")));
+        SignatureVerifier signer = knownAndIncluded.get(WechatSigning.normalizeKeyId(response.header("Wechatpay-Serial")));
         Optional<String> error = signer == null
                 ? Optional.of("the response is signed by a key that is neither configured nor included")
                 : WechatApi.verificationError(response, now, signer);
@@ -89,7 +90,7 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
     private String decrypt(JsonValue item) throws UnreadableException {
         byte[] ciphertext = WireText.BASE64
                 .decode(item.scalarAt("/encrypt_certificate/ciphertext"))
-                .orElseThrow(() -> JsonFields.missing("ciphertext"));
+                .orElseThrow(() -> ApiJson.missing("ciphertext"));
         byte[] nonce = item.scalarAt("/encrypt_certificate/nonce").getBytes(StandardCharsets.UTF_8);
         byte[] associated =
                 item.scalarAt("/encrypt_certificate/associated_data").getBytes(StandardCharsets.UTF_8);

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.query;
 
+import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -127,12 +128,12 @@ record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersT
                 .byId("public-keys")
                 .forEach((id, text) -> keys.readQuietly(
                                 () -> algorithm.verifier(VerificationKey.read(algorithm.family(), text)))
-                        .ifPresent(verifier -> platform.put(WechatApi.normalizeKeyId(id), verifier)));
+                        .ifPresent(verifier -> platform.put(WechatSigning.normalizeKeyId(id), verifier)));
         keys.credentials()
                 .byId("certificates")
                 .forEach((id, text) -> keys.readQuietly(() -> algorithm.verifier(
                                 ProviderCertificate.read(text).key(algorithm.family())))
-                        .ifPresent(verifier -> platform.put(WechatApi.normalizeKeyId(id), verifier)));
+                        .ifPresent(verifier -> platform.put(WechatSigning.normalizeKeyId(id), verifier)));
         return platform;
     }
 
@@ -232,7 +233,7 @@ record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersT
     }
 
     private static Found combined(ApiResult.Response response) throws UnreadableException {
-        List<PaymentEvent> events = JsonFields.listOrNone(response.json(), "sub_orders").stream()
+        List<PaymentEvent> events = response.json().member("sub_orders").elements().stream()
                 .map(order -> event(order, response.body()))
                 .toList();
         return events.isEmpty()
@@ -265,7 +266,7 @@ record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersT
 
     private static PaymentEvent event(JsonValue order, byte[] body) {
         String state = order.scalarAt("/trade_state");
-        String number = JsonFields.first(order, "/transaction_id", "/out_trade_no");
+        String number = order.firstScalar( "/transaction_id", "/out_trade_no");
         String currency = order.scalarAt("/amount/currency");
         EventDraft draft = new EventDraft(number + ":" + state)
                 .type("TRANSACTION." + state)
@@ -273,12 +274,11 @@ record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersT
                 .transaction(order.scalarAt("/transaction_id"))
                 .status(state)
                 .amount(
-                        JsonFields.first(order, "/amount/total", "/amount/total_amount"),
+                        order.firstScalar( "/amount/total", "/amount/total_amount"),
                         AMOUNTS,
                         currency.isEmpty() ? "CNY" : currency)
                 .occurredAt(Moments.iso(order.scalarAt("/success_time")));
-        return (PAID.contains(state) ? draft.effect(EffectKind.PAID, order.scalarAt("/transaction_id")) : draft)
-                .build(body);
+        return draft.effectIf(PAID.contains(state), EffectKind.PAID, order.scalarAt("/transaction_id")).build(body);
     }
 
     private static Standing standing(String state) {

@@ -9,7 +9,13 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 
-/** Builds a payment event. Characters that a database text column would reject are replaced. */
+/**
+ * Builds a {@link PaymentEvent} from a provider's fields. Characters that a database text column would reject are
+ * replaced.
+ *
+ * The event's digest tells a redelivery from a different event under the same id. It covers the fields given to
+ * {@link #digestField} and the standard fields as of {@link #freezeDigest}.
+ */
 public final class EventDraft {
     private static final char REPLACEMENT = '\uFFFD';
 
@@ -27,7 +33,7 @@ public final class EventDraft {
     private String hold = "";
     private Optional<Instant> occurredAt = Optional.empty();
     private Optional<PaymentEvent.Effect> effect = Optional.empty();
-    private boolean isDigestFixed;
+    private boolean isDigestFrozen;
     private String payment = "";
     private final List<String> references = new ArrayList<>();
     private boolean inheritsOrder;
@@ -45,16 +51,19 @@ public final class EventDraft {
         this.eventId = clean(eventId);
     }
 
+    /** The provider's event type. */
     public EventDraft type(String provided) {
         type = clean(provided);
         return this;
     }
 
+    /** The event's category, such as {@code refund}; {@code payment} by default. */
     public EventDraft bizType(String word) {
         bizType = word;
         return this;
     }
 
+    /** The merchant's order id. */
     public EventDraft order(String id) {
         return order(id, PaymentFacts.FIRST_RANK);
     }
@@ -76,6 +85,7 @@ public final class EventDraft {
         return order("");
     }
 
+    /** The provider's id of the payment, refund or dispute. */
     public EventDraft transaction(String id) {
         transaction = clean(id);
         return this;
@@ -111,6 +121,20 @@ public final class EventDraft {
     public EventDraft effect(EffectKind kind, String reference) {
         return effect(kind.code(), reference);
     }
+
+    /** Declares the money effect if the condition holds. */
+    public EventDraft effectIf(boolean condition, EffectKind kind, String reference) {
+        return condition ? effect(kind, reference) : this;
+    }
+
+    /**
+     * Declares an effect that undoes the effect of kind {@code undone} with the same reference, if that one is
+     * reported.
+     */
+    public EventDraft reversal(EffectKind kind, EffectKind undone, String reference) {
+        return effect(kind, reference).reverses(undone, reference);
+    }
+
 
     /** Declares that the event needs no report if it has no effect: it is pending or informational, or another event books it. */
     public EventDraft movesNoMoneyIf(boolean condition) {
@@ -191,6 +215,7 @@ public final class EventDraft {
         return this;
     }
 
+    /** The key under which earlier versions stored this effect, so that it is not booked again. */
     public EventDraft formerEffectKey(String key) {
         formerEffectKey = clean(key);
         return this;
@@ -201,9 +226,9 @@ public final class EventDraft {
      * redelivery is a duplicate or a conflict, so a reader must never change what it sets before this call. It may
      * override any field afterwards.
      */
-    public EventDraft fixDigest() {
-        if (!isDigestFixed) {
-            isDigestFixed = true;
+    public EventDraft freezeDigest() {
+        if (!isDigestFrozen) {
+            isDigestFrozen = true;
             digest.add("type", type)
                     .add("order", order)
                     .add("transaction", transaction)
@@ -221,20 +246,39 @@ public final class EventDraft {
     }
 
     /** Adds a field to the digest. */
-    public EventDraft counting(String name, String value) {
+    public EventDraft digestField(String name, String value) {
         digest.add(name, value);
         return this;
     }
 
     /** Adds a JSON value to the digest. */
-    public EventDraft counting(String name, JsonValue value) {
+    public EventDraft digestField(String name, JsonValue value) {
         digest.add(name, value);
         return this;
     }
 
+    /** @deprecated use {@link #digestField(String, String)} */
+    @Deprecated
+    public EventDraft counting(String name, String value) {
+        return digestField(name, value);
+    }
+
+    /** @deprecated use {@link #digestField(String, JsonValue)} */
+    @Deprecated
+    public EventDraft counting(String name, JsonValue value) {
+        return digestField(name, value);
+    }
+
+    /** @deprecated use {@link #freezeDigest} */
+    @Deprecated
+    public EventDraft fixDigest() {
+        return freezeDigest();
+    }
+
+
     /** @param content the readable content as UTF-8 */
     public PaymentEvent build(byte[] content) {
-        fixDigest();
+        freezeDigest();
         Optional<EffectKind> kind = effect.flatMap(declared -> EffectKind.of(declared.kind()));
         boolean isOutgoing = kind.filter(known -> known.sign() < 0).isPresent();
         // Some providers write outgoing money as negative. A negative payment is not a payment.

@@ -1,5 +1,9 @@
 package tallygate.callback.provider.read;
 
+import java.util.stream.Stream;
+import java.util.SequencedMap;
+import java.util.Map;
+import java.util.LinkedHashMap;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -55,9 +59,9 @@ public record FormFields(List<Field> fields) {
      * @param fallback when the field is absent or names no charset known here
      */
     public static FormFields decodeBy(byte[] form, String charsetField, Charset fallback) throws UnreadableException {
-        FormFields plain = decode(form, StandardCharsets.ISO_8859_1);
+        FormFields latin1 = decode(form, StandardCharsets.ISO_8859_1);
         return decode(
-                form, plain.sole(charsetField).flatMap(FormFields::charset).orElse(fallback));
+                form, latin1.sole(charsetField).flatMap(FormFields::charset).orElse(fallback));
     }
 
     private static Optional<Charset> charset(String name) {
@@ -86,6 +90,26 @@ public record FormFields(List<Field> fields) {
     public String text(String name) {
         return sole(name).orElse("");
     }
+
+    /** The value of the first of these fields that has one; an empty string if none has. */
+    public String firstText(String... names) {
+        return Stream.of(names).map(this::text).filter(value -> !value.isEmpty()).findFirst().orElse("");
+    }
+
+    /** The values by name, in their order. Of repeated names the last counts. */
+    public Map<String, String> toMap() {
+        Map<String, String> values = new LinkedHashMap<>();
+        fields.forEach(field -> values.put(field.name(), field.value()));
+        return values;
+    }
+
+    /** The fields as a JSON object of strings. Of repeated names the first counts. */
+    public JsonValue toJson() {
+        SequencedMap<String, JsonValue> members = new LinkedHashMap<>();
+        fields.forEach(field -> members.putIfAbsent(field.name(), new JsonValue.Text(field.value())));
+        return new JsonValue.Fields(members);
+    }
+
 
     /** A duplicated field name, if any. */
     public Optional<String> repeated() {

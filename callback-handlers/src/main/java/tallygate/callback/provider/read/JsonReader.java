@@ -64,6 +64,18 @@ public final class JsonReader {
         }
     }
 
+    /**
+     * Reads optional JSON, such as a merchant's metadata. Anything unreadable gives JSON null, which has no members.
+     */
+    public static JsonValue readOrNothing(String document) {
+        try {
+            return read(document);
+        } catch (UnreadableException _) {
+            return NOTHING;
+        }
+    }
+
+
     private static JsonValue whole(JsonParser parser) throws IOException, UnreadableException {
         if (parser.nextToken() == null) {
             throw UnreadableException.notThisForm("the document is empty");

@@ -1,5 +1,8 @@
 package tallygate.callback.provider.read;
 
+import java.util.stream.Stream;
+import java.util.LinkedHashMap;
+import java.util.Set;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,29 @@ public sealed interface JsonValue {
     default String scalarAt(String pointer) {
         return JsonPath.of(pointer).in(this).map(JsonValue::scalar).orElse("");
     }
+
+    /** Like {@link #scalarAt(String)}, with a fallback for an empty result. */
+    default String scalarAt(String pointer, String fallback) {
+        String found = scalarAt(pointer);
+        return found.isEmpty() ? fallback : found;
+    }
+
+    /** The first non-empty scalar at these pointers; empty if there is none. */
+    default String firstScalar(String... pointers) {
+        return Stream.of(pointers).map(this::scalarAt).filter(found -> !found.isEmpty()).findFirst().orElse("");
+    }
+
+    /** The named member of an object, or JSON null if it is absent. */
+    default JsonValue member(String name) {
+        return members().getOrDefault(name, new Nothing());
+    }
+
+    /** A copy without the named members, such as times and counters that differ between deliveries. */
+    default JsonValue without(Set<String> names) {
+        var kept = new LinkedHashMap<>(members());
+        return kept.keySet().removeAll(names) ? new Fields(kept) : this;
+    }
+
 
     /** The members of an object; none for anything else. */
     default Map<String, JsonValue> members() {

@@ -14,6 +14,12 @@ public final class JsonWriter {
         return out.toString();
     }
 
+    /** The text as a JSON string, with its quotes. */
+    public static String quoted(String text) {
+        return write(new JsonValue.Text(text));
+    }
+
+
     private static void append(StringBuilder out, JsonValue value) {
         switch (value) {
             case JsonValue.Text text -> appendText(out, text.value());

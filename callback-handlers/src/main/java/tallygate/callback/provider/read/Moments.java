@@ -35,16 +35,16 @@ public final class Moments {
     private Moments() {}
 
     public static Optional<Instant> epochSeconds(String text) {
-        return whole(text).map(Instant::ofEpochSecond);
+        return epochNumber(text).map(Instant::ofEpochSecond);
     }
 
     public static Optional<Instant> epochMillis(String text) {
-        return whole(text).map(Instant::ofEpochMilli);
+        return epochNumber(text).map(Instant::ofEpochMilli);
     }
 
     /** Seconds or milliseconds, detected by magnitude. */
     public static Optional<Instant> epochEither(String text) {
-        return whole(text).map(n -> n >= MILLIS_FROM ? Instant.ofEpochMilli(n) : Instant.ofEpochSecond(n));
+        return epochNumber(text).map(n -> n >= MILLIS_FROM ? Instant.ofEpochMilli(n) : Instant.ofEpochSecond(n));
     }
 
     /** RFC 3339 and its relatives: either case, offsets with or without colon, a leap second counts as the one before it. */
@@ -61,14 +61,10 @@ public final class Moments {
 
     /** Parses a local time in the provider's zone. */
     public static Optional<Instant> local(String text, DateTimeFormatter format, ZoneOffset zone) {
-        try {
-            return Optional.of(LocalDateTime.parse(text, format).toInstant(zone));
-        } catch (DateTimeException e) {
-            return Optional.empty();
-        }
+        return Times.local(text, format, zone);
     }
 
-    private static Optional<Long> whole(String text) {
+    private static Optional<Long> epochNumber(String text) {
         boolean isInteger = !text.isEmpty() && text.length() <= EPOCH_DIGITS_MAX;
         for (int i = 0; isInteger && i < text.length(); i++) {
             isInteger = text.charAt(i) >= '0' && text.charAt(i) <= '9';

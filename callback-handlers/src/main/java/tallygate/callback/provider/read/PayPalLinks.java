@@ -40,7 +40,7 @@ public final class PayPalLinks {
     }
 
     private static Stream<String> urls(JsonValue object) {
-        return object.members().getOrDefault("links", new JsonValue.Nothing()).elements().stream()
+        return object.member("links").elements().stream()
                 .map(link -> link.scalarAt("/href"));
     }
 }

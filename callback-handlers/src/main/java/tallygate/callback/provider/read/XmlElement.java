@@ -1,5 +1,7 @@
 package tallygate.callback.provider.read;
 
+import java.util.SequencedMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,16 +25,22 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
 
     /** The text of the first element at a slash-separated path; empty if there is none. */
     public String textAt(String path) {
-        XmlElement current = this;
+        Optional<XmlElement> current = Optional.of(this);
         for (String step : path.split("/")) {
-            Optional<XmlElement> next = current.children().stream()
-                    .filter(c -> c.name().equals(step))
-                    .findFirst();
-            if (next.isEmpty()) {
-                return "";
-            }
-            current = next.get();
+            current = current.flatMap(element -> element.child(step));
         }
-        return current.text();
+        return current.map(XmlElement::text).orElse("");
+    }
+
+    /** The first child of that name. */
+    public Optional<XmlElement> child(String childName) {
+        return children.stream().filter(child -> child.name().equals(childName)).findFirst();
+    }
+
+    /** The children as a JSON object, or the text if there are none. Of repeated names the first counts. */
+    public JsonValue toJson() {
+        SequencedMap<String, JsonValue> members = new LinkedHashMap<>();
+        children.forEach(child -> members.putIfAbsent(child.name(), child.toJson()));
+        return members.isEmpty() ? new JsonValue.Text(text) : new JsonValue.Fields(members);
     }
 }

@@ -104,7 +104,7 @@ final class EventReader {
         Optional<Amounts> unit = amount(scope, draft);
         time(scope, draft);
         digest(scope, draft);
-        override(scope, draft.fixDigest());
+        override(scope, draft.freezeDigest());
         draft.payment(readField(scope, "payment", rule.links().payment()))
                 .inheritsOrder(anyMatches(rule.links().inheritsOrder(), scope));
         rule.links().references().all(scope).forEach(draft::reference);
@@ -208,9 +208,9 @@ final class EventReader {
             Optional<Sources.Pointer> pointer = part.solePointer();
             Optional<JsonValue> tree = pointer.isPresent() ? pointer.get().value(scope) : Optional.empty();
             if (tree.isPresent()) {
-                draft.counting(name, tree.get());
+                draft.digestField(name, tree.get());
             } else {
-                draft.counting(name, part.text(scope));
+                draft.digestField(name, part.text(scope));
             }
         }
     }
@@ -265,7 +265,7 @@ final class EventReader {
     private static PaymentEvent unreadable(byte[] content) {
         return new EventDraft("sha256:" + HashAlgorithm.SHA256.hex(content))
                 .bizType("notice")
-                .counting("content", HashAlgorithm.SHA256.hex(content))
+                .digestField("content", HashAlgorithm.SHA256.hex(content))
                 .hold("unreadable")
                 .build(content);
     }

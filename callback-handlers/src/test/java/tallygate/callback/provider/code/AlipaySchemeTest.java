@@ -110,10 +110,10 @@ class AlipaySchemeTest {
         Map<String, String> fields = fields();
         fields.put("sign_type", "RSA");
         fields.put("sign", signature(fields, StandardCharsets.UTF_8, PublicKeyAlgorithm.RSA_SHA1));
-        assertThat(ALIPAY.refusal(TestRequests.form(URL, fields, StandardCharsets.UTF_8)))
+        assertThat(ALIPAY.refusal(TestRequests.form(URL, fields)))
                 .isEqualTo(Reason.ALGORITHM_NOT_ALLOWED);
         fields.put("sign_type", "RSA2");
-        assertThat(ALIPAY.refusal(TestRequests.form(URL, fields, StandardCharsets.UTF_8)))
+        assertThat(ALIPAY.refusal(TestRequests.form(URL, fields)))
                 .isEqualTo(Reason.SIGNATURE_MISMATCH);
     }
 

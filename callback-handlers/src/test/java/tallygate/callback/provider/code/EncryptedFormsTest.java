@@ -42,7 +42,7 @@ class EncryptedFormsTest {
         all.put(
                 "CheckMacValue",
                 WireText.HEX.encode(Ecpay.mac(fields, ECPAY_KEYS)).toUpperCase(Locale.ROOT));
-        return TestRequests.form(URL, all, StandardCharsets.UTF_8);
+        return TestRequests.form(URL, all);
     }
 
     @ParameterizedTest
@@ -138,7 +138,7 @@ class EncryptedFormsTest {
                         .getBytes(StandardCharsets.US_ASCII));
         for (String written : List.of(sha, sha.toUpperCase(Locale.ROOT))) {
             PaymentEvent event = NEWEBPAY.event(
-                    TestRequests.form(URL, Map.of("TradeInfo", info, "TradeSha", written), StandardCharsets.UTF_8));
+                    TestRequests.form(URL, Map.of("TradeInfo", info, "TradeSha", written)));
             assertThat(event.bizId()).isEqualTo("O-9");
             assertThat(event.amountMinor()).hasValue(4_000);
         }

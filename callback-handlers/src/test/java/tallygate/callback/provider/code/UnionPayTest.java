@@ -129,7 +129,7 @@ class UnionPayTest {
                 .maker(new SigningKey(RSA.getPrivate().getEncoded()))
                 .sign(text);
         fields.put("signature", WireText.BASE64.encode(signature));
-        assertThat(UNIONPAY.refusal(TestRequests.form(URL, fields, StandardCharsets.UTF_8)))
+        assertThat(UNIONPAY.refusal(TestRequests.form(URL, fields)))
                 .isEqualTo(Reason.SIGNATURE_MISMATCH);
     }
 
@@ -155,7 +155,7 @@ class UnionPayTest {
                 UnionPay.keyed(bytes(fields, StandardCharsets.UTF_8), false, hash, "ABCDEFGHIJKLMNOPQRSTUVWXYZ123456");
         fields.put("signature", WireText.HEX.encode(signature));
         assertThat(UNIONPAY_SECURE_KEY
-                        .event(TestRequests.form(URL, fields, StandardCharsets.UTF_8))
+                        .event(TestRequests.form(URL, fields))
                         .eventId())
                 .isEqualTo("Q-1");
     }

@@ -4,9 +4,9 @@ import java.util.List;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** Navigates JSON responses. */
-final class JsonFields {
-    private JsonFields() {}
+/** Reads required and untrusted parts of a provider's JSON responses. */
+final class ApiJson {
+    private ApiJson() {}
 
     /** The elements of a required array. */
     static List<JsonValue> list(JsonValue object, String name) throws UnreadableException {
@@ -17,22 +17,7 @@ final class JsonFields {
         return list.elements();
     }
 
-    /** The elements of an optional array. */
-    static List<JsonValue> listOrNone(JsonValue object, String name) {
-        JsonValue list = object.members().get(name);
-        return list == null ? List.of() : list.elements();
-    }
 
-    /** The first of these scalars that is not empty. */
-    static String first(JsonValue value, String... pointers) {
-        for (String pointer : pointers) {
-            String found = value.scalarAt(pointer);
-            if (!found.isEmpty()) {
-                return found;
-            }
-        }
-        return "";
-    }
 
     static UnreadableException missing(String name) {
         return UnreadableException.notThisForm("the response has no usable " + name);

@@ -1,4 +1,4 @@
-package tallygate.callback.provider.code;
+package tallygate.callback.provider.read;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -12,22 +12,29 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Parses and formats local times in a provider's time zone. */
-final class Times {
-    static final ZoneOffset CHINA = ZoneOffset.ofHours(8);
-    static final ZoneOffset INDIA = ZoneOffset.ofHoursMinutes(5, 30);
-    static final ZoneOffset KOREA = ZoneOffset.ofHours(9);
+public final class Times {
+    public static final ZoneOffset CHINA = ZoneOffset.ofHours(8);
+    public static final ZoneOffset INDIA = ZoneOffset.ofHoursMinutes(5, 30);
+    public static final ZoneOffset KOREA = ZoneOffset.ofHours(9);
+
+    public static final ZoneOffset JAPAN = ZoneOffset.ofHours(9);
+
 
     /** {@code 20260131235959} */
-    static final DateTimeFormatter DENSE = DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT);
+    public static final DateTimeFormatter DENSE = DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT);
 
     /** {@code 2026-01-31 23:59:59}, with or without a fraction. */
-    static final DateTimeFormatter DASHED = fractional("uuuu-MM-dd HH:mm:ss");
+    public static final DateTimeFormatter DASHED = fractional("uuuu-MM-dd HH:mm:ss");
+
+    /** {@code 2026-01-31 23:59:59}, without a fraction. */
+    public static final DateTimeFormatter DASHED_SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
+
 
     /** {@code 2026-01-31T23:59:59}, with or without a fraction. */
-    static final DateTimeFormatter ISO_LOCAL = fractional("uuuu-MM-dd'T'HH:mm:ss");
+    public static final DateTimeFormatter ISO_LOCAL = fractional("uuuu-MM-dd'T'HH:mm:ss");
 
     /** {@code 2026/01/31 23:59:59} */
-    static final DateTimeFormatter SLASHED = DateTimeFormatter.ofPattern("uuuu/MM/dd HH:mm:ss", Locale.ROOT);
+    public static final DateTimeFormatter SLASHED = DateTimeFormatter.ofPattern("uuuu/MM/dd HH:mm:ss", Locale.ROOT);
 
     private Times() {}
 
@@ -39,7 +46,7 @@ final class Times {
     }
 
     /** Empty if the text is invalid. A time in a daylight saving gap uses the earlier offset. */
-    static Optional<Instant> local(String text, DateTimeFormatter format, ZoneId zone) {
+    public static Optional<Instant> local(String text, DateTimeFormatter format, ZoneId zone) {
         try {
             return Optional.of(LocalDateTime.parse(text, format).atZone(zone).toInstant());
         } catch (DateTimeException e) {
@@ -47,7 +54,7 @@ final class Times {
         }
     }
 
-    static String text(Instant at, DateTimeFormatter format, ZoneId zone) {
+    public static String text(Instant at, DateTimeFormatter format, ZoneId zone) {
         return format.format(LocalDateTime.ofInstant(at, zone));
     }
 }
