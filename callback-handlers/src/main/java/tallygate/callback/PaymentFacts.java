@@ -105,7 +105,7 @@ public record PaymentFacts(
                 isUnbooked);
     }
 
-    /** How an amount is counted. */
+    /** How the ledger counts an event's amount, since providers report increments, totals or states. */
     public enum Basis {
         /** The amount of this effect alone. */
         INCREMENT,

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import tallygate.loadtest.measure.Json;
 
@@ -19,13 +18,12 @@ final class QueryCommand {
     private QueryCommand() {}
 
     static void run(Options options, PrintStream out) throws Options.UsageException, SQLException {
-        var login = new Properties();
-        login.setProperty("user", options.text("user"));
-        login.setProperty("password", options.text("password", ""));
+        String user = options.text("user");
+        String password = options.text("password", "");
         String url = options.text("url");
         String sql = options.text("sql");
         options.refuseUnknown();
-        try (Connection connection = DriverManager.getConnection(url, login);
+        try (Connection connection = DriverManager.getConnection(url, user, password);
                 Statement statement = connection.createStatement()) {
             out.println(Json.line(statement.execute(sql) ? rows(statement.getResultSet()) : List.of()));
         }

@@ -32,11 +32,12 @@ final class EdwardsAndP256 {
                 && Ed25519.verify(signature, 0, point, message, 0, message.length);
     }
 
-    private static <T extends AsymmetricKeyParameter> T key(byte[] spki, Class<T> due, String words) {
+    private static <T extends AsymmetricKeyParameter> T key(byte[] spki, Class<T> type, String description) {
         try {
-            return due.cast(PublicKeyFactory.createKey(spki));
+            return type.cast(PublicKeyFactory.createKey(spki));
         } catch (IOException | RuntimeException e) {
-            throw new UnusableKeyException("the " + words + " public key's " + spki.length + " bytes cannot be read");
+            throw new UnusableKeyException(
+                    "the " + description + " public key's " + spki.length + " bytes cannot be read");
         }
     }
 

@@ -60,7 +60,6 @@ public enum HashAlgorithm {
         return hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
-
     private static byte[] sm3(byte[]... parts) {
         SM3Digest digest = new SM3Digest();
         for (byte[] part : parts) {

@@ -37,10 +37,10 @@ final class JcaSignatures {
 
     private static boolean matches(PublicKeyAlgorithm algorithm, PublicKey key, byte[] message, byte[] signature) {
         try {
-            Signature checker = instance(algorithm);
-            checker.initVerify(key);
-            checker.update(message);
-            return checker.verify(signature);
+            Signature verifier = instance(algorithm);
+            verifier.initVerify(key);
+            verifier.update(message);
+            return verifier.verify(signature);
         } catch (GeneralSecurityException e) {
             return false; // a signature of impossible length or form, which is a wrong signature
         }

@@ -10,9 +10,13 @@ import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1BitString;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1Object;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 
 /**
  * Parses keys and certificates leniently: PEM, single-line PEM, CRLF, trailing spaces, escaped line breaks or bare
@@ -26,6 +30,9 @@ record KeyText(Kind kind, byte[] der) {
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END [A-Z0-9 ]+-----", Pattern.DOTALL);
     private static final Pattern BLANK = Pattern.compile("\\s+");
     private static final int RAW_ED25519_BYTES = 32;
+
+    static final AlgorithmIdentifier RSA =
+            new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
 
     /** The structures that keys and certificates come in. */
     enum Kind {
@@ -79,6 +86,14 @@ record KeyText(Kind kind, byte[] der) {
         return blocks.getFirst();
     }
 
+    static byte[] der(ASN1Object structure) {
+        try {
+            return structure.getEncoded();
+        } catch (IOException e) {
+            throw new IllegalStateException("a DER structure cannot be written", e);
+        }
+    }
+
     private static byte[] base64(String text) {
         String dense = BLANK.matcher(text).replaceAll("");
         try {
@@ -106,6 +121,7 @@ record KeyText(Kind kind, byte[] der) {
         }
     }
 
+    /** Tells the structures apart by the ASN.1 types of their first two elements. */
     private static Kind kindOf(ASN1Sequence sequence) {
         int size = sequence.size();
         ASN1Encodable first = size > 0 ? sequence.getObjectAt(0) : sequence;

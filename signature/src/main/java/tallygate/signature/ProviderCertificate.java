@@ -1,6 +1,5 @@
 package tallygate.signature;
 
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -14,8 +13,7 @@ import org.bouncycastle.asn1.x509.Certificate;
 import tallygate.signature.VerificationKey.Family;
 
 /**
- * An X.509 certificate that a provider signs with. Also read when its key is on a curve that the Java platform does not
- * know (SM2).
+ * An X.509 certificate that a provider signs with. Unlike the JDK's class, it can hold an SM2 key.
  *
  * @param serial in upper-case hexadecimal without leading zeros, as WeChat Pay writes it
  * @param commonName of the subject, empty when it has none
@@ -63,22 +61,14 @@ public record ProviderCertificate(byte[] der, String serial, String commonName, 
     }
 
     /** @throws UnusableKeyException when the certificate's key is of another family */
-    public VerificationKey key(Family due) {
-        try {
-            return VerificationKey.ofSpki(
-                    due, Certificate.getInstance(der).getSubjectPublicKeyInfo().getEncoded());
-        } catch (IOException e) {
-            throw new IllegalStateException("a DER structure cannot be written", e);
-        }
+    public VerificationKey key(Family required) {
+        return VerificationKey.ofSpki(
+                required, KeyText.der(Certificate.getInstance(der).getSubjectPublicKeyInfo()));
     }
 
     /** The issuer's name as RFC 2253 writes it. */
     public String issuer() {
-        try {
-            return new X500Principal(Certificate.getInstance(der).getIssuer().getEncoded()).getName();
-        } catch (IOException e) {
-            throw new IllegalStateException("a DER structure cannot be written", e);
-        }
+        return new X500Principal(KeyText.der(Certificate.getInstance(der).getIssuer())).getName();
     }
 
     /** True inside the certificate's own dates. */

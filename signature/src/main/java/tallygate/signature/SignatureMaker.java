@@ -1,6 +1,6 @@
 package tallygate.signature;
 
-/** Signs as a provider would, with one private key. */
+/** Signs messages with one private key. */
 @FunctionalInterface
 public interface SignatureMaker {
     byte[] sign(byte[] message);

@@ -4,10 +4,7 @@ import java.io.IOException;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import org.bouncycastle.asn1.ASN1Primitive;
-import org.bouncycastle.asn1.DERNull;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import tallygate.signature.VerificationKey.Family;
 
 /**
@@ -57,8 +54,7 @@ public record SigningKey(byte[] pkcs8) {
 
     private static byte[] pkcs8OfPkcs1(byte[] pkcs1) {
         try {
-            AlgorithmIdentifier rsa = new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
-            return new PrivateKeyInfo(rsa, ASN1Primitive.fromByteArray(pkcs1)).getEncoded();
+            return new PrivateKeyInfo(KeyText.RSA, ASN1Primitive.fromByteArray(pkcs1)).getEncoded();
         } catch (IOException e) {
             throw new IllegalStateException("a DER structure cannot be written", e);
         }

@@ -60,10 +60,10 @@ public final class TrustedRoots {
             ProviderCertificate leaf, List<ProviderCertificate> intermediates, Optional<Instant> at) {
         try {
             X509CertSelector target = new X509CertSelector();
-            target.setCertificate(platform(leaf));
+            target.setCertificate(toJdk(leaf));
             PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, target);
             parameters.setRevocationEnabled(false);
-            parameters.setDate(Date.from(at.orElseGet(() -> commonDay(leaf, intermediates))));
+            parameters.setDate(Date.from(at.orElseGet(() -> latestStart(leaf, intermediates))));
             parameters.addCertStore(store(leaf, intermediates));
             CertPathBuilder.getInstance("PKIX").build(parameters);
             return Optional.empty();
@@ -77,13 +77,13 @@ public final class TrustedRoots {
     private static CertStore store(ProviderCertificate leaf, List<ProviderCertificate> intermediates)
             throws GeneralSecurityException {
         List<X509Certificate> all = new ArrayList<>();
-        all.add(platform(leaf));
-        intermediates.forEach(certificate -> all.add(platform(certificate)));
+        all.add(toJdk(leaf));
+        intermediates.forEach(certificate -> all.add(toJdk(certificate)));
         return CertStore.getInstance("Collection", new CollectionCertStoreParameters(all));
     }
 
     /** A time by which all certificates had become valid, used to skip the date check. */
-    private static Instant commonDay(ProviderCertificate leaf, List<ProviderCertificate> intermediates) {
+    private static Instant latestStart(ProviderCertificate leaf, List<ProviderCertificate> intermediates) {
         return intermediates.stream()
                 .map(ProviderCertificate::notBefore)
                 .reduce(leaf.notBefore(), (a, b) -> a.isAfter(b) ? a : b);
@@ -91,13 +91,13 @@ public final class TrustedRoots {
 
     private static Optional<X509Certificate> ifSupported(ProviderCertificate root) {
         try {
-            return Optional.of(platform(root));
+            return Optional.of(toJdk(root));
         } catch (UnusableKeyException _) {
             return Optional.empty();
         }
     }
 
-    private static X509Certificate platform(ProviderCertificate certificate) {
+    private static X509Certificate toJdk(ProviderCertificate certificate) {
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(certificate.der()));

@@ -2,9 +2,7 @@ package tallygate.signature;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.gm.GMObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.RSAPublicKey;
@@ -50,22 +48,22 @@ public record VerificationKey(Family family, int bits, byte[] spki) {
      *
      * @throws UnusableKeyException when the text holds something else, for example a certificate or a private key
      */
-    public static VerificationKey read(Family due, String text) {
+    public static VerificationKey read(Family required, String text) {
         KeyText found = KeyText.sole(text);
         return switch (found.kind()) {
-            case PUBLIC_SPKI -> ofSpki(due, found.der());
-            case PUBLIC_PKCS1 -> ofSpki(due, spkiOfPkcs1(found.der()));
-            case PUBLIC_RAW -> ofSpki(due, spkiOfRaw(found.der()));
+            case PUBLIC_SPKI -> ofSpki(required, found.der());
+            case PUBLIC_PKCS1 -> ofSpki(required, spki(KeyText.RSA, found.der()));
+            case PUBLIC_RAW -> ofSpki(required, spki(new AlgorithmIdentifier(ED25519_OID), found.der()));
             case CERTIFICATE ->
-                throw new UnusableKeyException("an X.509 certificate was found where " + due.words()
+                throw new UnusableKeyException("an X.509 certificate was found where " + required.words()
                         + " is required: put it under a certificate key, or give the public key alone");
             case PRIVATE_PKCS8, PRIVATE_PKCS1, PRIVATE_SEC1, ENCRYPTED, UNKNOWN ->
                 throw new UnusableKeyException(found.kind().words()
-                        + " was found where the provider's public key is required (" + due.words() + ")");
+                        + " was found where the provider's public key is required (" + required.words() + ")");
         };
     }
 
-    static VerificationKey ofSpki(Family due, byte[] spki) {
+    static VerificationKey ofSpki(Family required, byte[] spki) {
         SubjectPublicKeyInfo info;
         try {
             info = SubjectPublicKeyInfo.getInstance(spki);
@@ -74,10 +72,11 @@ public record VerificationKey(Family family, int bits, byte[] spki) {
                     "the public key cannot be read: " + spki.length + " bytes, not a key structure");
         }
         VerificationKey key = new VerificationKey(familyOf(info), bitsOf(info), spki);
-        if (key.family != due) {
-            throw new UnusableKeyException(key.family.words() + " was found where " + due.words() + " is required");
+        if (key.family != required) {
+            throw new UnusableKeyException(
+                    key.family.words() + " was found where " + required.words() + " is required");
         }
-        if (due == Family.RSA && key.bits < RSA_BITS_MIN) {
+        if (required == Family.RSA && key.bits < RSA_BITS_MIN) {
             throw new UnusableKeyException(
                     "an RSA key of " + key.bits + " bits was found, at least " + RSA_BITS_MIN + " are required");
         }
@@ -109,27 +108,14 @@ public record VerificationKey(Family family, int bits, byte[] spki) {
         }
     }
 
-    private static byte[] spkiOfPkcs1(byte[] pkcs1) {
-        try {
-            AlgorithmIdentifier rsa = new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
-            return new SubjectPublicKeyInfo(rsa, pkcs1).getEncoded();
-        } catch (IOException e) {
-            throw new IllegalStateException("a DER structure cannot be written", e);
-        }
-    }
-
-    private static byte[] spkiOfRaw(byte[] raw) {
-        try {
-            AlgorithmIdentifier ed25519 = new AlgorithmIdentifier(ED25519_OID);
-            return new SubjectPublicKeyInfo(ed25519, raw).getEncoded();
-        } catch (IOException e) {
-            throw new IllegalStateException("a DER structure cannot be written", e);
-        }
+    /** Wraps the bytes of a bare key in a SubjectPublicKeyInfo. */
+    private static byte[] spki(AlgorithmIdentifier algorithm, byte[] key) {
+        return KeyText.der(new SubjectPublicKeyInfo(algorithm, key));
     }
 
     /** SHA-256 of the key's DER in hexadecimal: equal for one key in any layout, and safe to show. */
     public String fingerprint() {
-        return HexFormat.of().formatHex(HashAlgorithm.SHA256.of(spki));
+        return HashAlgorithm.SHA256.hex(spki);
     }
 
     @Override

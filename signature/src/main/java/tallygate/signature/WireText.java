@@ -9,7 +9,7 @@ public enum WireText {
     /** Either case, an even number of digits. */
     HEX {
         @Override
-        byte[] strictly(String text) {
+        byte[] decodeOrThrow(String text) {
             return HexFormat.of().parseHex(text);
         }
 
@@ -21,7 +21,7 @@ public enum WireText {
     /** With its padding, without line breaks. */
     BASE64 {
         @Override
-        byte[] strictly(String text) {
+        byte[] decodeOrThrow(String text) {
             if (text.length() % 4 != 0) {
                 throw new IllegalArgumentException("base64 without its padding");
             }
@@ -36,7 +36,7 @@ public enum WireText {
     /** With or without padding. */
     BASE64URL {
         @Override
-        byte[] strictly(String text) {
+        byte[] decodeOrThrow(String text) {
             return Base64.getUrlDecoder().decode(text);
         }
 
@@ -46,7 +46,7 @@ public enum WireText {
         }
     };
 
-    abstract byte[] strictly(String text);
+    abstract byte[] decodeOrThrow(String text);
 
     public abstract String encode(byte[] bytes);
 
@@ -56,7 +56,7 @@ public enum WireText {
             return Optional.empty();
         }
         try {
-            return Optional.of(strictly(text));
+            return Optional.of(decodeOrThrow(text));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -8,9 +8,10 @@ import java.util.Optional;
  * Settings of handler kind {@code amqp}, which publishes tasks to RabbitMQ.
  *
  * @param server {@code amqp://user:password@host:port/vhost}, or {@code amqps}
- * @param queues what is published to and declared
+ * @param queues the exchange and queue to publish to
  * @param doneWhen what ends a task
- * @param management {@code http://user:password@host:15672} of the management API, for one more metric
+ * @param management {@code http://user:password@host:15672} of the management API, for the count of
+ *     unacknowledged messages
  * @param confirmWait how long the broker may take to confirm a message
  */
 public record AmqpConfig(URI server, Optional<URI> management, Queues queues, DoneWhen doneWhen, Duration confirmWait)

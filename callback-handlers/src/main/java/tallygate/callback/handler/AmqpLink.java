@@ -12,28 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
+import tallygate.callback.handler.AmqpQueue.Sent;
 
 /**
- * One broker connection with a publishing and a result-consuming channel. It is never recovered: on failure,
- * unconfirmed publishes are notified and a new link is opened.
+ * One broker connection with its publishing channel. It is never recovered: when it fails, unconfirmed publishes
+ * complete as lost and {@link AmqpLinks} opens a new one.
  */
 final class AmqpLink implements AutoCloseable {
-    /** The broker's response to a publish. */
-    sealed interface Published {
-        /** It is in a queue, on disk where the queue is durable. */
-        record Confirmed() implements Published {}
 
-        /** The message was unroutable. */
-        record Returned(String why) implements Published {}
-
-        /** The broker refused it. */
-        record Refused() implements Published {}
-
-        /** The connection closed before the confirm, so the message may be queued. */
-        record Lost(String why) implements Published {}
-    }
-
-    private record Outstanding(String publication, CompletableFuture<Published> answer) {}
+    private record Outstanding(String publication, CompletableFuture<Sent> result) {}
 
     /** Correlates a returned message with its publish. */
     private static final String PUBLICATION = "tallygate-publication";
@@ -66,21 +53,23 @@ final class AmqpLink implements AutoCloseable {
         confirmed.forEach((each, message) -> {
             if (outstanding.remove(each, message)) {
                 // The broker sends a return before the confirmation of the same message.
-                String why = returned.remove(message.publication());
-                message.answer()
-                        .complete(
-                                why != null
-                                        ? new Published.Returned(why)
-                                        : isAcked ? new Published.Confirmed() : new Published.Refused());
+                String returnReason = returned.remove(message.publication());
+                Sent confirmation = isAcked ? new Sent.Confirmed() : new Sent.Refused();
+                message.result().complete(returnReason == null ? confirmation : unroutable(returnReason));
             }
         });
+    }
+
+    private Sent unroutable(String why) {
+        return new Sent.Misconfigured("no queue is bound to exchange " + queues.exchange() + " with routing key "
+                + queues.queue() + ": " + why);
     }
 
     private void failPending(ShutdownSignalException cause) {
         String why = AmqpTopology.reason(cause);
         outstanding.forEach((tag, message) -> {
             if (outstanding.remove(tag, message)) {
-                message.answer().complete(new Published.Lost(why));
+                message.result().complete(new Sent.Lost(why));
             }
         });
     }
@@ -94,16 +83,16 @@ final class AmqpLink implements AutoCloseable {
         isInvalid = true;
     }
 
-    /** Publishes a persistent, mandatory message. */
-    CompletableFuture<Published> publish(AMQP.BasicProperties properties, byte[] body) {
-        var answer = new CompletableFuture<Published>();
+    /** Publishes a mandatory message. It completes as misconfigured if the broker returns it as unroutable. */
+    CompletableFuture<Sent> publish(AMQP.BasicProperties properties, byte[] body) {
+        var result = new CompletableFuture<Sent>();
         publishing.lock();
         try {
             long tag = channel.getNextPublishSeqNo();
             String publication = Long.toString(tag);
             Map<String, Object> headers = new HashMap<>(properties.getHeaders());
             headers.put(PUBLICATION, publication);
-            outstanding.put(tag, new Outstanding(publication, answer));
+            outstanding.put(tag, new Outstanding(publication, result));
             channel.basicPublish(
                     queues.exchange(),
                     queues.queue(),
@@ -111,15 +100,15 @@ final class AmqpLink implements AutoCloseable {
                     properties.builder().headers(headers).build(),
                     body);
         } catch (IOException | ShutdownSignalException e) {
-            answer.complete(new Published.Lost(AmqpTopology.reason(e)));
+            result.complete(new Sent.Lost(AmqpTopology.reason(e)));
         } finally {
             publishing.unlock();
         }
         if (!channel.isOpen()) {
             // The channel closed after the shutdown listener had failed the pending publishes.
-            answer.complete(new Published.Lost("the channel closed while the message was sent"));
+            result.complete(new Sent.Lost("the channel closed while the message was sent"));
         }
-        return answer;
+        return result;
     }
 
     Connection connection() {

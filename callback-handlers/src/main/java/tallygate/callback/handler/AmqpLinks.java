@@ -14,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.outbound.ServerAddress;
 
-/** Opens broker connections on demand, and reconnects while results are expected. */
+/** Keeps one {@link AmqpLink} open. It connects on demand, and also in the background if the route consumes results. */
 final class AmqpLinks implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AmqpLinks.class);
     private static final int CONNECT_MILLIS_MAX = (int) AmqpConfig.CONNECT_MAX.toMillis();
@@ -108,15 +109,15 @@ final class AmqpLinks implements AutoCloseable {
 
     /** Returns the open link, reconnecting at most once a second. */
     ConnectResult open() {
-        AmqpLink now = link;
-        if (now != null && now.isOpen()) {
-            return new ConnectResult.Open(now);
+        AmqpLink current = link;
+        if (current != null && current.isOpen()) {
+            return new ConnectResult.Open(current);
         }
         opening.lock();
         try {
-            now = link;
-            if (now != null && now.isOpen()) {
-                return new ConnectResult.Open(now);
+            current = link;
+            if (current != null && current.isOpen()) {
+                return new ConnectResult.Open(current);
             }
             if (isClosed) {
                 return new ConnectResult.Unreachable("the handler is closed");
@@ -124,7 +125,7 @@ final class AmqpLinks implements AutoCloseable {
             if (nanos.getAsLong() - failedNanos < PAUSE.toNanos()) {
                 return lastFailure;
             }
-            return connect(now);
+            return connect(current);
         } finally {
             opening.unlock();
         }
@@ -138,14 +139,14 @@ final class AmqpLinks implements AutoCloseable {
         try {
             connection = factory.newConnection("tallygate " + config.queues().queue());
             prepare(connection);
-            var fresh = new AmqpLink(connection, config.queues());
-            consumeResults(fresh);
-            link = fresh;
+            var opened = new AmqpLink(connection, config.queues());
+            consumeResults(opened);
+            link = opened;
             if (isClosed) {
-                fresh.close();
+                opened.close();
             }
             log.info("queue={} connected to the broker", config.queues().queue());
-            return new ConnectResult.Open(fresh);
+            return new ConnectResult.Open(opened);
         } catch (IOException | TimeoutException | RuntimeException e) {
             if (connection != null) {
                 connection.abort(1_000);
@@ -170,7 +171,7 @@ final class AmqpLinks implements AutoCloseable {
         if (e instanceof UnknownHostException) {
             return new ConnectResult.Misconfigured("the broker's host name is not known");
         }
-        return AmqpTopology.isDeployFault(e)
+        return AmqpTopology.isMisconfiguration(e)
                 ? new ConnectResult.Misconfigured(AmqpTopology.reason(e))
                 : new ConnectResult.Unreachable(AmqpTopology.reason(e));
     }
@@ -239,30 +240,32 @@ final class AmqpLinks implements AutoCloseable {
         }
     }
 
-    /** Depths by name; empty without a link. */
+    /** The gauges {@code ready}, {@code consumers}, {@code retrying} and {@code manual}; none without a connection. */
     Map<String, Double> depths() {
-        AmqpLink now = link;
+        AmqpLink current = link;
         var depths = new HashMap<String, Double>();
-        if (now == null || !now.isOpen()) {
+        if (current == null || !current.isOpen()) {
             return depths;
         }
         AmqpConfig.Queues queues = config.queues();
-        // Querying a missing queue closes the channel, so each query gets its own.
-        depth(now, queues.queue(), "ready", "consumers", depths);
-        depth(now, queues.retryQueue(), "retrying", "", depths);
-        depth(now, queues.manualQueue(), "manual", "", depths);
+        inspect(current, queues.queue()).ifPresent(queue -> {
+            depths.put("ready", (double) queue.getMessageCount());
+            depths.put("consumers", (double) queue.getConsumerCount());
+        });
+        inspect(current, queues.retryQueue())
+                .ifPresent(queue -> depths.put("retrying", (double) queue.getMessageCount()));
+        inspect(current, queues.manualQueue())
+                .ifPresent(queue -> depths.put("manual", (double) queue.getMessageCount()));
         return depths;
     }
 
-    private static void depth(AmqpLink link, String queue, String ready, String consumers, Map<String, Double> into) {
+    /** Querying a missing queue closes the channel, so each query gets its own. */
+    private static Optional<AMQP.Queue.DeclareOk> inspect(AmqpLink link, String queue) {
         try (Channel channel = AmqpTopology.channel(link.connection())) {
-            AMQP.Queue.DeclareOk result = channel.queueDeclarePassive(queue);
-            into.put(ready, (double) result.getMessageCount());
-            if (!consumers.isEmpty()) {
-                into.put(consumers, (double) result.getConsumerCount());
-            }
+            return Optional.of(channel.queueDeclarePassive(queue));
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
             log.debug("queue={} could not read the queue depth: {}", queue, AmqpTopology.reason(e));
+            return Optional.empty();
         }
     }
 
@@ -270,9 +273,9 @@ final class AmqpLinks implements AutoCloseable {
     public void close() {
         isClosed = true;
         reconnectThread.interrupt();
-        AmqpLink now = link;
-        if (now != null) {
-            now.close();
+        AmqpLink current = link;
+        if (current != null) {
+            current.close();
         }
     }
 }

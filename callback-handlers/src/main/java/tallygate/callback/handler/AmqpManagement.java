@@ -1,16 +1,12 @@
 package tallygate.callback.handler;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,13 +16,15 @@ import tallygate.callback.outbound.HttpCall;
 import tallygate.callback.outbound.HttpCalls;
 import tallygate.callback.outbound.HttpTarget;
 import tallygate.callback.outbound.ServerAddress;
+import tallygate.callback.provider.read.JsonReader;
 import tallygate.signature.Header;
 
-/** Reads the number of unacknowledged messages, which AMQP does not expose, from RabbitMQ's {@code GET /api/queues/VHOST/NAME}. */
+/**
+ * Reads a queue's number of unacknowledged messages for the metrics. AMQP does not expose it, so it comes from
+ * RabbitMQ's HTTP management API.
+ */
 final class AmqpManagement implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AmqpManagement.class);
-    private static final JsonFactory JSON = new JsonFactory();
-    private static final String FIELD = "messages_unacknowledged";
     private static final int RESPONSE_BYTES_MAX = 256 * 1024;
 
     private final HttpCalls calls;
@@ -40,22 +38,25 @@ final class AmqpManagement implements AutoCloseable {
         Duration timeout = Duration.ofSeconds(2);
         this.calls = new HttpCalls(
                 new HttpCalls.Limits(timeout, timeout, timeout, RESPONSE_BYTES_MAX), ClientOptions.DEFAULT, nanos);
-        String path = server.getPath() == null || server.getPath().length() < 2
-                ? "/"
-                : server.getPath().substring(1);
-        String base = api.toString().replaceFirst("//[^/@]*@", "//").replaceAll("/+$", "");
-        URI url = URI.create(base + "/api/queues/" + encoded(path) + "/" + encoded(queue));
+        String apiWithoutLogin = api.toString().replaceFirst("//[^/@]*@", "//").replaceAll("/+$", "");
+        URI url = URI.create(apiWithoutLogin + "/api/queues/" + encoded(virtualHost(server)) + "/" + encoded(queue));
         List<Header> headers = ServerAddress.of(api).basicCredentials().stream()
                 .map(value -> new Header("Authorization", value))
                 .toList();
         this.request = new HttpCall("GET", HttpTarget.of(url), headers, new byte[0]);
     }
 
+    /** The path of an AMQP URL names the virtual host. Without one it is the default, which is named {@code /}. */
+    private static String virtualHost(URI server) {
+        String path = Objects.toString(server.getPath(), "");
+        return path.length() > 1 ? path.substring(1) : "/";
+    }
+
     private static String encoded(String part) {
         return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Empty if the API is unavailable. */
+    /** The gauge {@code unacknowledged}; no gauge if the API is unavailable. */
     Map<String, Double> unacknowledged() {
         try {
             return switch (calls.call(request)) {
@@ -71,27 +72,11 @@ final class AmqpManagement implements AutoCloseable {
     }
 
     private static Map<String, Double> read(byte[] body) {
-        OptionalLong found = field(body);
-        return found.isPresent() ? Map.of("unacknowledged", (double) found.getAsLong()) : unavailable("no " + FIELD);
-    }
-
-    private static OptionalLong field(byte[] body) {
-        try (JsonParser json = JSON.createParser(body)) {
-            json.nextToken();
-            while (json.nextToken() == JsonToken.FIELD_NAME) {
-                String name = json.currentName();
-                JsonToken value = json.nextToken();
-                if (FIELD.equals(name) && value == JsonToken.VALUE_NUMBER_INT) {
-                    return OptionalLong.of(json.getLongValue());
-                }
-                json.skipChildren();
-            }
-        } catch (IOException e) {
-            log.debug(
-                    "Could not parse the management API response: {}",
-                    e.getClass().getSimpleName());
-        }
-        return OptionalLong.empty();
+        String count = JsonReader.readOrNothing(new String(body, StandardCharsets.UTF_8))
+                .scalarAt("/messages_unacknowledged");
+        return count.matches("[0-9]+")
+                ? Map.of("unacknowledged", Double.parseDouble(count))
+                : unavailable("the response has no messages_unacknowledged");
     }
 
     private static Map<String, Double> unavailable(String why) {

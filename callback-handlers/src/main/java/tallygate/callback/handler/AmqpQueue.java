@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** A RabbitMQ work queue and its result queue. */
+/** Publishes to a RabbitMQ work queue with publisher confirms, and consumes its result queue. */
 public final class AmqpQueue implements AutoCloseable {
     private final AmqpConfig config;
     private final AmqpLinks links;
@@ -41,8 +41,8 @@ public final class AmqpQueue implements AutoCloseable {
     }
 
     /**
-     * Sends one message and waits for the broker's confirmation, at most {@link AmqpConfig#confirmWait()} beside the time to
-     * connect.
+     * Sends one message and waits for the broker's confirmation. This takes at most {@link AmqpConfig#confirmWait()},
+     * plus the time to connect.
      *
      * @throws InterruptedException when the node stops; the message may be in the queue
      */
@@ -50,30 +50,19 @@ public final class AmqpQueue implements AutoCloseable {
         return switch (links.open()) {
             case AmqpLinks.ConnectResult.Unreachable(String why) -> new Sent.Away(why);
             case AmqpLinks.ConnectResult.Misconfigured(String why) -> new Sent.Misconfigured("broker error: " + why);
-            case AmqpLinks.ConnectResult.Open(AmqpLink link) -> sent(link, properties, body);
+            case AmqpLinks.ConnectResult.Open(AmqpLink link) -> publish(link, properties, body);
         };
     }
 
-    private Sent sent(AmqpLink link, AMQP.BasicProperties properties, byte[] body) throws InterruptedException {
-        return switch (answer(link, properties, body)) {
-            case AmqpLink.Published.Confirmed _ -> new Sent.Confirmed();
-            case AmqpLink.Published.Refused _ -> new Sent.Refused();
-            case AmqpLink.Published.Lost(String why) -> new Sent.Lost(why);
-            case AmqpLink.Published.Returned(String why) -> {
-                links.redeclare(link);
-                yield new Sent.Misconfigured("no queue is bound to exchange "
-                        + config.queues().exchange() + " with routing key "
-                        + config.queues().queue() + ": " + why);
-            }
-        };
-    }
-
-    private AmqpLink.Published answer(AmqpLink link, AMQP.BasicProperties properties, byte[] body)
-            throws InterruptedException {
+    private Sent publish(AmqpLink link, AMQP.BasicProperties properties, byte[] body) throws InterruptedException {
         try {
-            return link.publish(properties, body).get(config.confirmWait().toNanos(), TimeUnit.NANOSECONDS);
+            Sent sent = link.publish(properties, body).get(config.confirmWait().toNanos(), TimeUnit.NANOSECONDS);
+            if (sent instanceof Sent.Misconfigured) {
+                links.redeclare(link);
+            }
+            return sent;
         } catch (TimeoutException _) {
-            return new AmqpLink.Published.Lost("timed out after " + config.confirmWait());
+            return new Sent.Lost("timed out after " + config.confirmWait());
         } catch (ExecutionException e) {
             throw new IllegalStateException("a publish must not complete exceptionally", e);
         }

@@ -80,7 +80,7 @@ final class AmqpTopology {
     }
 
     /** Whether the broker reports a missing resource, a conflicting declaration or denied access. */
-    static boolean isDeployFault(Throwable e) {
+    static boolean isMisconfiguration(Throwable e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof ShutdownSignalException signal) {
                 int code = code(signal);

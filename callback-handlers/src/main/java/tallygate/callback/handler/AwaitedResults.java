@@ -2,7 +2,6 @@ package tallygate.callback.handler;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,31 +36,26 @@ final class AwaitedResults {
     /** An attempt that is waiting for its result. Close it when the attempt ends. */
     final class PendingResult implements AutoCloseable {
         private final long taskId;
-        private final int handOut;
+        private final int leaseEpoch;
         private final CompletableFuture<Outcome> result = new CompletableFuture<>();
 
-        private PendingResult(long taskId, int handOut) {
+        private PendingResult(long taskId, int leaseEpoch) {
             this.taskId = taskId;
-            this.handOut = handOut;
-        }
-
-        private Optional<Outcome> within(Duration wait) throws InterruptedException {
-            try {
-                return Optional.of(result.get(wait.toNanos(), TimeUnit.NANOSECONDS));
-            } catch (TimeoutException _) {
-                return Optional.empty();
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("a result must not complete exceptionally", e);
-            }
+            this.leaseEpoch = leaseEpoch;
         }
 
         /** The consumer's result, or Unknown if none arrives in time. */
         Outcome orUnknown(Duration wait, Duration limit) throws InterruptedException {
-            return within(wait)
-                    .orElseGet(() -> new Outcome.Unknown(
-                            "published, but the consumer has reported no result; republishing in " + limit.toSeconds()
-                                    + " s unless one arrives",
-                            limit));
+            try {
+                return result.get(wait.toNanos(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException _) {
+                return new Outcome.Unknown(
+                        "published, but the consumer has reported no result; republishing in " + limit.toSeconds()
+                                + " s unless one arrives",
+                        limit);
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("a result must not complete exceptionally", e);
+            }
         }
 
         @Override
@@ -93,21 +87,21 @@ final class AwaitedResults {
 
     private boolean acceptVerified(ConsumerResult.Ended ended) {
         return switch (tokens.check(ResultTokens.task(ended.taskId()), ended.token())) {
-            case ResultTokens.Checked.Genuine(int handOut) -> settled(ended.taskId(), handOut, ended.outcome());
+            case ResultTokens.Checked.Genuine(int leaseEpoch) -> settle(ended.taskId(), leaseEpoch, ended.outcome());
             case ResultTokens.Checked.Refused(ResultTokens.Why why) -> {
-                dropped(ended.taskId(), why);
+                logDropped(ended.taskId(), why);
                 yield true;
             }
             case ResultTokens.Checked.NotNow _ -> false;
         };
     }
 
-    private boolean settled(long taskId, int handOut, Outcome outcome) {
+    private boolean settle(long taskId, int leaseEpoch, Outcome outcome) {
         PendingResult waiter = waiting.get(taskId);
-        if (waiter != null && waiter.handOut == handOut && waiter.result.complete(outcome)) {
+        if (waiter != null && waiter.leaseEpoch == leaseEpoch && waiter.result.complete(outcome)) {
             return true;
         }
-        return switch (late.settle(taskId, OptionalInt.of(handOut), outcome)) {
+        return switch (late.settle(taskId, OptionalInt.of(leaseEpoch), outcome)) {
             case APPLIED -> {
                 log.info("task={} applied a late consumer result", taskId);
                 yield true;
@@ -118,14 +112,14 @@ final class AwaitedResults {
             }
             case SUPERSEDED -> {
                 var _ = tokens.refused(ResultTokens.Why.SUPERSEDED);
-                dropped(taskId, ResultTokens.Why.SUPERSEDED);
+                logDropped(taskId, ResultTokens.Why.SUPERSEDED);
                 yield true;
             }
             case AGAIN_LATER -> false;
         };
     }
 
-    private static void dropped(long taskId, ResultTokens.Why why) {
+    private static void logDropped(long taskId, ResultTokens.Why why) {
         String meaning = switch (why) {
             case MISSING -> "resultToken is missing; the consumer must echo it from the message";
             case FORGED -> "resultToken is invalid for this task; check who can write to the result queue";

@@ -34,21 +34,21 @@ public final class BodyExpression {
         if (result instanceof JsonValue.Nothing) {
             throw new IllegalArgumentException("the body expression gave null");
         }
-        if (count(result, VALUES_MAX) < 0) {
+        if (remainingBudget(result, VALUES_MAX) < 0) {
             throw new IllegalArgumentException("the body expression gave more than " + VALUES_MAX + " values");
         }
         return JsonWriter.write(result).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns what is left of the budget; stops as soon as it is negative. */
-    private static int count(JsonValue value, int budget) {
+    /** Subtracts the number of nested values from the budget, and stops as soon as that is negative. */
+    private static int remainingBudget(JsonValue value, int budget) {
         int left = budget - 1;
         for (JsonValue inner :
                 value instanceof JsonValue.Fields ? value.members().values() : value.elements()) {
             if (left < 0) {
                 break;
             }
-            left = count(inner, left);
+            left = remainingBudget(inner, left);
         }
         return left;
     }

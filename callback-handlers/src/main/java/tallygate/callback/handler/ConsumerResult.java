@@ -15,6 +15,8 @@ sealed interface ConsumerResult {
     int BYTES_MAX = 16 * 1024;
     Duration RETRY_AFTER_MAX = Duration.ofHours(1);
 
+    JsonFactory JSON = new JsonFactory();
+
     /**
      * The result of one task.
      *
@@ -84,7 +86,7 @@ sealed interface ConsumerResult {
 
     private static Map<String, String> fields(byte[] message) throws IOException {
         var fields = new HashMap<String, String>();
-        try (JsonParser json = Json.FACTORY.createParser(message)) {
+        try (JsonParser json = JSON.createParser(message)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw new IOException("not an object");
             }
@@ -102,12 +104,5 @@ sealed interface ConsumerResult {
             }
         }
         return fields;
-    }
-
-    /** Holds the factory, which interfaces cannot hide. */
-    final class Json {
-        private static final JsonFactory FACTORY = new JsonFactory();
-
-        private Json() {}
     }
 }

@@ -11,7 +11,6 @@ import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
-import tallygate.callback.provider.read.XmlElement;
 import tallygate.callback.provider.read.XmlReader;
 
 /** Compiles JMESPath expressions and builds the envelope that they read. */
@@ -52,21 +51,13 @@ final class EnvelopeQueries {
         byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
         try {
             if (payload.stripLeading().startsWith("<")) {
-                return fields(XmlReader.read(bytes));
+                return XmlReader.read(bytes).toJson();
             }
-            SequencedMap<String, JsonValue> form = new LinkedHashMap<>();
-            FormFields.decode(bytes, StandardCharsets.UTF_8)
-                    .fields()
-                    .forEach(field -> form.putIfAbsent(field.name(), new JsonValue.Text(field.value())));
-            return payload.contains("=") ? new JsonValue.Fields(form) : new JsonValue.Text(payload);
+            return payload.contains("=")
+                    ? FormFields.decode(bytes, StandardCharsets.UTF_8).toJson()
+                    : new JsonValue.Text(payload);
         } catch (UnreadableException _) {
             return new JsonValue.Text(payload);
         }
-    }
-
-    private static JsonValue fields(XmlElement element) {
-        SequencedMap<String, JsonValue> children = new LinkedHashMap<>();
-        element.children().forEach(child -> children.putIfAbsent(child.name(), fields(child)));
-        return children.isEmpty() ? new JsonValue.Text(element.text()) : new JsonValue.Fields(children);
     }
 }

@@ -56,7 +56,7 @@ public record HandlerTools(
 
     /** The result token as a header; empty while the key is unavailable. */
     Optional<Header> tokenHeader(Delivery delivery) {
-        return tokens.offered(ResultTokens.task(delivery.taskId()), delivery.handOut())
+        return tokens.ifAvailable(ResultTokens.task(delivery.taskId()), delivery.handOut())
                 .map(token -> new Header(ResultTokens.HEADER, token));
     }
 

@@ -26,7 +26,7 @@ import tallygate.signature.Header;
 /** Posts each task to the merchant's service and maps the response to an outcome. */
 final class HttpHandler implements NonBlockingHandler {
     private static final Logger log = LoggerFactory.getLogger(HttpHandler.class);
-    private static final int ANSWER_BYTES_MAX = 64 * 1024;
+    private static final int RESPONSE_BYTES_MAX = 64 * 1024;
     private static final Pattern CHARSET = Pattern.compile("(?i)charset=\"?([\\w-]+)");
 
     private final HttpConfig config;
@@ -34,7 +34,7 @@ final class HttpHandler implements NonBlockingHandler {
     private final HandlerTools tools;
     private final WebhookSigner signer;
     private final ResponseClassifier classifier;
-    private final StatusUrls accepted;
+    private final StatusUrls statusUrls;
     private final HttpCalls calls;
 
     HttpHandler(HttpConfig config, HandlerTools tools) {
@@ -43,10 +43,10 @@ final class HttpHandler implements NonBlockingHandler {
         this.tools = tools;
         this.signer = new WebhookSigner(config.secrets());
         this.classifier = new ResponseClassifier(config.answers(), tools.clock());
-        this.accepted = new StatusUrls(config.url());
+        this.statusUrls = new StatusUrls(config.url());
         HttpConfig.Timeouts timeouts = config.timeouts();
         this.calls = new HttpCalls(
-                new HttpCalls.Limits(timeouts.connect(), timeouts.silence(), timeouts.total(), ANSWER_BYTES_MAX),
+                new HttpCalls.Limits(timeouts.connect(), timeouts.silence(), timeouts.total(), RESPONSE_BYTES_MAX),
                 config.client().withDefaults(tools.clientDefaults()),
                 tools.nanos());
         if (config.secrets().isEmpty() && config.format() instanceof HttpConfig.Format.Envelope) {
@@ -60,8 +60,8 @@ final class HttpHandler implements NonBlockingHandler {
     @Override
     public Outcome handle(Delivery delivery) throws InterruptedException {
         return switch (config.format()) {
-            case HttpConfig.Format.Envelope(HttpConfig.SuccessWhen success) -> envelope(delivery, success);
-            case HttpConfig.Format.Original(HttpConfig.SuccessWhen success) -> original(delivery, success);
+            case HttpConfig.Format.Envelope(HttpConfig.SuccessWhen success) -> sendEnvelope(delivery, success);
+            case HttpConfig.Format.Original(HttpConfig.SuccessWhen success) -> forwardOriginal(delivery, success);
         };
     }
 
@@ -78,28 +78,30 @@ final class HttpHandler implements NonBlockingHandler {
         return calls.tryCall(() -> post(delivery, Envelope.of(delivery)), cancelled)
                 .thenApply(called -> called.map(result -> outcome(
                         result,
-                        answer -> read(delivery, answer, false, success),
+                        answer -> classifyEnvelopeResponse(delivery, answer, false, success),
                         target,
                         List.of(),
                         started,
                         onFailedCall)));
     }
 
-    private Outcome original(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
+    private Outcome forwardOriginal(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
         HttpCall call;
         try {
-            call = OriginalRequest.of(delivery, target, common(delivery));
+            call = OriginalRequest.of(delivery, target, commonHeaders(delivery));
         } catch (IllegalArgumentException e) {
             return new Outcome.Permanent("the callback cannot be forwarded: " + e.getMessage());
         }
         return send(call, answer -> classifier.ofOriginal(answer, success));
     }
 
-    private Outcome envelope(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
+    private Outcome sendEnvelope(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
         Optional<HttpTarget> status =
-                delivery.statusUrl().isEmpty() ? Optional.empty() : accepted.target(delivery.statusUrl());
+                delivery.statusUrl().isEmpty() ? Optional.empty() : statusUrls.target(delivery.statusUrl());
         if (status.isPresent()) {
-            return send(pollStatus(delivery, status.get()), answer -> read(delivery, answer, true, success));
+            return send(
+                    pollStatus(delivery, status.get()),
+                    answer -> classifyEnvelopeResponse(delivery, answer, true, success));
         }
         byte[] body;
         try {
@@ -107,7 +109,7 @@ final class HttpHandler implements NonBlockingHandler {
         } catch (IllegalArgumentException e) {
             return new Outcome.Permanent("not sent: " + e.getMessage());
         }
-        return send(post(delivery, body), answer -> read(delivery, answer, false, success));
+        return send(post(delivery, body), answer -> classifyEnvelopeResponse(delivery, answer, false, success));
     }
 
     private Outcome send(HttpCall call, Function<Called.Answered, Outcome> classifier) throws InterruptedException {
@@ -121,6 +123,11 @@ final class HttpHandler implements NonBlockingHandler {
                 FailedCall.LISTENER.orElse(_ -> {}));
     }
 
+    /**
+     * Maps a call's result to an outcome, and reports the exchange unless it succeeded.
+     *
+     * @param sent the request's headers, whose credentials are removed from the report
+     */
     private Outcome outcome(
             Called result,
             Function<Called.Answered, Outcome> classifier,
@@ -130,7 +137,7 @@ final class HttpHandler implements NonBlockingHandler {
             Consumer<FailedCall> onFailedCall) {
         Outcome outcome = switch (result) {
             case Called.Answered answer -> classifier.apply(answer);
-            case Called.NotSent notSent -> refused(notSent);
+            case Called.NotSent notSent -> notSentOutcome(notSent);
             case Called.NoAnswer(String why) -> new Outcome.Unknown(why);
         };
         if (!(outcome instanceof Outcome.Done)) {
@@ -161,12 +168,13 @@ final class HttpHandler implements NonBlockingHandler {
                 length < body.length);
     }
 
-    private Outcome read(
+    /** A 202 with a status URL parks the task, and later attempts poll that URL instead of posting again. */
+    private Outcome classifyEnvelopeResponse(
             Delivery delivery, Called.Answered answer, boolean isStatusPoll, HttpConfig.SuccessWhen success) {
         if (answer.status() == 202) {
             Optional<String> location = answer.header("Location");
             if (location.isPresent() || isStatusPoll) {
-                return later(delivery, answer, location);
+                return parkUntilDone(delivery, answer, location);
             }
         }
         if (isStatusPoll && (answer.status() == 404 || answer.status() == 410)) {
@@ -176,9 +184,9 @@ final class HttpHandler implements NonBlockingHandler {
         return classifier.ofEnvelope(answer, success);
     }
 
-    private Outcome later(Delivery delivery, Called.Answered answer, Optional<String> location) {
+    private Outcome parkUntilDone(Delivery delivery, Called.Answered answer, Optional<String> location) {
         Duration requestedDelay = classifier.retryAfter(answer).orElse(Duration.ZERO);
-        String url = location.map(accepted::toStored).orElse(delivery.statusUrl());
+        String url = location.map(statusUrls::toStored).orElse(delivery.statusUrl());
         if (url.isEmpty()) {
             return new Outcome.Park(
                     "accepted, but its status URL leads to another server, so it is posted again", requestedDelay);
@@ -186,7 +194,7 @@ final class HttpHandler implements NonBlockingHandler {
         return new Outcome.Park("accepted; polling for the result", requestedDelay, url);
     }
 
-    private static Outcome refused(Called.NotSent notSent) {
+    private static Outcome notSentOutcome(Called.NotSent notSent) {
         return notSent.isDeployFault()
                 ? new Outcome.Misconfigured(notSent.why())
                 : new Outcome.Retry(notSent.why(), Optional.empty());
@@ -196,7 +204,7 @@ final class HttpHandler implements NonBlockingHandler {
         var headers = new ArrayList<Header>();
         headers.add(new Header("Content-Type", "application/json"));
         headers.addAll(signature(delivery, body));
-        headers.addAll(common(delivery));
+        headers.addAll(commonHeaders(delivery));
         tools.tokenHeader(delivery).ifPresent(headers::add);
         return new HttpCall("POST", target, headers, body);
     }
@@ -204,7 +212,7 @@ final class HttpHandler implements NonBlockingHandler {
     private HttpCall pollStatus(Delivery delivery, HttpTarget status) {
         byte[] emptyBody = new byte[0];
         var headers = new ArrayList<>(signature(delivery, emptyBody));
-        headers.addAll(common(delivery));
+        headers.addAll(commonHeaders(delivery));
         return new HttpCall("GET", status, headers, emptyBody);
     }
 
@@ -213,7 +221,7 @@ final class HttpHandler implements NonBlockingHandler {
                 "msg_" + delivery.taskId(), tools.clock().instant().getEpochSecond(), body);
     }
 
-    private List<Header> common(Delivery delivery) {
+    private List<Header> commonHeaders(Delivery delivery) {
         return List.of(
                 new Header("Idempotency-Key", delivery.idempotencyKey()),
                 tools.trace(delivery),

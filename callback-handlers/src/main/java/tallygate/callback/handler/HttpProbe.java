@@ -25,8 +25,9 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Header;
 
 /**
- * An {@link OutcomeProbe} that sends batches over HTTP: {@code POST {"questions":[{"taskId","idempotencyKey","bizType","bizId","eventId"}]}}, answered by
- * {@code {"answers":[{"taskId","applied":true|false|null}]}}. Signed as deliveries are.
+ * Asks a receiver over HTTP whether effects were applied. It posts
+ * {@code {"questions":[{"taskId","idempotencyKey","bizType","bizId","eventId"}]}}, signed like a delivery, and expects
+ * {@code {"answers":[{"taskId","applied":true|false|null}]}}.
  */
 public final class HttpProbe implements OutcomeProbe {
     private static final Logger log = LoggerFactory.getLogger(HttpProbe.class);
@@ -120,7 +121,7 @@ public final class HttpProbe implements OutcomeProbe {
             if (JsonReader.read(new String(body, StandardCharsets.UTF_8)) instanceof JsonValue.Fields(var fields)
                     && fields.get("answers") instanceof JsonValue.Items(var items)) {
                 for (JsonValue item : items) {
-                    take(item, answers);
+                    addAnswer(item, answers);
                 }
                 return answers;
             }
@@ -131,7 +132,7 @@ public final class HttpProbe implements OutcomeProbe {
     }
 
     /** Conflicting results for one task count as unknown. */
-    private static void take(JsonValue item, Map<Long, Answer> to) {
+    private static void addAnswer(JsonValue item, Map<Long, Answer> to) {
         if (item instanceof JsonValue.Fields(var fields)
                 && fields.get("taskId") instanceof JsonValue.Text(String id)
                 && id.matches("[0-9]{1,18}")) {

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Kind {@code kafka}: appends tasks to a topic, keyed by business id, so that one order's events keep their order.
+ * Settings of handler kind {@code kafka}, which appends tasks to a topic. Records are keyed by business id, so one
+ * order's events stay in sequence.
  *
  * @param servers {@code host:port,host:port}
  * @param topic that consumers read; {@code TOPIC.results} holds their results. The gateway creates neither

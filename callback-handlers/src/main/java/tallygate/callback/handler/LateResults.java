@@ -19,8 +19,8 @@ public interface LateResults {
     }
 
     /**
-     * @param handOut the lease epoch from the verified token; empty if the caller may complete any task
+     * @param deliveryNumber the lease epoch from the verified token; empty if the caller may complete any task
      * @return {@link Taken#AGAIN_LATER} if the store is unavailable
      */
-    Taken settle(long taskId, OptionalInt handOut, Outcome outcome);
+    Taken settle(long taskId, OptionalInt deliveryNumber, Outcome outcome);
 }

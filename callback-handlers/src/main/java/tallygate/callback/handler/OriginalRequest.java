@@ -31,7 +31,7 @@ final class OriginalRequest {
             "upgrade",
             "expect");
 
-    private static final Set<String> DECODED = Set.of("identity", "gzip", "x-gzip", "deflate");
+    private static final Set<String> READABLE_ENCODINGS = Set.of("identity", "gzip", "x-gzip", "deflate");
 
     private OriginalRequest() {}
 
@@ -42,14 +42,14 @@ final class OriginalRequest {
             throw new IllegalArgumentException(
                     "the task was not made from a callback, so there is no original to send");
         }
-        List<String> named = request.headerValues("Connection").stream()
+        List<String> connectionHeaders = request.headerValues("Connection").stream()
                 .flatMap(value -> List.of(value.split(",")).stream())
                 .map(name -> name.strip().toLowerCase(Locale.ROOT))
                 .toList();
         var headers = new ArrayList<Header>();
         for (Header header : request.headers()) {
             String name = header.name().toLowerCase(Locale.ROOT);
-            if (!HOP_BY_HOP_HEADERS.contains(name) && !named.contains(name)) {
+            if (!HOP_BY_HOP_HEADERS.contains(name) && !connectionHeaders.contains(name)) {
                 headers.add(name.equals("accept-encoding") ? decodable(header) : header);
             }
         }
@@ -64,7 +64,8 @@ final class OriginalRequest {
     /** Removes the encodings in which the script's response could not be read. */
     static Header decodable(Header acceptEncoding) {
         String kept = Arrays.stream(acceptEncoding.value().split(",", -1))
-                .filter(entry -> DECODED.contains(entry.split(";", 2)[0].strip().toLowerCase(Locale.ROOT)))
+                .filter(entry -> READABLE_ENCODINGS.contains(
+                        entry.split(";", 2)[0].strip().toLowerCase(Locale.ROOT)))
                 .collect(Collectors.joining(","))
                 .strip();
         return new Header(acceptEncoding.name(), kept.isEmpty() ? "identity" : kept);

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -48,12 +49,7 @@ final class RedisHandler implements Handler {
     }
 
     private static boolean isTransient(JedisDataException e) {
-        String message = RedisQueue.reason(e);
-        return message.startsWith("READONLY")
-                || message.startsWith("OOM")
-                || message.startsWith("LOADING")
-                || message.startsWith("MISCONF")
-                || message.startsWith("BUSY");
+        return Stream.of("READONLY", "OOM", "LOADING", "MISCONF", "BUSY").anyMatch(RedisQueue.reason(e)::startsWith);
     }
 
     /** The client attaches each address's connection failure as a suppressed exception. */

@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.Locale;
 import java.util.Optional;
 import tallygate.callback.Outcome;
 import tallygate.callback.outbound.Called;
@@ -17,8 +16,6 @@ final class ResponseClassifier {
     static final String DONE_HEADER = "Idempotency-Status";
     /** {@code early} on any error response: the order does not exist yet. */
     static final String WAIT_HEADER = "Tallygate-Wait";
-
-    private static final Duration NO_DELAY = Duration.ZERO;
 
     private final HttpConfig.Answers answers;
     private final InstantSource clock;
@@ -36,7 +33,7 @@ final class ResponseClassifier {
         if (status >= 400 && !isFinal && hasHeaderValue(answer, WAIT_HEADER, "early")) {
             return new Outcome.Park(
                     "the order does not exist yet: " + describe(answer),
-                    retryAfter(answer).orElse(NO_DELAY));
+                    retryAfter(answer).orElse(Duration.ZERO));
         }
         return configured(answer, success).orElseGet(() -> byDefault(answer));
     }
@@ -72,7 +69,7 @@ final class ResponseClassifier {
                         : new Outcome.Permanent(describe(answer) + " without Idempotency-Status: done");
             case 425 ->
                 new Outcome.Park(
-                        "too early: " + describe(answer), retryAfter(answer).orElse(NO_DELAY));
+                        "too early: " + describe(answer), retryAfter(answer).orElse(Duration.ZERO));
             case 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
             case 401, 403, 404 -> new Outcome.Misconfigured(describe(answer));
             case 408 -> new Outcome.Unknown(describe(answer));
@@ -108,8 +105,8 @@ final class ResponseClassifier {
 
     private static boolean hasHeaderValue(Called.Answered answer, String header, String word) {
         return answer.header(header)
-                .map(value -> value.strip().toLowerCase(Locale.ROOT).equals(word))
-                .orElse(false);
+                .filter(value -> value.strip().equalsIgnoreCase(word))
+                .isPresent();
     }
 
     /** Parses seconds or an HTTP date. An invalid value is ignored. */

@@ -49,9 +49,14 @@ public final class ResultTokens {
 
     /** The result of verifying a token. */
     public sealed interface Checked {
-        /** @param handOut the number that the token was made for */
+        /**
+         * The token is valid.
+         *
+         * @param handOut the delivery number that it was made for
+         */
         record Genuine(int handOut) implements Checked {}
 
+        /** The result must be dropped. */
         record Refused(Why why) implements Checked {}
 
         /** The key is unavailable; the result must be redelivered. */
@@ -77,11 +82,12 @@ public final class ResultTokens {
 
     /**
      * @param subject the task or step; must not contain a line feed
-     * @param handOut the delivery number, from 0
+     * @param deliveryNumber the delivery number, from 0
      * @throws RuntimeException if the key is unavailable
      */
-    public String of(String subject, int handOut) {
-        return handOut + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(mac(subject, handOut));
+    public String of(String subject, int deliveryNumber) {
+        return deliveryNumber + "."
+                + Base64.getUrlEncoder().withoutPadding().encodeToString(mac(subject, deliveryNumber));
     }
 
     /** Until the key is loaded, making a token may block. */
@@ -90,9 +96,9 @@ public final class ResultTokens {
     }
 
     /** Empty while the key is unavailable, for deliveries that can proceed without a token. */
-    Optional<String> offered(String subject, int handOut) {
+    Optional<String> ifAvailable(String subject, int deliveryNumber) {
         try {
-            return Optional.of(of(subject, handOut));
+            return Optional.of(of(subject, deliveryNumber));
         } catch (RuntimeException e) {
             log.warn("Result token key unavailable; delivering without a token: {}", e.toString());
             return Optional.empty();
@@ -109,16 +115,16 @@ public final class ResultTokens {
                 || !token.substring(0, Math.max(0, dot)).matches("[0-9]{1,9}")) {
             return refused(Why.FORGED);
         }
-        int handOut = Integer.parseInt(token.substring(0, dot));
+        int deliveryNumber = Integer.parseInt(token.substring(0, dot));
         byte[] expected;
         try {
-            expected = of(subject, handOut).getBytes(StandardCharsets.UTF_8);
+            expected = of(subject, deliveryNumber).getBytes(StandardCharsets.UTF_8);
         } catch (RuntimeException e) {
             log.warn("Result token key unavailable; the result must be redelivered: {}", e.toString());
             return new Checked.NotNow();
         }
         return MessageDigest.isEqual(expected, token.getBytes(StandardCharsets.UTF_8))
-                ? new Checked.Genuine(handOut)
+                ? new Checked.Genuine(deliveryNumber)
                 : refused(Why.FORGED);
     }
 
@@ -133,8 +139,8 @@ public final class ResultTokens {
         return refused.get(why.ordinal());
     }
 
-    private byte[] mac(String subject, int handOut) {
-        return key().of(("tallygate result\n" + subject + "\n" + handOut).getBytes(StandardCharsets.UTF_8));
+    private byte[] mac(String subject, int deliveryNumber) {
+        return key().of(("tallygate result\n" + subject + "\n" + deliveryNumber).getBytes(StandardCharsets.UTF_8));
     }
 
     private Hmac key() {

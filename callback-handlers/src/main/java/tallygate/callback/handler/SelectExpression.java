@@ -19,7 +19,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * {@code site != 'b'} would select a payment of site b through any of its events that does not name the site.
  */
 public final class SelectExpression {
-    /** What one event says. */
+    /** The value of the condition for one event. */
     public enum Result {
         TRUE,
         FALSE,

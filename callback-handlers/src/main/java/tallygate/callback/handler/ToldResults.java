@@ -3,18 +3,23 @@ package tallygate.callback.handler;
 import java.util.OptionalInt;
 import tallygate.callback.Outcome;
 
-/** Accepts results reported through the API, from an authorised caller or from a receiver with its delivery's token. */
+/**
+ * Accepts task results that are reported through the API rather than a result queue: by an authorised caller, or by a
+ * receiver with its delivery's token.
+ */
 public final class ToldResults {
     private final LateResults results;
     private final ResultTokens tokens;
 
     /** The outcome of reporting a result with a token. */
     public sealed interface Told {
+        /** The result was passed to the store. */
         record Known(LateResults.Taken taken) implements Told {}
 
         /** The token is missing or invalid for this task. */
         record Refused() implements Told {}
 
+        /** The message is not a result. */
         record Unreadable(String why) implements Told {}
     }
 
@@ -39,8 +44,9 @@ public final class ToldResults {
 
     private Told verifyAndSettle(ConsumerResult.Ended ended) {
         return switch (tokens.check(ResultTokens.task(ended.taskId()), ended.token())) {
-            case ResultTokens.Checked.Genuine(int handOut) -> {
-                LateResults.Taken taken = results.settle(ended.taskId(), OptionalInt.of(handOut), ended.outcome());
+            case ResultTokens.Checked.Genuine(int deliveryNumber) -> {
+                LateResults.Taken taken =
+                        results.settle(ended.taskId(), OptionalInt.of(deliveryNumber), ended.outcome());
                 if (taken == LateResults.Taken.SUPERSEDED) {
                     var _ = tokens.refused(ResultTokens.Why.SUPERSEDED);
                 }

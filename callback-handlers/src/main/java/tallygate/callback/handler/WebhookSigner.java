@@ -7,7 +7,10 @@ import java.util.StringJoiner;
 import tallygate.signature.Header;
 import tallygate.signature.Hmac;
 
-/** The three headers of Standard Webhooks 1.0: id, time in seconds, and HMAC-SHA256 over {@code id.time.body} for each secret. */
+/**
+ * Signs outgoing requests as Standard Webhooks 1.0 specifies. The three headers are an id, the time in seconds, and an
+ * HMAC-SHA256 over {@code id.time.body} for each secret.
+ */
 public final class WebhookSigner {
     private static final String PREFIX = "whsec_";
     private static final int KEY_BYTES_MIN = 16;

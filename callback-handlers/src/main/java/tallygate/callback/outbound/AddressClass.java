@@ -13,12 +13,12 @@ enum AddressClass {
     /** Link-local (including cloud metadata services), multicast, unspecified or reserved; never allowed. */
     NEVER;
 
-    private record Range(byte[] network, int bits, AddressClass is) {
-        static Range of(String network, int bits, AddressClass is) {
-            return new Range(InetAddress.ofLiteral(network).getAddress(), bits, is);
+    private record Range(byte[] network, int bits, AddressClass addressClass) {
+        static Range of(String network, int bits, AddressClass addressClass) {
+            return new Range(InetAddress.ofLiteral(network).getAddress(), bits, addressClass);
         }
 
-        boolean holds(byte[] address) {
+        boolean contains(byte[] address) {
             if (address.length != network.length) {
                 return false;
             }
@@ -71,7 +71,7 @@ enum AddressClass {
             return first(IPV4, bytes, PUBLIC);
         }
         for (Ipv4Embedding embedding : IPV4_EMBEDDINGS) {
-            if (embedding.range.holds(bytes)) {
+            if (embedding.range.contains(bytes)) {
                 byte[] carried = Arrays.copyOfRange(bytes, embedding.offset, embedding.offset + 4);
                 return first(IPV4, carried, PUBLIC) == PUBLIC ? PUBLIC : NEVER;
             }
@@ -81,8 +81,8 @@ enum AddressClass {
 
     private static AddressClass first(List<Range> ranges, byte[] address, AddressClass fallback) {
         return ranges.stream()
-                .filter(range -> range.holds(address))
-                .map(Range::is)
+                .filter(range -> range.contains(address))
+                .map(Range::addressClass)
                 .findFirst()
                 .orElse(fallback);
     }

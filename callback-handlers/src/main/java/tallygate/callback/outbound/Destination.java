@@ -17,8 +17,8 @@ public sealed interface Destination {
     }
 
     /**
-     * The URL came from outside, by a callback, a participant or the API: https to a public address, or to a host that the
-     * operator listed.
+     * A URL from outside, given by a callback, a participant or an API caller. It must use HTTPS and resolve to a
+     * public address, unless the operator has listed its host as internal.
      */
     record Foreign(URI url) implements Destination {
         @Override
@@ -28,7 +28,8 @@ public sealed interface Destination {
     }
 
     /**
-     * One of these hosts and no other: https, port 443, a public address. For the servers of providers.
+     * A URL of a provider's server. It must name one of these hosts, use HTTPS on port 443 and resolve to a public
+     * address.
      *
      * @param hosts names in lower case, compared exactly
      */

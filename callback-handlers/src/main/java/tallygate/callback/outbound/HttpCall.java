@@ -38,8 +38,7 @@ public record HttpCall(String method, HttpTarget target, List<Header> headers, b
      * @param proxy the forward proxy that gets this request unencrypted, in absolute form (RFC 9112 section 3.2.2)
      */
     FullHttpRequest toRequest(List<Header> overrides, Optional<ServerAddress> proxy) {
-        // The constructor has ruled out header injection; all other bytes of a forwarded callback must stay as they
-        // are.
+        // Unvalidated, because a forwarded callback must keep its bytes. The constructor rules out header injection.
         HttpHeaders fields = UNVALIDATED.newHeaders().add("Host", target.authority());
         headers.forEach(header -> fields.add(header.name(), header.value()));
         for (Header header : overrides) {

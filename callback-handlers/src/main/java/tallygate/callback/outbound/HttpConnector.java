@@ -47,7 +47,7 @@ final class HttpConnector {
     /** How long one address has before the next is tried in parallel (RFC 8305 section 5). */
     private static final Duration NEXT_ADDRESS_DELAY = Duration.ofMillis(250);
 
-    /** Bridges a resolver's hiccup. Any longer, and the address of a deleted name may belong to another server. */
+    /** How long addresses are reused while DNS fails. Any longer, and they may belong to another server. */
     private static final Duration STALE_ADDRESS_MAX = Duration.ofMinutes(1);
 
     private static final EventLoopGroup CALL_LOOPS =

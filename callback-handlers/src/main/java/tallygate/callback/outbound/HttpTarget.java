@@ -31,7 +31,7 @@ public record HttpTarget(boolean isTls, String host, int port, String resource) 
         return new HttpTarget(isTls, host, port, other);
     }
 
-    /** The same server: a status URL may lead nowhere else. */
+    /** Whether scheme, host and port are equal. */
     public boolean isSameServerAs(HttpTarget other) {
         return isTls == other.isTls && port == other.port && host.equalsIgnoreCase(other.host);
     }

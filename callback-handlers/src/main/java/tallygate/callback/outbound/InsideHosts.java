@@ -5,7 +5,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Hosts inside the operator's own network that URLs from outside may name, with http or https.
+ * The allow list of internal hosts. A URL from outside may name these, with HTTP or HTTPS, although their addresses are
+ * private.
  *
  * @param hosts {@code host:port}, compared exactly and without regard to case
  */

@@ -30,9 +30,7 @@ final class UrlGuard {
             throw new ForbiddenException("the host is an ambiguous numeric address");
         }
         switch (to) {
-            case Destination.Configured _ -> {
-                return target;
-            }
+            case Destination.Configured _ -> {}
             case Destination.Foreign _ -> {
                 if (!target.isTls() && !inside.holds(target)) {
                     throw new ForbiddenException(

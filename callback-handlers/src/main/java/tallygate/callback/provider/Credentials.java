@@ -21,6 +21,7 @@ public record Credentials(Map<String, Value> values) {
 
     /** A configured value. Never printed. */
     public sealed interface Value {
+        /** A single string. */
         record Text(String text) implements Value {
             @Override
             public String toString() {
@@ -28,6 +29,7 @@ public record Credentials(Map<String, Value> values) {
             }
         }
 
+        /** A list of strings. */
         record Texts(List<String> texts) implements Value {
             public Texts {
                 texts = List.copyOf(texts);

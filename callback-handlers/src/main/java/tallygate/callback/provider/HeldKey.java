@@ -1,9 +1,9 @@
 package tallygate.callback.provider;
 
-import tallygate.signature.VerificationKey;
-import tallygate.signature.HashAlgorithm;
 import java.time.Instant;
 import java.util.Optional;
+import tallygate.signature.HashAlgorithm;
+import tallygate.signature.VerificationKey;
 
 /**
  * Metadata of an endpoint's verification key, without the key material.

@@ -55,7 +55,6 @@ public record SampleEvent(
         return currency.isEmpty() ? usual : currency;
     }
 
-
     public SampleEvent withDelivery(int number) {
         return new SampleEvent(type, eventId, number, orderId, transactionId, amountMinor, currency, content);
     }

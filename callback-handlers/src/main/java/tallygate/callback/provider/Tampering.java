@@ -16,14 +16,7 @@ final class Tampering {
             byte[] body = request.body().clone();
             int at = body.length / 2;
             body[at] = (byte) (body[at] == 'x' ? 'y' : 'x');
-            return Optional.of(new RawRequest(
-                    request.method(),
-                    request.scheme(),
-                    request.authority(),
-                    request.target(),
-                    request.headers(),
-                    body,
-                    request.remoteAddress()));
+            return Optional.of(request.withBody(body));
         }
         if (request.query().isEmpty()) {
             return Optional.empty();
@@ -32,13 +25,6 @@ final class Tampering {
         int at = target.indexOf('=', target.indexOf('?')) + 1;
         char other = at < target.length() && target.charAt(at) == 'x' ? 'y' : 'x';
         String changed = target.substring(0, at) + other + target.substring(Math.min(at + 1, target.length()));
-        return Optional.of(new RawRequest(
-                request.method(),
-                request.scheme(),
-                request.authority(),
-                changed,
-                request.headers(),
-                request.body(),
-                request.remoteAddress()));
+        return Optional.of(request.withTarget(changed));
     }
 }

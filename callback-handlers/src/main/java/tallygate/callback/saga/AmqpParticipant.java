@@ -4,8 +4,10 @@ import com.rabbitmq.client.AMQP;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import tallygate.callback.handler.AmqpConfig;
@@ -48,17 +50,14 @@ public final class AmqpParticipant implements Participant {
         String token = listener.token(call.request());
         byte[] body = StepMessage.of(call, token).getBytes(StandardCharsets.UTF_8);
         return switch (queue.send(properties(call, token), body)) {
-            case AmqpQueue.Sent.Confirmed _ -> new Reply.Accepted("", longer(call.timeout(), resultWithin));
+            case AmqpQueue.Sent.Confirmed _ ->
+                new Reply.Accepted("", Collections.max(List.of(call.timeout(), resultWithin)));
             case AmqpQueue.Sent.Away(String why) ->
                 new Reply.Later("the broker cannot be reached: " + why, Duration.ZERO);
             case AmqpQueue.Sent.Misconfigured(String why) -> new Reply.Later(why, Duration.ZERO);
             case AmqpQueue.Sent.Refused _ -> new Reply.Unknown("the broker refused the message");
             case AmqpQueue.Sent.Lost(String why) -> new Reply.Unknown("the broker did not confirm the message: " + why);
         };
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 
     /** A call waits for the broker's confirm, not for the result. */

@@ -57,11 +57,11 @@ public final class HttpParticipant implements Participant {
 
     @Override
     public Reply send(StepCall call) throws InterruptedException {
-        byte[] body = body(call);
+        byte[] body = StepMessage.of(call).getBytes(StandardCharsets.UTF_8);
         var headers = new ArrayList<Header>();
         headers.add(new Header("Content-Type", "application/json"));
         headers.addAll(headers(call, body));
-        HttpTarget target = HttpTarget.of(base.resolve(resolvePath(call.operation())));
+        HttpTarget target = HttpTarget.of(base.resolve(withoutLeadingSlash(call.operation())));
         return ParticipantResponses.ofSend(calls.call(new HttpCall("POST", target, headers, body), call.timeout()));
     }
 
@@ -69,8 +69,10 @@ public final class HttpParticipant implements Participant {
     public Reply ask(StepCall call) throws InterruptedException {
         HttpTarget target;
         try {
-            String place = call.status().replace("{requestId}", call.request().requestId());
-            target = HttpTarget.of(base.resolve(new URI(place.contains("://") ? place : resolvePath(place))));
+            String statusUrl =
+                    call.status().replace("{requestId}", call.request().requestId());
+            target = HttpTarget.of(
+                    base.resolve(new URI(statusUrl.contains("://") ? statusUrl : withoutLeadingSlash(statusUrl))));
         } catch (URISyntaxException | IllegalArgumentException _) {
             return new Reply.Unknown("the status URL is invalid");
         }
@@ -82,7 +84,7 @@ public final class HttpParticipant implements Participant {
         return ParticipantResponses.ofStatusQuery(answer, POLL_INTERVAL);
     }
 
-    private static String resolvePath(String path) {
+    private static String withoutLeadingSlash(String path) {
         return path.startsWith("/") ? path.substring(1) : path;
     }
 
@@ -93,10 +95,6 @@ public final class HttpParticipant implements Participant {
         headers.addAll(StepMessage.headers(call));
         headers.add(new Header("User-Agent", "Tallygate"));
         return headers;
-    }
-
-    private static byte[] body(StepCall call) {
-        return StepMessage.of(call).getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package tallygate.callback.saga;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -44,7 +45,7 @@ public final class LocalParticipant implements Participant {
     public Reply send(StepCall call) throws InterruptedException {
         LocalStep step = steps.get(call.operation());
         return step == null
-                ? new Reply.Later("no local step is called " + call.operation(), java.time.Duration.ZERO)
+                ? new Reply.Later("no local step is called " + call.operation(), Duration.ZERO)
                 : runWithTimeout(step, call);
     }
 

@@ -2,6 +2,7 @@ package tallygate.callback.saga;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -68,14 +69,10 @@ final class ParticipantResponses {
 
     /** Includes the participant's reason, if it gives one: {@code {"reason": "sold out"}}. */
     private static String reason(String description, Called.Answered answer) {
-        try {
-            String reason = JsonReader.read(answer.body()).scalarAt("/reason");
-            return reason.isEmpty()
-                    ? description
-                    : description + " " + reason.substring(0, Math.min(200, reason.length()));
-        } catch (UnreadableException _) {
-            return description;
-        }
+        String reason = JsonReader.readOrNothing(
+                        new String(answer.body(), StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""))
+                .scalarAt("/reason");
+        return reason.isEmpty() ? description : description + " " + reason.substring(0, Math.min(200, reason.length()));
     }
 
     private static Duration retryAfter(Called.Answered answer) {
@@ -89,7 +86,9 @@ final class ParticipantResponses {
     /** {@code {"state": "done" | "failed" | "running", "result": …, "reason": …}}, or 404 for a request never seen. */
     static Reply ofStatusQuery(Called called, Duration pollInterval) {
         if (!(called instanceof Called.Answered answer)) {
-            return ofSend(called) instanceof Reply.Later later ? new Reply.Unknown(later.error()) : ofSend(called);
+            // A status query that fails says nothing about the step, even if it was never sent.
+            Reply failure = ofSend(called);
+            return failure instanceof Reply.Later later ? new Reply.Unknown(later.error()) : failure;
         }
         if (answer.status() == 404 || answer.status() == 410) {
             return new Reply.NotSeen();
@@ -111,8 +110,8 @@ final class ParticipantResponses {
         String state = answer.scalarAt("/state");
         return switch (state) {
             case "done", "compensated" ->
-                new Reply.Done(JsonWriter.write(answer.members()
-                        .getOrDefault("result", new JsonValue.Fields(new java.util.LinkedHashMap<>()))));
+                new Reply.Done(JsonWriter.write(
+                        answer.members().getOrDefault("result", new JsonValue.Fields(new LinkedHashMap<>()))));
             case "failed", "refused" -> new Reply.Failed(answer.scalarAt("/reason"), "");
             case "running" -> new Reply.Accepted("", pollInterval);
             case "unknown" -> new Reply.NotSeen();

@@ -2,7 +2,7 @@ package tallygate.callback.saga;
 
 import java.time.Duration;
 
-/** The result of a participant call or status query. */
+/** The result of calling a saga participant, or of querying it for a step's status. */
 public sealed interface Reply {
     /**
      * The step succeeded.

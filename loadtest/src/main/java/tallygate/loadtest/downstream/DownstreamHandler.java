@@ -69,8 +69,7 @@ final class DownstreamHandler extends SimpleChannelInboundHandler<FullHttpReques
     }
 
     private void delivery(ChannelHandlerContext context, FullHttpRequest request) throws IOException {
-        String header = request.headers().get("Idempotency-Key");
-        String key = header == null ? "" : header;
+        String key = request.headers().get("Idempotency-Key", "");
         Envelope envelope = envelope(request.content());
         book.came(key, envelope.eventId());
         switch (behaviour.get()) {

@@ -22,7 +22,7 @@ final class Connection {
     private boolean connected;
     private boolean busy;
     private int message;
-    private long since;
+    private long latencyStart;
     private long sentAt;
     private int failuresInRow;
     private long reopenAt;
@@ -51,11 +51,11 @@ final class Connection {
         }
     }
 
-    /** @param since the start time for measuring latency */
-    void send(int message, ByteBuffer request, long since, long now) throws IOException {
+    /** @param latencyStart the start time for measuring latency */
+    void send(int message, ByteBuffer request, long latencyStart, long now) throws IOException {
         this.busy = true;
         this.message = message;
-        this.since = since;
+        this.latencyStart = latencyStart;
         this.sentAt = now;
         this.out = request;
         write();
@@ -141,8 +141,8 @@ final class Connection {
         return message;
     }
 
-    long since() {
-        return since;
+    long latencyStart() {
+        return latencyStart;
     }
 
     long sentAt() {

@@ -124,7 +124,7 @@ final class DriveLoop implements AutoCloseable {
             return;
         }
         int message = connection.message();
-        recorder.answered(message, status, connection.since(), now);
+        recorder.answered(message, status, connection.latencyStart(), now);
         traffic.answered(message, status, now);
         connection.release();
         inFlight--;

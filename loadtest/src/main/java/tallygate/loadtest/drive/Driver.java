@@ -62,8 +62,9 @@ public final class Driver {
         System.gc();
         long start = nanos.getAsLong();
         long windowStart = start + plan.warmup().toNanos();
-        boolean whole = plan.window().isZero();
-        long end = whole ? Traffic.NOTHING : windowStart + plan.window().toNanos();
+        boolean isUntilFeedEnds = plan.window().isZero();
+        long end =
+                isUntilFeedEnds ? Traffic.NOTHING : windowStart + plan.window().toNanos();
         var cursor = new Cursor(messages.size(), messages.repeating());
         var runs = new ArrayList<Run>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
@@ -79,7 +80,7 @@ public final class Driver {
                     run.loop().get();
                 }
                 double seconds = (nanos.getAsLong() - start) / 1e9;
-                return result(runs, use, !whole && cursor.isUsedUp(), seconds);
+                return result(runs, use, !isUntilFeedEnds && cursor.isUsedUp(), seconds);
             } catch (ExecutionException e) {
                 throw new IOException("a load thread failed: " + e.getCause(), e.getCause());
             } finally {
@@ -148,8 +149,10 @@ public final class Driver {
         long unsent = runs.stream()
                 .mapToLong(run -> run.traffic() instanceof OpenTraffic open ? open.unsent() : 0)
                 .sum();
-        Map<String, Double> each = new TreeMap<>();
-        use.micros().keySet().forEach(name -> each.put(name, use.microsEach(name, sum.acceptedInWindow())));
+        Map<String, Double> microsPerAccepted = new TreeMap<>();
+        use.micros()
+                .keySet()
+                .forEach(name -> microsPerAccepted.put(name, use.microsEach(name, sum.acceptedInWindow())));
         var window = new DriveResult.Window(
                 use.seconds(),
                 Math.round(10 * sum.acceptedInWindow() / use.seconds()) / 10.0,
@@ -158,7 +161,7 @@ public final class Driver {
                 LatencySummary.of(sum.latency()),
                 LatencySummary.of(sum.refusalLatency()),
                 use,
-                each);
+                microsPerAccepted);
         var whole = new DriveResult.Whole(
                 sum.books(),
                 sum.statuses(),

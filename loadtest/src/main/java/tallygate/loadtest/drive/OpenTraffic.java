@@ -4,8 +4,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * The open model: messages come at their own times whether or not earlier ones were answered. Latency counts from the time a
- * message was due, so a stalled receiver is charged for everything that piled up meanwhile (no coordinated omission).
+ * The open load model: messages are sent on schedule, whether or not earlier ones were answered. Latency counts from
+ * the time a message was due, which avoids coordinated omission.
  */
 public final class OpenTraffic implements Traffic {
     /** Arrivals closer together than this are sent by one wake-up. */

@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** A minimal HTTP/1.1 response parser: status, framing and keep-alive. Skips 1xx responses. */
+/**
+ * A minimal HTTP/1.1 response parser: status, framing and keep-alive. It skips 1xx responses. The method for each state
+ * returns whether the whole response is complete.
+ */
 final class ResponseParser {
     private static final int HEAD_BYTES_MAX = 16 << 10;
 
@@ -23,7 +26,7 @@ final class ResponseParser {
     private int status;
     private boolean keepAlive;
     private boolean chunked;
-    private long left;
+    private long remainingBytes;
 
     int status() {
         return status;
@@ -48,7 +51,7 @@ final class ResponseParser {
         while (in.hasRemaining()) {
             boolean complete = switch (state) {
                 case HEAD -> lineEnds(in) && headLine();
-                case BODY -> skip(in);
+                case BODY -> skip(in) && ended();
                 case CHUNK_SIZE -> lineEnds(in) && chunkSize();
                 case CHUNK_DATA -> chunkData(in);
                 case TRAILER -> lineEnds(in) && trailer();
@@ -104,19 +107,21 @@ final class ResponseParser {
         }
         keepAlive = line.charAt(7) == '1';
         chunked = false;
-        left = -1;
+        remainingBytes = -1;
     }
 
     private void header() throws MalformedResponseException {
         int colon = line.indexOf(":");
         // Skip irrelevant headers by the length of their name.
-        if (colon != 14 && colon != 17 && colon != 10) {
+        if (colon != "content-length".length()
+                && colon != "transfer-encoding".length()
+                && colon != "connection".length()) {
             return;
         }
         String name = line.substring(0, colon).toLowerCase(Locale.ROOT);
         String value = line.substring(colon + 1).strip();
         switch (name) {
-            case "content-length" -> left = number(value, 10);
+            case "content-length" -> remainingBytes = number(value, 10);
             case "transfer-encoding" -> chunked = value.toLowerCase(Locale.ROOT).endsWith("chunked");
             case "connection" -> keepAlive = !value.equalsIgnoreCase("close") && keepAlive;
             default -> {}
@@ -129,12 +134,12 @@ final class ResponseParser {
             status = 0;
             return false;
         }
-        if (status == 204 || status == 304 || (!chunked && left == 0)) {
+        if (status == 204 || status == 304 || (!chunked && remainingBytes == 0)) {
             return ended();
         }
         if (chunked) {
             state = State.CHUNK_SIZE;
-        } else if (left > 0) {
+        } else if (remainingBytes > 0) {
             state = State.BODY;
         } else {
             state = State.UNTIL_CLOSE;
@@ -143,29 +148,27 @@ final class ResponseParser {
         return false;
     }
 
+    /** Skips as much of the body or chunk as has arrived, and returns whether that was all of it. */
     private boolean skip(ByteBuffer in) {
-        int step = (int) Math.min(left, in.remaining());
+        int step = (int) Math.min(remainingBytes, in.remaining());
         in.position(in.position() + step);
-        left -= step;
-        return left == 0 && ended();
+        remainingBytes -= step;
+        return remainingBytes == 0;
     }
 
     private boolean chunkSize() throws MalformedResponseException {
         int semicolon = line.indexOf(";");
-        left = number((semicolon < 0 ? line.toString() : line.substring(0, semicolon)).strip(), 16);
+        remainingBytes = number((semicolon < 0 ? line.toString() : line.substring(0, semicolon)).strip(), 16);
         line.setLength(0);
         headBytes = 0;
         // The line end after the data counts as data.
-        state = left == 0 ? State.TRAILER : State.CHUNK_DATA;
-        left += 2;
+        state = remainingBytes == 0 ? State.TRAILER : State.CHUNK_DATA;
+        remainingBytes += 2;
         return false;
     }
 
     private boolean chunkData(ByteBuffer in) {
-        int step = (int) Math.min(left, in.remaining());
-        in.position(in.position() + step);
-        left -= step;
-        if (left == 0) {
+        if (skip(in)) {
             state = State.CHUNK_SIZE;
         }
         return false;

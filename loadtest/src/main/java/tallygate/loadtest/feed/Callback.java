@@ -1,7 +1,7 @@
 package tallygate.loadtest.feed;
 
 /**
- * One callback of a stream, not yet signed.
+ * One generated Stripe event of a load run, not yet signed.
  *
  * @param ordinal which event it is, from 0; a duplicate has the ordinal of the event it repeats
  * @param effect the movement of money that it reports

@@ -20,7 +20,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Listens on the loopback address; each connection gets an HTTP codec and handlers of its own behind it. */
+/** A Netty HTTP/1.1 server on the loopback address. Each connection gets a codec, followed by the caller's handlers. */
 public final class HttpServer implements AutoCloseable {
     private static final int BACKLOG = 1024;
 

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 /** Samples the CPU time of selected processes and of the whole machine. */
 public final class CpuWatch {
-    /** One reading. */
+    /** The CPU counters at one instant: per watched process, and for the whole machine. */
     public record Reading(long nanos, Map<String, Long> micros, long busyMicros, long stolenMicros) {
         public Reading {
             micros = Map.copyOf(micros);

@@ -24,7 +24,7 @@ public final class Provider {
             Map<Integer, Long> statuses,
             double seconds) {}
 
-    /** A result, and which notices were acknowledged, by their number in the feed. */
+    /** The result of a run, with the acknowledged notifications by their number in the feed. */
     public record Sent(Result result, BitSet acknowledged) {}
 
     private final Aim aim;

@@ -9,7 +9,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -29,7 +28,11 @@ import tallygate.loadtest.measure.LatencySummary;
  * table.
  */
 public final class RawInsert {
-    /** @param varied columns that differ from row to row besides the unique ones */
+    /**
+     * The parameters of a run.
+     *
+     * @param varied columns that differ from row to row besides the unique ones
+     */
     public record Plan(String table, Set<String> varied, int connections, int batch, Duration warmup, Duration window) {
         public Plan {
             varied = Set.copyOf(varied);
@@ -42,6 +45,13 @@ public final class RawInsert {
 
     /** How to reach the database. */
     public record Database(String url, String user, String password) {
+        /** Connects in READ COMMITTED, as the gateway does. */
+        Connection connect() throws SQLException {
+            Connection connection = DriverManager.getConnection(url, user, password);
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+            return connection;
+        }
+
         @Override
         public String toString() {
             return "Database[url=" + url + ", user=" + user + "]";
@@ -168,12 +178,7 @@ public final class RawInsert {
     }
 
     private Connection connect() throws SQLException {
-        var login = new Properties();
-        login.setProperty("user", database.user());
-        login.setProperty("password", database.password());
-        String url = database.url();
-        Connection connection = DriverManager.getConnection(url + (url.contains("?") ? "&" : "?") + SETTINGS, login);
-        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-        return connection;
+        String url = database.url() + (database.url().contains("?") ? "&" : "?") + SETTINGS;
+        return new Database(url, database.user(), database.password()).connect();
     }
 }

@@ -1,13 +1,11 @@
 package tallygate.loadtest.raw;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,22 +20,25 @@ import java.util.function.LongSupplier;
 public final class RawSaga {
     private static final int STEPS = 4;
 
-    private static final String CREATE = """
+    private static final int RUNNING = 1;
+    private static final int SUCCEEDED = 2;
+
+    private static final String INSERT_SAGA = """
         INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, status, payload, lease_owner, lease_epoch, attempts,
                                    next_retry_time)
         VALUES (?, 'raw', 1, ?, 0, ?, 1, 1, 1, UTC_TIMESTAMP(3) + INTERVAL 30 SECOND)
         """;
-    private static final String MOVE = """
+    private static final String ADVANCE_SAGA = """
         UPDATE saga_instance
            SET next_retry_time = UTC_TIMESTAMP(3) + INTERVAL 30 SECOND, status = ?, current_step = ?, marks = ?,
                moves = moves + 1, lease_owner = ?, updated_at = UTC_TIMESTAMP(3)
          WHERE saga_id = ? AND lease_epoch = 1
         """;
-    private static final String SEND = """
+    private static final String INSERT_STEP = """
         INSERT INTO saga_log (request_id, saga_id, step_seq, step_name, action_status, tries, mark, response)
         VALUES (?, ?, ?, 'step', 0, 1, ?, '')
         """;
-    private static final String SETTLE = """
+    private static final String COMPLETE_STEP = """
         UPDATE saga_log
            SET action_status = 1, response = '{}', updated_at = UTC_TIMESTAMP(3)
          WHERE request_id = ? AND action_status = 0
@@ -78,12 +79,8 @@ public final class RawSaga {
     }
 
     private void loop(int number, long begin, long end) throws SQLException {
-        var login = new Properties();
-        login.setProperty("user", database.user());
-        login.setProperty("password", database.password());
-        try (Connection connection = DriverManager.getConnection(database.url(), login)) {
+        try (Connection connection = database.connect()) {
             connection.setAutoCommit(false);
-            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
             for (long count = 0; nanos.getAsLong() - end < 0; count++) {
                 saga(connection, "raw" + number + "-" + begin + "-" + count);
                 if (nanos.getAsLong() - begin >= 0) {
@@ -94,18 +91,18 @@ public final class RawSaga {
     }
 
     private static void saga(Connection connection, String id) throws SQLException {
-        run(connection, CREATE, id, id, "{\"event\":{},\"payload\":{}}");
+        run(connection, INSERT_SAGA, id, id, "{\"event\":{},\"payload\":{}}");
         connection.commit();
         for (int step = 1; step <= STEPS; step++) {
-            run(connection, MOVE, 1, step, step, 1, id);
+            run(connection, ADVANCE_SAGA, RUNNING, step, step, 1, id);
             if (step > 1) {
-                run(connection, SETTLE, id + ":s" + (step - 1));
+                run(connection, COMPLETE_STEP, id + ":s" + (step - 1));
             }
-            run(connection, SEND, id + ":s" + step, id, step, step);
+            run(connection, INSERT_STEP, id + ":s" + step, id, step, step);
             connection.commit();
         }
-        run(connection, MOVE, 2, STEPS, STEPS, 0, id);
-        run(connection, SETTLE, id + ":s" + STEPS);
+        run(connection, ADVANCE_SAGA, SUCCEEDED, STEPS, STEPS, 0, id);
+        run(connection, COMPLETE_STEP, id + ":s" + STEPS);
         connection.commit();
     }
 

@@ -60,7 +60,7 @@ record TableShape(String table, List<Column> columns) {
                 + ("," + row).repeat(rows - 1);
     }
 
-    /** The last column of each unique key, and the only column of each other index that has one. */
+    /** The columns that must differ between rows: the last of each unique key, and that of each single-column index. */
     private static Set<String> uniqueColumns(Connection connection, String table) throws SQLException {
         Map<String, List<String>> columnsOfKey = new LinkedHashMap<>();
         Set<String> unique = new HashSet<>();

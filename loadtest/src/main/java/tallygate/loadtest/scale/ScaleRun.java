@@ -30,14 +30,14 @@ final class ScaleRun {
 
     private record Event(double at, long order, Runnable action) {}
 
-    private final Installation given;
+    private final Installation installation;
     private final double perSecond;
     private final double seconds;
     private final SplittableRandom random;
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingDouble(Event::at).thenComparingLong(Event::order));
     private final Node[] nodes;
-    private final double[] databaseFree;
+    private final double[] databaseCoreFreeAt;
     private final List<Runnable> waitingForLog = new ArrayList<>();
     private final Histogram latency = new Histogram(1, 60_000_000, 3);
 
@@ -48,19 +48,19 @@ final class ScaleRun {
     private double logBusyTime;
     private long done;
 
-    ScaleRun(Installation given, double perSecond, double seconds, long seed) {
-        this.given = given;
+    ScaleRun(Installation installation, double perSecond, double seconds, long seed) {
+        this.installation = installation;
         this.perSecond = perSecond;
         this.seconds = seconds;
         this.random = new SplittableRandom(seed);
-        this.nodes = new Node[given.nodes()];
+        this.nodes = new Node[installation.nodes()];
         Arrays.setAll(nodes, _ -> new Node());
-        this.databaseFree = new double[given.databaseCores()];
+        this.databaseCoreFreeAt = new double[installation.databaseCores()];
     }
 
     /** A gateway: callbacks first pass its processors, then wait for its writer. */
     private final class Node {
-        private final double[] free = new double[given.nodeCores()];
+        private final double[] coreFreeAt = new double[installation.nodeCores()];
         private final ArrayDeque<Double> queue = new ArrayDeque<>();
         private boolean writing;
         private double busy;
@@ -68,9 +68,9 @@ final class ScaleRun {
 
         void arrives() {
             double arrived = now;
-            double cost = given.gatewayMicros() / MICROS;
+            double cost = installation.gatewayMicros() / MICROS;
             busy += cost;
-            at(serve(free, cost), () -> {
+            at(serve(coreFreeAt, cost), () -> {
                 queue.add(arrived);
                 write();
             });
@@ -83,10 +83,10 @@ final class ScaleRun {
             writing = true;
             double began = now;
             var batch = new ArrayList<Double>();
-            while (batch.size() < given.batchRows() && !queue.isEmpty()) {
+            while (batch.size() < installation.batchRows() && !queue.isEmpty()) {
                 batch.add(queue.poll());
             }
-            double half = given.roundTrip().toNanos() / 2e9;
+            double half = installation.roundTrip().toNanos() / 2e9;
             at(
                     now + half,
                     () -> execute(
@@ -94,7 +94,7 @@ final class ScaleRun {
                             () -> at(now + half, () -> {
                                 batch.forEach(arrived -> acknowledged(now - arrived));
                                 // Delivery also uses database CPU, but after the acknowledgement.
-                                charge(batch.size() * given.workMicros() / MICROS);
+                                charge(batch.size() * installation.workMicros() / MICROS);
                                 writerBusy += now - began;
                                 writing = false;
                                 write();
@@ -117,9 +117,9 @@ final class ScaleRun {
                 latency.getValueAtPercentile(50),
                 latency.getValueAtPercentile(99),
                 new Busy(
-                        Math.min(1, busiestNode / seconds / given.nodeCores()),
+                        Math.min(1, busiestNode / seconds / installation.nodeCores()),
                         Math.min(1, busiestWriter / seconds),
-                        Math.min(1, databaseBusy / seconds / given.databaseCores()),
+                        Math.min(1, databaseBusy / seconds / installation.databaseCores()),
                         Math.min(1, logBusyTime / seconds)));
     }
 
@@ -132,9 +132,9 @@ final class ScaleRun {
     }
 
     private void execute(int rows, Runnable then) {
-        double cost = (given.commitMicros() + rows * given.rowMicros()) / MICROS;
+        double cost = (installation.commitMicros() + rows * installation.rowMicros()) / MICROS;
         databaseBusy += cost;
-        at(serve(databaseFree, cost), () -> {
+        at(serve(databaseCoreFreeAt, cost), () -> {
             waitingForLog.add(then);
             sync();
         });
@@ -147,7 +147,7 @@ final class ScaleRun {
         logBusy = true;
         List<Runnable> group = List.copyOf(waitingForLog);
         waitingForLog.clear();
-        double takes = given.sync().toNanos() / 1e9;
+        double takes = installation.sync().toNanos() / 1e9;
         logBusyTime += takes;
         at(now + takes, () -> {
             logBusy = false;
@@ -158,7 +158,7 @@ final class ScaleRun {
 
     private void charge(double cost) {
         databaseBusy += cost;
-        serve(databaseFree, cost);
+        serve(databaseCoreFreeAt, cost);
     }
 
     private void acknowledged(double took) {
@@ -170,15 +170,15 @@ final class ScaleRun {
     }
 
     /** Assigns the work to the earliest free core and returns its completion time. */
-    private double serve(double[] free, double cost) {
+    private double serve(double[] coreFreeAt, double cost) {
         int first = 0;
-        for (int i = 1; i < free.length; i++) {
-            if (free[i] < free[first]) {
+        for (int i = 1; i < coreFreeAt.length; i++) {
+            if (coreFreeAt[i] < coreFreeAt[first]) {
                 first = i;
             }
         }
-        free[first] = Math.max(free[first], now) + cost;
-        return free[first];
+        coreFreeAt[first] = Math.max(coreFreeAt[first], now) + cost;
+        return coreFreeAt[first];
     }
 
     private void at(double time, Runnable action) {

@@ -7,11 +7,13 @@ import tallygate.callback.provider.read.JsonValue;
 
 /** The business logic of a sample service, run inside a guarded transaction. */
 interface Business {
+    /** The statements that create and fill its tables. */
     List<String> tables();
 
-    /** Path of the step and of what undoes it. */
+    /** The URL path of the step. */
     String action();
 
+    /** The URL path of the step's compensation. */
     String compensation();
 
     /**
@@ -19,7 +21,7 @@ interface Business {
      *
      * @param order the saga's business id
      * @return the result as JSON
-     * @throws RefusedException when it cannot be done, for good
+     * @throws RefusedException if it can never be done
      */
     String run(Connection connection, String order, JsonValue input) throws SQLException, RefusedException;
 

@@ -37,7 +37,7 @@ public final class GuardCost {
     }
 
     private double measured(String run, int rounds) throws SQLException {
-        database.make(Guard.TABLE, TABLE, ROW);
+        database.createTables(Guard.TABLE, TABLE, ROW);
         Guard guard = new Guard();
         long[] plain = new long[rounds];
         long[] guarded = new long[rounds];

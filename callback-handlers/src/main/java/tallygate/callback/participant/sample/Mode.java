@@ -1,6 +1,6 @@
 package tallygate.callback.participant.sample;
 
-/** How a sample service behaves. */
+/** The fault that a sample saga service simulates, if any. */
 public enum Mode {
     OK,
     /** Rejects permanently (409). */

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Locale;
 import tallygate.callback.provider.read.JsonValue;
 
 /** The sample order, stock, coupon and payment steps. Pending changes are never shown as final. */
@@ -18,7 +19,7 @@ enum OrderFlow implements Business {
         """) {
         @Override
         public String run(Connection connection, String order, JsonValue input) throws SQLException {
-            change(
+            update(
                     connection,
                     "INSERT INTO orders VALUES (?, 'confirming') ON DUPLICATE KEY UPDATE status = 'confirming'",
                     order);
@@ -27,13 +28,14 @@ enum OrderFlow implements Business {
 
         @Override
         public void undo(Connection connection, String order, JsonValue input) throws SQLException {
-            change(connection, "UPDATE orders SET status = 'cancelled' WHERE id = ?", order);
+            update(connection, "UPDATE orders SET status = 'cancelled' WHERE id = ?", order);
         }
 
         @Override
         public String books(Connection connection) throws SQLException {
-            return "{\"open\":" + number(connection, "SELECT COUNT(*) FROM orders WHERE status = 'confirming'")
-                    + ",\"cancelled\":" + number(connection, "SELECT COUNT(*) FROM orders WHERE status = 'cancelled'")
+            return "{\"open\":" + queryLong(connection, "SELECT COUNT(*) FROM orders WHERE status = 'confirming'")
+                    + ",\"cancelled\":"
+                    + queryLong(connection, "SELECT COUNT(*) FROM orders WHERE status = 'cancelled'")
                     + "}";
         }
     },
@@ -45,9 +47,11 @@ enum OrderFlow implements Business {
         @Override
         public String run(Connection connection, String order, JsonValue input) throws SQLException, RefusedException {
             int quantity = quantity(input);
-            int changed = count(
+            int changed = update(
                     connection,
                     "UPDATE stock SET available = available - ?, frozen = frozen + ? WHERE id = 1 AND available >= ?",
+                    quantity,
+                    quantity,
                     quantity);
             if (changed == 0) {
                 throw new RefusedException("sold out");
@@ -57,16 +61,19 @@ enum OrderFlow implements Business {
 
         @Override
         public void undo(Connection connection, String order, JsonValue input) throws SQLException {
-            count(
+            int quantity = quantity(input);
+            update(
                     connection,
                     "UPDATE stock SET available = available + ?, frozen = frozen - ? WHERE id = 1 AND frozen >= ?",
-                    quantity(input));
+                    quantity,
+                    quantity,
+                    quantity);
         }
 
         @Override
         public String books(Connection connection) throws SQLException {
-            return "{\"available\":" + number(connection, "SELECT available FROM stock WHERE id = 1") + ",\"frozen\":"
-                    + number(connection, "SELECT frozen FROM stock WHERE id = 1") + "}";
+            return "{\"available\":" + queryLong(connection, "SELECT available FROM stock WHERE id = 1")
+                    + ",\"frozen\":" + queryLong(connection, "SELECT frozen FROM stock WHERE id = 1") + "}";
         }
     },
     COUPON("/redeem", "/restore", """
@@ -77,18 +84,18 @@ enum OrderFlow implements Business {
         """) {
         @Override
         public String run(Connection connection, String order, JsonValue input) throws SQLException {
-            change(connection, "INSERT INTO coupons VALUES (?, 'used') ON DUPLICATE KEY UPDATE status = 'used'", order);
+            update(connection, "INSERT INTO coupons VALUES (?, 'used') ON DUPLICATE KEY UPDATE status = 'used'", order);
             return "{\"coupon\":\"used\"}";
         }
 
         @Override
         public void undo(Connection connection, String order, JsonValue input) throws SQLException {
-            change(connection, "UPDATE coupons SET status = 'unused' WHERE order_id = ?", order);
+            update(connection, "UPDATE coupons SET status = 'unused' WHERE order_id = ?", order);
         }
 
         @Override
         public String books(Connection connection) throws SQLException {
-            return "{\"used\":" + number(connection, "SELECT COUNT(*) FROM coupons WHERE status = 'used'") + "}";
+            return "{\"used\":" + queryLong(connection, "SELECT COUNT(*) FROM coupons WHERE status = 'used'") + "}";
         }
     },
     PAYMENT("/charge", "/refund", """
@@ -98,18 +105,18 @@ enum OrderFlow implements Business {
         """) {
         @Override
         public String run(Connection connection, String order, JsonValue input) throws SQLException {
-            change(connection, "INSERT INTO payments (order_id, amount) VALUES (?, 100)", order);
+            update(connection, "INSERT INTO payments (order_id, amount) VALUES (?, 100)", order);
             return "{\"charged\":100}";
         }
 
         @Override
         public void undo(Connection connection, String order, JsonValue input) throws SQLException {
-            change(connection, "INSERT INTO payments (order_id, amount) VALUES (?, -100)", order);
+            update(connection, "INSERT INTO payments (order_id, amount) VALUES (?, -100)", order);
         }
 
         @Override
         public String books(Connection connection) throws SQLException {
-            return "{\"charged\":" + number(connection, "SELECT COALESCE(SUM(amount), 0) FROM payments") + "}";
+            return "{\"charged\":" + queryLong(connection, "SELECT COALESCE(SUM(amount), 0) FROM payments") + "}";
         }
     };
 
@@ -123,6 +130,14 @@ enum OrderFlow implements Business {
         this.action = action;
         this.compensation = compensation;
         this.tables = List.of(tables);
+    }
+
+    static OrderFlow named(String label) {
+        return valueOf(label.toUpperCase(Locale.ROOT));
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     @Override
@@ -145,23 +160,16 @@ enum OrderFlow implements Business {
         return text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : 1;
     }
 
-    private static void change(Connection connection, String sql, String order) throws SQLException {
+    private static int update(Connection connection, String sql, Object... values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setString(1, order);
-            statement.executeUpdate();
-        }
-    }
-
-    private static int count(Connection connection, String sql, int quantity) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setInt(1, quantity);
-            statement.setInt(2, quantity);
-            statement.setInt(3, quantity);
+            for (int i = 0; i < values.length; i++) {
+                statement.setObject(i + 1, values[i]);
+            }
             return statement.executeUpdate();
         }
     }
 
-    private static long number(Connection connection, String sql) throws SQLException {
+    private static long queryLong(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             rows.next();

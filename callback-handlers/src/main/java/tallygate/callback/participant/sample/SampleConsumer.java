@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.SequencedMap;
 import tallygate.callback.participant.Guard;
 import tallygate.callback.provider.read.JsonReader;
@@ -43,13 +42,8 @@ public final class SampleConsumer extends DefaultConsumer {
      * @param name order, stock, coupon or payment
      */
     public static void listen(Channel channel, String queue, String name, SampleDatabase database) throws IOException {
-        OrderFlow flow = OrderFlow.valueOf(name.toUpperCase(Locale.ROOT));
-        try {
-            database.make(Guard.TABLE);
-            database.make(flow.tables().toArray(String[]::new));
-        } catch (SQLException e) {
-            throw new IOException("the schema of sample service " + name + " cannot be created", e);
-        }
+        OrderFlow flow = OrderFlow.named(name);
+        database.prepare(flow);
         channel.basicQos(1);
         channel.basicConsume(
                 queue, false, new SampleConsumer(channel, new GuardedWork(flow, new Guard(), true), database));

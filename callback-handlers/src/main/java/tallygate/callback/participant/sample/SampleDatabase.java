@@ -8,15 +8,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import tallygate.callback.participant.Guard;
 
 /**
- * The schema of one sample service.
+ * The database schema of one sample saga service, and how to connect to it.
  *
  * @param server {@code jdbc:mysql://host:port/}
  */
 public record SampleDatabase(String server, String user, String password, String schema) {
     /** Creates the schema if needed. */
-    void make(String... tables) throws SQLException {
+    void createTables(String... tables) throws SQLException {
         try (Connection connection = DriverManager.getConnection(server, user, password);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE IF NOT EXISTS " + schema);
@@ -27,6 +28,16 @@ public record SampleDatabase(String server, String user, String password, String
                 statement.execute(table);
             }
             connection.commit();
+        }
+    }
+
+    /** Creates the schema of a sample service: the guard's table and its own. */
+    void prepare(OrderFlow flow) throws IOException {
+        try {
+            createTables(Guard.TABLE);
+            createTables(flow.tables().toArray(String[]::new));
+        } catch (SQLException e) {
+            throw new IOException("the schema of sample service " + flow.label() + " cannot be created", e);
         }
     }
 

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
-/** The four services together, as {@code serve --demo saga} and the drill run them. */
+/** The sample order saga's four services, as {@code serve --demo saga} and the drill run them. */
 public final class SampleOrder implements AutoCloseable {
     private final Map<OrderFlow, SampleService> services = new EnumMap<>(OrderFlow.class);
 
@@ -30,11 +30,9 @@ public final class SampleOrder implements AutoCloseable {
      */
     public void open(String server, String user, String password, String prefix) throws IOException {
         for (Map.Entry<OrderFlow, SampleService> entry : services.entrySet()) {
-            try {
-                entry.getValue().open(new SampleDatabase(server, user, password, prefix + word(entry.getKey())));
-            } catch (SQLException e) {
-                throw new IOException("the schema of sample service " + word(entry.getKey()) + " cannot be created", e);
-            }
+            entry.getValue()
+                    .open(new SampleDatabase(
+                            server, user, password, prefix + entry.getKey().label()));
         }
     }
 
@@ -44,22 +42,14 @@ public final class SampleOrder implements AutoCloseable {
                 .map(entry ->
                         "%-8s books: curl http://127.0.0.1:%d/books   switch: curl -X POST 'http://127.0.0.1:%d/switch?forward=fail&compensation=ok'"
                                 .formatted(
-                                        word(entry.getKey()),
+                                        entry.getKey().label(),
                                         entry.getValue().port(),
                                         entry.getValue().port()))
                 .toList();
     }
 
-    private static String word(OrderFlow flow) {
-        return flow.name().toLowerCase(Locale.ROOT);
-    }
-
     private SampleService service(String name) {
-        SampleService service = services.get(OrderFlow.valueOf(name.toUpperCase(Locale.ROOT)));
-        if (service == null) {
-            throw new IllegalStateException("the sample has no service " + name);
-        }
-        return service;
+        return Objects.requireNonNull(services.get(OrderFlow.named(name)));
     }
 
     /** @param name order, stock, coupon or payment */
@@ -85,14 +75,14 @@ public final class SampleOrder implements AutoCloseable {
     public String yaml() {
         StringBuilder yaml = new StringBuilder("sagas:\n  participants:\n");
         for (OrderFlow flow : OrderFlow.values()) {
-            yaml.append("    %s: { url: \"http://127.0.0.1:%d/\" }\n".formatted(word(flow), port(word(flow))));
+            yaml.append("    %s: { url: \"http://127.0.0.1:%d/\" }\n".formatted(flow.label(), port(flow.label())));
         }
         yaml.append("  definitions:\n    order-create:\n      steps:\n");
         for (OrderFlow flow : OrderFlow.values()) {
             yaml.append(("        - { name: %s, participant: %s, action: %s, compensation: %s, status:"
                             + " \"/requests/{requestId}\", timeout: 2s, timeout-ceiling: 3s, retry: [500ms, 1s, 2s],"
                             + " retry-compensation: [500ms, 1s, 2s] }\n")
-                    .formatted(word(flow), word(flow), flow.action(), flow.compensation()));
+                    .formatted(flow.label(), flow.label(), flow.action(), flow.compensation()));
         }
         return yaml.toString();
     }

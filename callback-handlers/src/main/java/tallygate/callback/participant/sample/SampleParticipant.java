@@ -1,8 +1,6 @@
 package tallygate.callback.participant.sample;
 
 import java.io.IOException;
-import java.sql.SQLException;
-import java.util.Locale;
 
 /** Runs one sample service as a separate process. */
 public final class SampleParticipant implements AutoCloseable {
@@ -20,12 +18,12 @@ public final class SampleParticipant implements AutoCloseable {
      */
     public static SampleParticipant start(String name, int port, SampleDatabase database, boolean isGuarded)
             throws IOException {
-        var service = new SampleService(OrderFlow.valueOf(name.toUpperCase(Locale.ROOT)), port, isGuarded);
+        var service = new SampleService(OrderFlow.named(name), port, isGuarded);
         try {
             service.open(database);
-        } catch (SQLException e) {
+        } catch (IOException e) {
             service.close();
-            throw new IOException("the schema of sample service " + name + " cannot be created", e);
+            throw e;
         }
         return new SampleParticipant(service);
     }

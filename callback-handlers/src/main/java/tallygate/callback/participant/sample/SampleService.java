@@ -33,7 +33,7 @@ final class SampleService implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final HttpServer server;
     private volatile Mode forward = Mode.OK;
-    private volatile Mode backward = Mode.OK;
+    private volatile Mode compensation = Mode.OK;
 
     /**
      * Starts listening, and reports unavailable until {@link #open}.
@@ -54,32 +54,31 @@ final class SampleService implements AutoCloseable {
     }
 
     /** Creates the schema if needed and starts serving. */
-    void open(SampleDatabase at) throws SQLException {
-        at.make(Guard.TABLE);
-        at.make(business.tables().toArray(String[]::new));
-        database.complete(at);
+    void open(SampleDatabase schema) throws IOException {
+        schema.prepare(business);
+        database.complete(schema);
     }
 
     private Connection connect() throws SQLException {
-        SampleDatabase at = database.getNow(null);
-        if (at == null) {
+        SampleDatabase schema = database.getNow(null);
+        if (schema == null) {
             throw new SQLException("the sample database is not ready");
         }
-        return at.open();
+        return schema.open();
     }
 
     int port() {
         return server.getAddress().getPort();
     }
 
-    void behave(Mode forwardMode, Mode backwardMode) {
+    void behave(Mode forwardMode, Mode compensationMode) {
         forward = forwardMode;
-        backward = backwardMode;
+        compensation = compensationMode;
     }
 
     private void step(HttpExchange exchange, boolean isForward) throws IOException {
         try (exchange) {
-            Mode mode = isForward ? forward : backward;
+            Mode mode = isForward ? forward : compensation;
             byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX);
             SampleResponse result = switch (mode) {
                 case OK -> work(exchange, body, isForward);
@@ -104,7 +103,7 @@ final class SampleService implements AutoCloseable {
                 }
             };
             if (result.status() > 0) {
-                answer(exchange, result);
+                respond(exchange, result);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -146,22 +145,25 @@ final class SampleService implements AutoCloseable {
         try (exchange;
                 Connection connection = connect()) {
             String request = exchange.getRequestURI().getPath().substring("/requests/".length());
-            String state = guard.state(connection, request.replace(":c:", ":"));
-            boolean isUndo = request.contains(":c:");
-            String shown = isUndo && !state.equals("compensated") ? "unknown" : state;
-            String forwardShown = shown.equals("compensated") && !isUndo ? "failed" : shown;
-            answer(exchange, new SampleResponse(200, "{\"state\":\"" + forwardShown + "\",\"result\":{}}"));
+            // A compensation's request id is that of its step with ":c" inserted, and the guard stores the step's
+            // state.
+            String stepState = guard.state(connection, request.replace(":c:", ":"));
+            boolean isCompensated = stepState.equals("compensated");
+            String state = request.contains(":c:")
+                    ? (isCompensated ? stepState : "unknown")
+                    : (isCompensated ? "failed" : stepState);
+            respond(exchange, new SampleResponse(200, "{\"state\":\"" + state + "\",\"result\":{}}"));
         } catch (SQLException e) {
-            answer(exchange, new SampleResponse(503, "{}"));
+            respond(exchange, new SampleResponse(503, "{}"));
         }
     }
 
     private void books(HttpExchange exchange) throws IOException {
         try (exchange;
                 Connection connection = connect()) {
-            answer(exchange, new SampleResponse(200, business.books(connection)));
+            respond(exchange, new SampleResponse(200, business.books(connection)));
         } catch (SQLException e) {
-            answer(exchange, new SampleResponse(503, "{}"));
+            respond(exchange, new SampleResponse(503, "{}"));
         }
     }
 
@@ -183,22 +185,22 @@ final class SampleService implements AutoCloseable {
                     if (pair.startsWith("forward=")) {
                         forward = mode;
                     } else if (pair.startsWith("compensation=")) {
-                        backward = mode;
+                        compensation = mode;
                     }
                 }
-                answer(
+                respond(
                         exchange,
                         new SampleResponse(
-                                200, "{\"forward\":\"" + forward + "\",\"compensation\":\"" + backward + "\"}"));
+                                200, "{\"forward\":\"" + forward + "\",\"compensation\":\"" + compensation + "\"}"));
             } catch (IllegalArgumentException e) {
-                answer(
+                respond(
                         exchange,
                         new SampleResponse(400, "{\"reason\":\"modes: ok, refuse, fail, hang, late, lose, twice\"}"));
             }
         }
     }
 
-    private static void answer(HttpExchange exchange, SampleResponse result) throws IOException {
+    private static void respond(HttpExchange exchange, SampleResponse result) throws IOException {
         byte[] bytes = result.body().getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(result.status(), bytes.length);

@@ -8,6 +8,12 @@ import tallygate.callback.provider.ProviderDefinition;
 
 /** Validates the endpoint settings that booking depends on, such as {@code capture}, and warns if they are unset. */
 final class BookingSettings {
+    /**
+     * An endpoint setting that several providers share.
+     *
+     * @param expected describes {@code pattern} in the error message
+     * @param whenUnset the consequence to warn of; empty for no warning
+     */
     private record Setting(String key, String pattern, String expected, String whenUnset) {}
 
     private static final List<Setting> ALL = List.of(

@@ -52,21 +52,21 @@ final class BuiltInRecipes {
     /** Parses one of {@link #NAMES} on demand, since a gateway uses only a few. */
     static ProviderDefinition read(String name) {
         String file = name + EXTENSION;
-        return switch (RecipeReader.read(file, text(file))) {
+        return switch (RecipeReader.read(file, resource(FOLDER + file))) {
             case RecipeReader.Reading.Usable usable -> usable.definition();
             case RecipeReader.Reading.Broken broken ->
                 throw new IllegalStateException(String.join("\n", broken.complaints()));
         };
     }
 
-    private static String text(String file) {
-        try (InputStream in = BuiltInRecipes.class.getResourceAsStream(FOLDER + file)) {
+    static String resource(String path) {
+        try (InputStream in = BuiltInRecipes.class.getResourceAsStream(path)) {
             if (in == null) {
-                throw new IllegalStateException("the definition " + file + " is not in this build");
+                throw new IllegalStateException(path + " is not in this build");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new IllegalStateException("the definition " + file + " cannot be read", e);
+            throw new IllegalStateException(path + " cannot be read", e);
         }
     }
 }

@@ -1,8 +1,5 @@
 package tallygate.callback.provider.catalog;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import tallygate.callback.provider.recipe.ProviderNotes;
 
 /** Loads the documentation of providers that are implemented in Java, one file each. */
@@ -17,13 +14,6 @@ final class CodedPages {
     /** @throws IllegalStateException if the file is missing */
     static ProviderNotes of(String provider) {
         String file = provider + ".yaml";
-        try (InputStream in = CodedPages.class.getResourceAsStream(FOLDER + file)) {
-            if (in == null) {
-                throw new IllegalStateException("the notes " + file + " are not in this build");
-            }
-            return ProviderNotes.read(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new IllegalStateException("the notes " + file + " cannot be read", e);
-        }
+        return ProviderNotes.read(file, BuiltInRecipes.resource(FOLDER + file));
     }
 }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
@@ -13,6 +12,7 @@ import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Problem;
+import tallygate.callback.provider.read.Moments;
 
 /** The configuration keys that every provider accepts. */
 final class CommonKeys {
@@ -62,14 +62,14 @@ final class CommonKeys {
         return new EndpointOptions(
                 endpoint,
                 publicUrl(credentials, problems),
-                word("merchant-id", credentials, problems),
+                singleValue("merchant-id", credentials, problems),
                 appIds.stream().findFirst(),
                 tolerance(credentials, problems),
                 environment(credentials, problems),
                 appIds);
     }
 
-    private static Optional<String> word(String key, Credentials credentials, List<Problem> problems) {
+    private static Optional<String> singleValue(String key, Credentials credentials, List<Problem> problems) {
         if (!credentials.names().contains(key)) {
             return Optional.empty();
         }
@@ -81,7 +81,7 @@ final class CommonKeys {
     }
 
     private static Optional<String> publicUrl(Credentials credentials, List<Problem> problems) {
-        Optional<String> text = word("public-url", credentials, problems);
+        Optional<String> text = singleValue("public-url", credentials, problems);
         if (text.isPresent() && !isAbsoluteHttp(text.get())) {
             problems.add(new Problem("public-url", "must be an absolute http or https URL, was '" + text.get() + "'"));
             return Optional.empty();
@@ -100,8 +100,8 @@ final class CommonKeys {
     }
 
     private static Optional<Duration> tolerance(Credentials credentials, List<Problem> problems) {
-        Optional<String> text = word("tolerance", credentials, problems);
-        Optional<Duration> read = text.flatMap(CommonKeys::duration)
+        Optional<String> text = singleValue("tolerance", credentials, problems);
+        Optional<Duration> read = text.flatMap(value -> Moments.duration(value, DURATION))
                 .filter(d -> d.compareTo(EndpointOptions.TOLERANCE_MIN) >= 0)
                 .filter(d -> d.compareTo(EndpointOptions.TOLERANCE_MAX) <= 0);
         if (text.isPresent() && read.isEmpty()) {
@@ -112,23 +112,8 @@ final class CommonKeys {
         return read;
     }
 
-    private static Optional<Duration> duration(String text) {
-        Matcher matcher = DURATION.matcher(text);
-        if (!matcher.matches()) {
-            return Optional.empty();
-        }
-        long count = Long.parseLong(matcher.group(1));
-        return Optional.of(
-                switch (matcher.group(2)) {
-                    case "s" -> Duration.ofSeconds(count);
-                    case "m" -> Duration.ofMinutes(count);
-                    case "h" -> Duration.ofHours(count);
-                    default -> Duration.ofDays(count);
-                });
-    }
-
     private static Environment environment(Credentials credentials, List<Problem> problems) {
-        Optional<String> text = word("environment", credentials, problems);
+        Optional<String> text = singleValue("environment", credentials, problems);
         if (text.isEmpty()) {
             return Environment.ANY;
         }

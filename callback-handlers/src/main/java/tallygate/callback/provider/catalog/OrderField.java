@@ -4,10 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.SequencedMap;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Problem;
@@ -17,7 +14,6 @@ import tallygate.callback.provider.read.JsonPath;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
-import tallygate.callback.provider.read.XmlElement;
 import tallygate.callback.provider.read.XmlReader;
 
 /**
@@ -70,7 +66,7 @@ record OrderField(JsonPath path, boolean isFromRoot) {
             queue.addAll(node.members().values());
             queue.addAll(elementsOf(node, transaction));
             if (node.scalar().startsWith("{")) {
-                embedded(node.scalar()).ifPresent(queue::add);
+                queue.add(JsonReader.readOrNothing(node.scalar()));
             }
         }
         return "";
@@ -84,32 +80,13 @@ record OrderField(JsonPath path, boolean isFromRoot) {
         return own.isEmpty() ? list.elements() : own;
     }
 
-    private static Optional<JsonValue> embedded(String text) {
-        try {
-            return Optional.of(JsonReader.read(text));
-        } catch (UnreadableException _) {
-            return Optional.empty();
-        }
-    }
-
     private static JsonValue parse(byte[] content) throws UnreadableException {
         String text = new String(content, StandardCharsets.UTF_8).stripLeading();
         if (text.startsWith("{") || text.startsWith("[")) {
             return JsonReader.read(content);
         }
-        if (text.startsWith("<")) {
-            return tree(XmlReader.read(content));
-        }
-        SequencedMap<String, JsonValue> members = new LinkedHashMap<>();
-        FormFields.decode(content, StandardCharsets.UTF_8)
-                .fields()
-                .forEach(field -> members.putIfAbsent(field.name(), new JsonValue.Text(field.value())));
-        return new JsonValue.Fields(members);
-    }
-
-    private static JsonValue tree(XmlElement element) {
-        SequencedMap<String, JsonValue> members = new LinkedHashMap<>();
-        element.children().forEach(child -> members.putIfAbsent(child.name(), tree(child)));
-        return members.isEmpty() ? new JsonValue.Text(element.text()) : new JsonValue.Fields(members);
+        return text.startsWith("<")
+                ? XmlReader.read(content).toJson()
+                : FormFields.decode(content, StandardCharsets.UTF_8).toJson();
     }
 }

@@ -65,9 +65,14 @@ public final class Providers {
 
     /** The result of loading custom definition files. */
     public sealed interface Loading {
+        /** All files are valid. */
         record Loaded(Providers providers) implements Loading {}
 
-        /** @param complaints all errors, each with file and line */
+        /**
+         * At least one file is invalid.
+         *
+         * @param complaints all errors, each with file and line
+         */
         record Broken(List<String> complaints) implements Loading {
             public Broken {
                 complaints = List.copyOf(complaints);

@@ -1,13 +1,7 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.temporal.ChronoField;
-import java.util.Locale;
 import java.util.Optional;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
@@ -19,7 +13,7 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
-import tallygate.callback.provider.read.Moments;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Parses Alipay's notifications. Amounts are yuan with two decimals; times are UTC+8 without an offset. */
@@ -78,7 +72,7 @@ final class AlipayEvents {
     /** {@code refund_fee} is the total of all refunds so far. The refund number is unique only within the trade. */
     private static void refund(EventDraft draft, FormFields fields, String trade) {
         String total = fields.text("refund_fee");
-        String number = fields.firstText( "out_biz_no", "gmt_refund", "refund_fee");
+        String number = fields.firstText("out_biz_no", "gmt_refund", "refund_fee");
         draft.bizType("refund")
                 .amount(total, AMOUNTS, "CNY")
                 .basis(PaymentFacts.Basis.RUNNING_TOTAL)
@@ -109,11 +103,11 @@ final class AlipayEvents {
                                 : method.contains(".refund.") ? "refund" : "notice");
         try {
             JsonValue message = JsonReader.read(fields.text("biz_content"));
-            draft.order(message.firstScalar( "/out_trade_no", "/out_biz_no", "/out_order_no", "/out_request_no"))
-                    .transaction(message.firstScalar( "/trade_no", "/order_id"))
+            draft.order(message.firstScalar("/out_trade_no", "/out_biz_no", "/out_order_no", "/out_request_no"))
+                    .transaction(message.firstScalar("/trade_no", "/order_id"))
                     .payment(message.scalarAt("/trade_no"))
-                    .status(message.firstScalar( "/status", "/dback_status"))
-                    .amount(message.firstScalar( "/trans_amount", "/dback_amount"), AMOUNTS, "CNY");
+                    .status(message.firstScalar("/status", "/dback_status"))
+                    .amount(message.firstScalar("/trans_amount", "/dback_amount"), AMOUNTS, "CNY");
         } catch (UnreadableException _) {
             draft.bizType("notice");
         }

@@ -1,21 +1,15 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
+import tallygate.callback.provider.read.Times;
 import tallygate.signature.RawRequest;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;

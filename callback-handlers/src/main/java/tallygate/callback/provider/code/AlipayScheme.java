@@ -1,15 +1,13 @@
 package tallygate.callback.provider.code;
 
-import java.util.stream.Stream;
-import java.util.Set;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
@@ -28,12 +26,17 @@ import tallygate.signature.WireText;
  * @param keepsSignType whether {@code sign_type} is among the signed fields
  */
 record AlipayScheme(
-            List<KnownKey> publicKeys, List<AlipayCertificate> certified, boolean keepsSignType, EndpointOptions options) implements Scheme {
+        List<KnownKey> publicKeys,
+        List<AlipayScheme.Certificate> certified,
+        boolean keepsSignType,
+        EndpointOptions options)
+        implements Scheme {
     private static final String SIGN = "sign";
     private static final String SIGN_TYPE = "sign_type";
     private static final String CERTIFICATE_NUMBER = "alipay_cert_sn";
 
-
+    /** The key of an Alipay certificate, and the number by which notifications name it. */
+    record Certificate(String number, KnownKey key) {}
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
@@ -43,9 +46,7 @@ record AlipayScheme(
         FormFields fields = decoded(request.body(), raw);
         Require.identity("seller_id", options.merchantId(), fields.text("seller_id"));
         Require.identity("app_id", options.appIds(), fields.text("app_id"));
-        byte[] content = isUtf8(raw)
-                ? request.body()
-                : Forms.encode(fields.toMap());
+        byte[] content = isUtf8(raw) ? request.body() : Forms.encode(fields.toMap());
         return new Judgement.Genuine(
                 List.of(AlipayEvents.read(fields, content)), "", key.id(), Alipay.RESPONSES.success());
     }
@@ -77,7 +78,7 @@ record AlipayScheme(
         }
         List<KnownKey> named = certified.stream()
                 .filter(certificate -> certificate.number().equals(number))
-                .map(AlipayCertificate::key)
+                .map(Certificate::key)
                 .toList();
         if (named.isEmpty()) {
             throw new VerificationException(
@@ -87,14 +88,18 @@ record AlipayScheme(
     }
 
     List<KnownKey> allKeys() {
-        return Stream.concat(publicKeys.stream(), certified.stream().map(AlipayCertificate::key)).toList();
+        return Stream.concat(publicKeys.stream(), certified.stream().map(Certificate::key))
+                .toList();
     }
-
 
     /** All fields but the signature, sorted by name, {@code name=value} joined with {@code &}, decoded. */
     static byte[] signedText(FormFields raw, boolean keepsSignType, boolean keepsEmpty) {
         Set<String> unsigned = keepsSignType ? Set.of(SIGN) : Set.of(SIGN, SIGN_TYPE);
-        return Forms.sortedPairs(raw, field -> !unsigned.contains(field.name()) && (keepsEmpty || !field.value().isEmpty())).getBytes(StandardCharsets.ISO_8859_1);
+        return Forms.sortedPairs(
+                        raw,
+                        field -> !unsigned.contains(field.name())
+                                && (keepsEmpty || !field.value().isEmpty()))
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** The fields as text, in the charset that the signed field names. */

@@ -1,11 +1,10 @@
 package tallygate.callback.provider.code;
 
-import java.nio.ByteBuffer;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,8 @@ import tallygate.signature.WireText;
  * @param keys by key version
  * @param booksCaptures whether a successful payment result is only an authorisation
  */
-record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures, EndpointOptions options) implements Scheme {
+record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures, EndpointOptions options)
+        implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
     private static final String SIGNATURE = "signature=";
     private static final Responses RESPONSES =
@@ -56,13 +56,14 @@ record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures,
                     KeyReader.TEST_KEY_SETTING),
             Antom::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         Map<String, KnownKey> keys = reader.publicKeysById("public-keys", ALGORITHM);
-        boolean booksCaptures = reader.oneOf("book-captures", List.of("false", "true")).equals("true");
+        boolean booksCaptures =
+                reader.oneOf("book-captures", List.of("false", "true")).equals("true");
         var scheme = new Antom(reader.text("client-id"), keys, booksCaptures, options);
-        Optional<CallbackMaker> maker = reader.testKey(keys.values(), ALGORITHM).map(key -> key.generator((event, url, at, signer) -> scheme.generate(event, url, at, key.id(), signer)).signingTime(options.tolerance().isPresent()));
+        Optional<CallbackMaker> maker = reader.testKey(keys.values(), ALGORITHM)
+                .map(key -> key.generator((event, url, at, signer) -> scheme.generate(event, url, at, key.id(), signer))
+                        .signingTime(options.tolerance().isPresent()));
         return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
@@ -79,9 +80,16 @@ record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures,
         String time = Require.header(request, "request-time", Reason.TIMESTAMP_MISSING);
         byte[] signature = signature(header);
         byte[] signed = signedText(request.method() + " " + target(request), client, time, request.body());
-        KnownKey key = Require.signer(candidates(header), candidate -> candidate.verifies(signed, signature), "no key signed these " + signed.length + " bytes: method, path, client id, time, body");
+        KnownKey key = Require.signer(
+                candidates(header),
+                candidate -> candidate.verifies(signed, signature),
+                "no key signed these " + signed.length + " bytes: method, path, client id, time, body");
         Require.identity("client-id", Optional.of(clientId), client);
-        ReplayWindow.checkIfConfigured(options, Moments.iso(time).or(() -> Moments.epochMillis(time)), at, "request-time is not a valid timestamp");
+        ReplayWindow.checkIfConfigured(
+                options,
+                Moments.iso(time).or(() -> Moments.epochMillis(time)),
+                at,
+                "request-time is not a valid timestamp");
         JsonValue notification = JsonReader.read(request.body());
         return new Judgement.Genuine(
                 List.of(AntomEvents.read(notification, request.body(), booksCaptures)),
@@ -142,24 +150,24 @@ record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures,
 
     private static byte[] signedText(String line, String client, String time, byte[] body) {
         byte[] head = (line + "\n" + client + "." + time + ".").getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
+        return ByteBuffer.allocate(head.length + body.length)
+                .put(head)
+                .put(body)
+                .array();
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, String keyVersion, SignatureMaker key) {
         String body = event.contentOr(AntomEvents.sample(event, at));
         RawRequest unsigned = TestRequests.json(url, List.of(), body);
         String time = at.toString();
-        byte[] signature = key.sign(
-                signedText("POST " + target(unsigned), clientId, time, unsigned.body()));
+        byte[] signature = key.sign(signedText("POST " + target(unsigned), clientId, time, unsigned.body()));
         String encoded = URLEncoder.encode(WireText.BASE64.encode(signature), StandardCharsets.UTF_8);
         return TestRequests.json(
                 url,
                 List.of(
                         new Header("client-id", clientId),
                         new Header("request-time", time),
-                        new Header(
-                                "signature",
-                                "algorithm=RSA256,keyVersion=" + keyVersion + ",signature=" + encoded)),
+                        new Header("signature", "algorithm=RSA256,keyVersion=" + keyVersion + ",signature=" + encoded)),
                 body);
     }
 }

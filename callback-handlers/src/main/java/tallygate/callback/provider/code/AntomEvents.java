@@ -1,7 +1,6 @@
 package tallygate.callback.provider.code;
 
 import java.time.Instant;
-import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
@@ -12,7 +11,6 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
-import tallygate.callback.provider.read.UnreadableException;
 
 /**
  * Parses Antom's notifications, which have no event id. Results are identified by their payment or refund. Others also
@@ -35,8 +33,10 @@ final class AntomEvents {
         }
         String type = notification.scalarAt("/notifyType");
         String payment = notification.scalarAt("/paymentId");
-        EventDraft draft = draft(id(payment, type, notification), notification, body).transaction(payment)
-                .occurredAt(Moments.iso(notification.scalarAt("/paymentTime")).or(() -> Moments.iso(notification.scalarAt("/paymentCreateTime"))));
+        EventDraft draft = draft(id(payment, type, notification), notification, body)
+                .transaction(payment)
+                .occurredAt(Moments.iso(notification.scalarAt("/paymentTime"))
+                        .or(() -> Moments.iso(notification.scalarAt("/paymentCreateTime"))));
         amount(draft, notification.member("paymentAmount")).freezeDigest().payment(payment);
         if (!notification.scalarAt("/disputeId").isEmpty()) {
             dispute(draft, notification);
@@ -51,13 +51,21 @@ final class AntomEvents {
     private static EventDraft refund(JsonValue notification, byte[] body) {
         String refund = notification.scalarAt("/refundId");
         String payment = notification.scalarAt("/paymentId");
-        boolean isRefunded = isSuccess(notification) && !notification.scalarAt("/refundStatus").equals("FAIL");
-        EventDraft draft = draft(refund, notification, body).bizType("refund").payment(payment)
-                .inheritsOrder(!payment.isEmpty() && notification.scalarAt("/paymentRequestId").isEmpty()).transaction(refund)
-                .occurredAt(Moments.iso(notification.scalarAt("/refundTime"))).effectIf(isRefunded, EffectKind.REFUNDED, refund).movesNoMoneyIf(!isRefunded);
+        boolean isRefunded = isSuccess(notification)
+                && !notification.scalarAt("/refundStatus").equals("FAIL");
+        EventDraft draft = draft(refund, notification, body)
+                .bizType("refund")
+                .payment(payment)
+                .inheritsOrder(!payment.isEmpty()
+                        && notification.scalarAt("/paymentRequestId").isEmpty())
+                .transaction(refund)
+                .occurredAt(Moments.iso(notification.scalarAt("/refundTime")))
+                .effectIf(isRefunded, EffectKind.REFUNDED, refund)
+                .movesNoMoneyIf(!isRefunded);
         amount(draft, notification.member("refundAmount"));
         // The merchant's metadata is a string that may contain JSON.
-        String order = JsonReader.readOrNothing(notification.scalarAt("/metadata")).scalarAt("/order_id");
+        String order =
+                JsonReader.readOrNothing(notification.scalarAt("/metadata")).scalarAt("/order_id");
         return order.isEmpty() ? draft : draft.freezeDigest().order(order).inheritsOrder(false);
     }
 
@@ -90,7 +98,7 @@ final class AntomEvents {
                 .status(result)
                 .amount(notification.scalarAt(amount + "/value"), AMOUNTS, notification.scalarAt(amount + "/currency"))
                 .occurredAt(Moments.iso(
-                        notification.firstScalar( "/disputeJudgedTime", "/disputeAcceptTime", "/disputeTime")));
+                        notification.firstScalar("/disputeJudgedTime", "/disputeAcceptTime", "/disputeTime")));
         if (notification.scalarAt("/disputeType").equals("RETRIEVAL_REQUEST")) {
             draft.movesNoMoneyIf(true);
         } else if (step.equals("DISPUTE_ACCEPTED") || result.equals("ACCEPT_BY_MERCHANT")) {
@@ -125,15 +133,26 @@ final class AntomEvents {
     }
 
     private static EventDraft draft(String id, JsonValue notification, byte[] body) {
-        return new EventDraft(EventIds.orDigest(id, body)).type(notification.scalarAt("/notifyType")).order(notification.firstScalar("/paymentRequestId", "/refundRequestId"))
-                .status(notification.scalarAt("/result/resultCode")).digestField("notice", notification.without(TIME_FIELDS));
+        return new EventDraft(EventIds.orDigest(id, body))
+                .type(notification.scalarAt("/notifyType"))
+                .order(notification.firstScalar("/paymentRequestId", "/refundRequestId"))
+                .status(notification.scalarAt("/result/resultCode"))
+                .digestField("notice", notification.without(TIME_FIELDS));
     }
 
     static String sample(SampleEvent event, Instant at) {
         String type = event.typeOr(PAYMENT_RESULT);
         String template = """
-                {"notifyType":%s,"result":{"resultCode":"SUCCESS","resultStatus":"S","resultMessage":"success."},\
-                "paymentRequestId":%s,"paymentId":%s,"paymentAmount":{"currency":%s,"value":"%s"},"paymentTime":"%s"}""";
-        return TestRequests.fillJson(type.startsWith("REFUND") ? template.replace("payment", "refund") : template, type, event.orderId(), event.transactionId(), event.currencyOr("USD"), event.amountMinor().orElse(0), at);
+            {"notifyType":%s,"result":{"resultCode":"SUCCESS","resultStatus":"S","resultMessage":"success."},\
+            "paymentRequestId":%s,"paymentId":%s,"paymentAmount":{"currency":%s,"value":"%s"},"paymentTime":"%s"}\
+            """;
+        return TestRequests.fillJson(
+                type.startsWith("REFUND") ? template.replace("payment", "refund") : template,
+                type,
+                event.orderId(),
+                event.transactionId(),
+                event.currencyOr("USD"),
+                event.amountMinor().orElse(0),
+                at);
     }
 }

@@ -88,19 +88,24 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
         var scheme = new AppStore(Map.copyOf(roots), reader.texts("bundle-id"), options);
         Optional<CallbackMaker> maker = scheme.generator(reader, trusted);
         // Signature and chain validation take too long for an event loop.
-        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker).slow();
+        return () ->
+                CodedProvider.of(scheme, RESPONSES, reader).generating(maker).slow();
     }
 
     private Optional<CallbackMaker> generator(KeyReader reader, List<ProviderCertificate> trusted) {
         List<ProviderCertificate> configured = reader.certificates("test-certificate");
-        List<ProviderCertificate> chain = configured.isEmpty() && !trusted.isEmpty() ? Collections.nCopies(3, trusted.getFirst()) : configured;
+        List<ProviderCertificate> chain =
+                configured.isEmpty() && !trusted.isEmpty() ? Collections.nCopies(3, trusted.getFirst()) : configured;
         CallbackGenerator.Build<SigningKey> build = (event, url, at, signer) -> {
-            String payload = AppStoreEvents.sample(event, bundleIds.getFirst(), options, inner -> sign(inner, chain, signer));
+            String payload =
+                    AppStoreEvents.sample(event, bundleIds.getFirst(), options, inner -> sign(inner, chain, signer));
             return TestRequests.json(url, List.of(), "{\"signedPayload\":\"" + sign(payload, chain, signer) + "\"}");
         };
-        return Optional.of(reader.text(KeyReader.TEST_PRIVATE_KEY)).filter(text -> !text.isEmpty())
+        return Optional.of(reader.text(KeyReader.TEST_PRIVATE_KEY))
+                .filter(text -> !text.isEmpty())
                 .flatMap(text -> reader.read(KeyReader.TEST_PRIVATE_KEY, () -> SigningKey.read(text)))
-                .map(key -> CallbackGenerator.of(key, () -> SigningKey.generate(VerificationKey.Family.EC), build).withBodyTampering(AppStore::withOtherPayload));
+                .map(key -> CallbackGenerator.of(key, () -> SigningKey.generate(VerificationKey.Family.EC), build)
+                        .withBodyTampering(AppStore::withOtherPayload));
     }
 
     @Override
@@ -145,7 +150,7 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
         }
         try {
             List<X509Certificate> chain = new ArrayList<>();
-            for (JsonValue certificate : jws.header().member( "x5c").elements()) {
+            for (JsonValue certificate : jws.header().member("x5c").elements()) {
                 chain.add(x509(WireText.BASE64.decode(certificate.scalar()).orElse(new byte[0])));
             }
             if (chain.size() != 3

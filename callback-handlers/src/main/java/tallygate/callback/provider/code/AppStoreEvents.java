@@ -98,15 +98,24 @@ final class AppStoreEvents {
     /** The sample's content, if it has any, holds the transaction's fields other than app and price. */
     static String sample(SampleEvent event, String bundleId, EndpointOptions options, UnaryOperator<String> sign) {
         String currency = event.currencyOr("USD");
-        var app = new TestRequests.Raw(TestRequests.fillJson("\"bundleId\":%s,\"environment\":\"Production\"", bundleId));
-        String fields = event.contentOr(TestRequests.fillJson("{\"transactionId\":%s,\"appAccountToken\":%s}", event.transactionId(), event.orderId()));
+        var app =
+                new TestRequests.Raw(TestRequests.fillJson("\"bundleId\":%s,\"environment\":\"Production\"", bundleId));
+        String fields = event.contentOr(TestRequests.fillJson(
+                "{\"transactionId\":%s,\"appAccountToken\":%s}", event.transactionId(), event.orderId()));
         String price = new BigDecimal(AMOUNTS.text(event.amountMinor().orElse(0), currency))
                 .movePointRight(3)
                 .toPlainString();
         String transaction = "{" + app + ",\"currency\":" + TestRequests.quoted(currency) + ",\"price\":" + price + ","
                 + fields.substring(1);
-        return TestRequests.fillJson("""
+        return TestRequests.fillJson(
+                """
                 {"notificationType":%s,"notificationUUID":%s,"version":"2.0",\
-                "data":{%s,"appAppleId":%s,"signedTransactionInfo":%s}}""", event.typeOr("ONE_TIME_CHARGE"), event.eventId(), app, options.appId().orElse("1"), sign.apply(transaction));
+                "data":{%s,"appAppleId":%s,"signedTransactionInfo":%s}}\
+                """,
+                event.typeOr("ONE_TIME_CHARGE"),
+                event.eventId(),
+                app,
+                options.appId().orElse("1"),
+                sign.apply(transaction));
     }
 }

@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tallygate.callback.Answer;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -52,12 +51,13 @@ record Braintree(String publicKey, List<HmacKey> keys) implements Scheme {
         return new HmacKey(secret.id(), Hmac.Hash.SHA1.keyed(HashAlgorithm.SHA1.of(secret.text())));
     }
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<Secret> secrets = reader.secrets("secrets");
-        var scheme = new Braintree(reader.text("public-key"), secrets.stream().map(Braintree::hmacKey).toList());
-        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(secrets.getFirst(), scheme::generate));
+        var scheme = new Braintree(
+                reader.text("public-key"),
+                secrets.stream().map(Braintree::hmacKey).toList());
+        return () -> CodedProvider.of(scheme, RESPONSES, reader)
+                .generating(CallbackGenerator.withSecret(secrets.getFirst(), scheme::generate));
     }
 
     @Override
@@ -72,8 +72,10 @@ record Braintree(String publicKey, List<HmacKey> keys) implements Scheme {
         if (!PAYLOAD.matcher(payload).matches()) {
             throw new VerificationException(Reason.BODY_MALFORMED, "bt_payload is missing or is not base64");
         }
-        HmacKey key = Require.signer(keys, k -> matches(k, payload.getBytes(StandardCharsets.US_ASCII), candidates), "none of " + keys.size() + " private keys signed bt_payload of " + payload.length()
-                                + " characters");
+        HmacKey key = Require.signer(
+                keys,
+                k -> matches(k, payload.getBytes(StandardCharsets.US_ASCII), candidates),
+                "none of " + keys.size() + " private keys signed bt_payload of " + payload.length() + " characters");
         byte[] content = Require.base64(payload.replace("\n", ""), "bt_payload");
         return new Judgement.Genuine(
                 List.of(BraintreeEvents.read(XmlReader.read(content), content)), "", key.id(), RESPONSES.success());

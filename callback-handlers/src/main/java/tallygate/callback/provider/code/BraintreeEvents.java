@@ -135,11 +135,14 @@ final class BraintreeEvents {
 
     /** The subject if it is a transaction, otherwise its newest transaction. */
     private static XmlElement transaction(XmlElement subject) {
-        return subject.name().equals("subscription") ? firstIn(subject, "transactions").orElse(subject) : subject;
+        return subject.name().equals("subscription")
+                ? firstIn(subject, "transactions").orElse(subject)
+                : subject;
     }
 
     private static Optional<XmlElement> firstIn(XmlElement parent, String wrapper) {
-        return parent.child(wrapper).flatMap(element -> element.children().stream().findFirst());
+        return parent.child(wrapper)
+                .flatMap(element -> element.children().stream().findFirst());
     }
 
     private static String textOr(XmlElement element, String path, String fallbackPath) {

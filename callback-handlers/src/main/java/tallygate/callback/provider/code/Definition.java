@@ -1,7 +1,7 @@
 package tallygate.callback.provider.code;
 
-import java.util.function.Function;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
@@ -37,7 +37,8 @@ record Definition(
         return new Definition(name, title, false, true, keys, binder);
     }
 
-    static Definition unsigned(String name, String title, Responses responses, Function<EndpointOptions, Scheme> scheme) {
+    static Definition unsigned(
+            String name, String title, Responses responses, Function<EndpointOptions, Scheme> scheme) {
         Binder binder = (reader, options) -> () -> CodedProvider.of(scheme.apply(options), responses, reader);
         return new Definition(name, title, true, true, List.of(), binder);
     }

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -10,9 +9,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -28,7 +27,6 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
-import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /** Douyin mini-program guarantee payments: SHA-1 over the sorted values and a token; the content is JSON inside JSON. */
@@ -46,11 +44,11 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
                     "secrets", Kind.SECRETS, "the token set for callbacks in the developer console")),
             DouyinMini::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         var scheme = new DouyinMini(reader.secrets("secrets"), options);
-        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(scheme.tokens.getFirst(), scheme::generate).signingTime(options.tolerance().isPresent()));
+        return () -> CodedProvider.of(scheme, RESPONSES, reader)
+                .generating(CallbackGenerator.withSecret(scheme.tokens.getFirst(), scheme::generate)
+                        .signingTime(options.tolerance().isPresent()));
     }
 
     @Override
@@ -62,7 +60,10 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
         String timestamp = outer.scalarAt("/timestamp");
         String nonce = outer.scalarAt("/nonce");
         String message = outer.scalarAt("/msg");
-        Secret token = Require.signer(tokens, t -> MessageDigest.isEqual(digest(timestamp, nonce, message, t), signature), "none of " + tokens.size() + " tokens signed the msg of " + message.length() + " characters");
+        Secret token = Require.signer(
+                tokens,
+                t -> MessageDigest.isEqual(digest(timestamp, nonce, message, t), signature),
+                "none of " + tokens.size() + " tokens signed the msg of " + message.length() + " characters");
         ReplayWindow.checkIfConfigured(options, Moments.epochSeconds(timestamp), at, "the timestamp is not a number");
         JsonValue content = JsonReader.read(message);
         Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
@@ -72,9 +73,8 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
     }
 
     private static byte[] digest(String timestamp, String nonce, String message, Secret token) {
-        String text = Stream.of(timestamp, nonce, message, token.text())
-                .sorted()
-                .collect(Collectors.joining());
+        String text =
+                Stream.of(timestamp, nonce, message, token.text()).sorted().collect(Collectors.joining());
         return HashAlgorithm.SHA1.of(text);
     }
 
@@ -98,9 +98,9 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
                 .transaction(order)
                 .amount(content.scalarAt("/total_amount"), AMOUNTS, "CNY");
         // The type is not signed: a relabelled refund or settlement must not take the effect of the payment.
-        boolean isFollowUp =
-                !content.firstScalar( "/refund_no", "/settle_no").isEmpty();
-        return draft.effectIf(isPayment && isDone && !isFollowUp, EffectKind.PAID, order).build(bytes);
+        boolean isFollowUp = !content.firstScalar("/refund_no", "/settle_no").isEmpty();
+        return draft.effectIf(isPayment && isDone && !isFollowUp, EffectKind.PAID, order)
+                .build(bytes);
     }
 
     private static EventDraft draft(String id, String type, JsonValue content, byte[] bytes) {
@@ -108,21 +108,31 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
                 .type(type)
                 .order(content.scalarAt("/cp_orderno"))
                 .status(content.scalarAt("/status"))
-                .digestField("content", content.without( Set.of("paid_at")))
+                .digestField("content", content.without(Set.of("paid_at")))
                 .occurredAt(Moments.epochSeconds(content.scalarAt("/paid_at")));
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, Secret token) {
         String type = event.typeOr("payment");
         boolean isRefund = type.equals("refund");
-        String message = event.contentOr(TestRequests.fillJson("""
-                {"appid":%s,"seller_uid":%s,"cp_orderno":%s,%s:%s,%s:%s,"status":"SUCCESS","paid_at":%s}""",
-                options.appId().orElse("tt0000000000000001"), options.merchantId().orElse("70000000000000000001"), event.orderId(), isRefund ? "refund_no" : "order_id", event.transactionId(), isRefund ? "refund_amount" : "total_amount", event.amountMinor().orElse(0), at.getEpochSecond()));
+        String message = event.contentOr(TestRequests.fillJson(
+                """
+                {"appid":%s,"seller_uid":%s,"cp_orderno":%s,%s:%s,%s:%s,"status":"SUCCESS","paid_at":%s}\
+                """,
+                options.appId().orElse("tt0000000000000001"),
+                options.merchantId().orElse("70000000000000000001"),
+                event.orderId(),
+                isRefund ? "refund_no" : "order_id",
+                event.transactionId(),
+                isRefund ? "refund_amount" : "total_amount",
+                event.amountMinor().orElse(0),
+                at.getEpochSecond()));
         String timestamp = Long.toString(at.getEpochSecond());
         String nonce = TestRequests.nonce(event, timestamp, 8);
         String signature = WireText.HEX.encode(digest(timestamp, nonce, message, token));
         String body = TestRequests.fillJson("""
-                {"msg":%s,"msg_signature":%s,"nonce":%s,"timestamp":%s,"type":%s}""", message, signature, nonce, timestamp, type);
+            {"msg":%s,"msg_signature":%s,"nonce":%s,"timestamp":%s,"type":%s}\
+            """, message, signature, nonce, timestamp, type);
         return TestRequests.json(url, List.of(), body);
     }
 }

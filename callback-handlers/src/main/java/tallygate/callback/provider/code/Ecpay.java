@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +15,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -26,6 +24,7 @@ import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.HashAlgorithm;
@@ -34,7 +33,8 @@ import tallygate.signature.Reason;
 import tallygate.signature.WireText;
 
 /** ECPay (Taiwan): forms with a CheckMacValue, or JSON whose Data is encrypted (developers.ecpay.com.tw). */
-record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher cipher, EndpointOptions options) implements Scheme {
+record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher cipher, EndpointOptions options)
+        implements Scheme {
     private static final Responses RESPONSES = Responses.of("text/plain", "1|OK", "0|FAIL");
     private static final String MAC = "CheckMacValue";
 
@@ -48,21 +48,17 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
                             "hash", Kind.PLAIN, "SHA256 (payments, default) or MD5 (domestic logistics)")),
             Ecpay::bindKeys);
 
-
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
-        HashAlgorithm hash =
-                HashAlgorithm.valueOf(reader.oneOf("hash", List.of("SHA256", "MD5")));
+        HashAlgorithm hash = HashAlgorithm.valueOf(reader.oneOf("hash", List.of("SHA256", "MD5")));
         Secret key = reader.secret("hash-key");
         Secret iv = Secret.of(reader.text("hash-iv"));
         Optional<BlockCipher> cipher = reader.read("hash-key", () -> BlockCipher.aesCbc(key.bytes(), iv.bytes()));
         return () -> {
             var scheme = new Ecpay(key, iv, hash, cipher.orElseThrow(), options);
-            return CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(key, scheme::generate));
+            return CodedProvider.of(scheme, RESPONSES, reader)
+                    .generating(CallbackGenerator.withSecret(key, scheme::generate));
         };
     }
-
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
@@ -84,7 +80,7 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
     }
 
     /** The digest of key, fields and IV, URL-encoded as .NET does. Empty values are included. */
-    private byte[] mac(Map<String, String> fields, Secret key) {
+    byte[] mac(Map<String, String> fields, Secret key) {
         String text = fields.entrySet().stream()
                 .filter(field -> !field.getKey().equals(MAC))
                 .sorted(Comparator.comparing(field -> field.getKey().toLowerCase(Locale.ROOT)))

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.util.List;
 import java.util.Set;
 import tallygate.callback.EffectKind;
@@ -11,6 +10,7 @@ import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Times;
 
 /**
  * Reads ECPay's notifications. Amounts are whole Taiwan dollars, times are Taiwan's (UTC+8). A simulated payment is the
@@ -98,7 +98,8 @@ final class EcpayEvents {
         if (isUnpaid && !isSimulated && !trade.isEmpty()) {
             draft.replaceId(id(trade, code, "") + ":issued");
         }
-        return draft.effectIf(code.equals(PAID) && !isSimulated && !isUnpaid, EffectKind.PAID, trade).build(bytes);
+        return draft.effectIf(code.equals(PAID) && !isSimulated && !isUnpaid, EffectKind.PAID, trade)
+                .build(bytes);
     }
 
     /** An issued payment code and each recurring payment are separate events. */

@@ -1,7 +1,5 @@
 package tallygate.callback.provider.code;
 
-import java.nio.charset.StandardCharsets;
-import tallygate.signature.HashAlgorithm;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.SigningKey;
@@ -16,7 +14,6 @@ final class Forger {
         private static final SigningKey RSA = SigningKey.generate(Family.RSA);
         private static final SigningKey SM2 = SigningKey.generate(Family.SM2);
     }
-
 
     static SignatureMaker of(PublicKeyAlgorithm algorithm) {
         return switch (algorithm.family()) {

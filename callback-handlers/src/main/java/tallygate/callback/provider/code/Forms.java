@@ -3,7 +3,6 @@ package tallygate.callback.provider.code;
 import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,15 +85,17 @@ final class Forms {
                 .collect(Collectors.joining("&"));
     }
 
-
     /** Encodes fields as a form in UTF-8. */
     static byte[] encode(Map<String, String> fields) {
-        return fields.entrySet().stream().map(field -> URLEncoder.encode(field.getKey(), StandardCharsets.UTF_8) + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8)).collect(Collectors.joining("&")).getBytes(StandardCharsets.UTF_8);
+        return fields.entrySet().stream()
+                .map(field -> URLEncoder.encode(field.getKey(), StandardCharsets.UTF_8) + "="
+                        + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("&"))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Whether the body is a JSON object instead, for providers that send both. */
     static boolean isJson(RawRequest request) {
         return request.body().length > 0 && request.body()[0] == '{';
     }
-
 }

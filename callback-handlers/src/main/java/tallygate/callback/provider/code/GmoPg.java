@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.nio.charset.Charset;
 import java.time.Instant;
 import java.util.List;
@@ -13,9 +12,9 @@ import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.RawRequest;
-import tallygate.signature.Reason;
 
 /**
  * GMO Payment Gateway (Japan). Its notifications are unsigned forms in Shift_JIS, so each is confirmed through the API.
@@ -25,12 +24,8 @@ record GmoPg(EndpointOptions options) implements Scheme {
     private static final Charset SHIFT_JIS = Charset.forName("Windows-31J");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
 
-    static final ProviderDefinition DEFINITION = Definition.unsigned(
-            "gmo-pg",
-            "GMO Payment Gateway",
-            RESPONSES, GmoPg::new);
-
-
+    static final ProviderDefinition DEFINITION =
+            Definition.unsigned("gmo-pg", "GMO Payment Gateway", RESPONSES, GmoPg::new);
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)

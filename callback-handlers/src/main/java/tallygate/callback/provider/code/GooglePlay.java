@@ -85,8 +85,7 @@ record GooglePlay(
                 reader.text("audience"),
                 options);
         Optional<CallbackMaker> maker = testKey.map(
-                key -> key.generator(scheme::generate).signingTime(true)
-                        .withBodyTampering(_ -> Optional.empty()));
+                key -> key.generator(scheme::generate).signingTime(true).withBodyTampering(_ -> Optional.empty()));
         return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
@@ -170,8 +169,15 @@ record GooglePlay(
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker signer) {
-        String claims = TestRequests.fillJson("""
-                {"iss":%s,"aud":%s,"email":%s,"email_verified":true,"iat":%s,"exp":%s}""", ISSUER, audienceFor(url), pushAccount, at.getEpochSecond(), at.plus(TOKEN_LIFETIME).getEpochSecond());
+        String claims = TestRequests.fillJson(
+                """
+                {"iss":%s,"aud":%s,"email":%s,"email_verified":true,"iat":%s,"exp":%s}\
+                """,
+                ISSUER,
+                audienceFor(url),
+                pushAccount,
+                at.getEpochSecond(),
+                at.plus(TOKEN_LIFETIME).getEpochSecond());
         String unsigned = CompactJws.unsigned("{\"alg\":\"RS256\",\"typ\":\"JWT\"}", claims);
         String token = unsigned + "." + CompactJws.encode(signer.sign(unsigned.getBytes(StandardCharsets.US_ASCII)));
         String notification = event.contentOr(GooglePlayEvents.sample(event, packageNames.getFirst()));

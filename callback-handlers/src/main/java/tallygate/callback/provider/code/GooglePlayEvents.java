@@ -66,8 +66,13 @@ final class GooglePlayEvents {
 
     /** The notification has no place for order and amount, so they go into the product id. */
     static String sample(SampleEvent event, String packageName) {
-        return TestRequests.fillJson("""
+        return TestRequests.fillJson(
+                """
                 {"version":"1.0","packageName":%s,\
-                "oneTimeProductNotification":{"version":"1.0","notificationType":1,"purchaseToken":%s,"sku":%s}}""", packageName, event.transactionId(), event.orderId() + "." + event.amountMinor().orElse(0));
+                "oneTimeProductNotification":{"version":"1.0","notificationType":1,"purchaseToken":%s,"sku":%s}}\
+                """,
+                packageName,
+                event.transactionId(),
+                event.orderId() + "." + event.amountMinor().orElse(0));
     }
 }

@@ -1,20 +1,17 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
-import tallygate.callback.EffectKind;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -24,6 +21,7 @@ import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.callback.provider.read.XmlElement;
 import tallygate.callback.provider.read.XmlReader;
@@ -59,15 +57,15 @@ record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) i
                     KeyReader.TEST_KEY_SETTING),
             JdPay::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<KnownKey> keys = reader.publicKeys("public-key", ALGORITHM);
         Optional<BlockCipher> cipher = reader.read("des-key", () -> cipher(reader.text("des-key")));
         Optional<TestKey> testKey = reader.testKey(keys, ALGORITHM);
         return () -> {
             var scheme = new JdPay(keys, cipher.orElseThrow(), options);
-            return CodedProvider.of(scheme, RESPONSES, reader).generating(testKey.map(key -> key.generator(scheme::generate))).slow(); // Two triple DES passes over the body; see JudgeBenchmark.
+            return CodedProvider.of(scheme, RESPONSES, reader)
+                    .generating(testKey.map(key -> key.generator(scheme::generate)))
+                    .slow(); // Two triple DES passes over the body; see JudgeBenchmark.
         };
     }
 
@@ -91,12 +89,16 @@ record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) i
         }
         byte[] signature = Require.decoded(WireText.BASE64, sign.group(1).strip(), "element sign");
         String signed = signedText(content);
-        KnownKey key = Require.signer(keys, candidate -> candidate.verifies(message(signed), signature), "no key signed the decrypted XML of " + signed.length() + " characters");
+        KnownKey key = Require.signer(
+                keys,
+                candidate -> candidate.verifies(message(signed), signature),
+                "no key signed the decrypted XML of " + signed.length() + " characters");
         String withoutDeclaration = signed.substring(signed.indexOf("?>") + 2);
         byte[] bytes = withoutDeclaration.getBytes(StandardCharsets.UTF_8);
         XmlElement notification = XmlReader.read(bytes);
         Require.identity("merchant", options.merchantId(), notification.textAt("merchant"));
-        return new Judgement.Genuine(List.of(event(notification, bytes)), withoutDeclaration, key.id(), RESPONSES.success());
+        return new Judgement.Genuine(
+                List.of(event(notification, bytes)), withoutDeclaration, key.id(), RESPONSES.success());
     }
 
     /** The ciphertext is hex inside base64. The plaintext is a four-byte length, the XML and zero padding. */

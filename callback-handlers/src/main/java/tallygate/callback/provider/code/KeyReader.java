@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.CredentialKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.function.Supplier;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CertificateDownload;
+import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Problem;
@@ -28,8 +28,8 @@ final class KeyReader {
     /** The setting that holds the private key for test callbacks. */
     static final String TEST_PRIVATE_KEY = "test-private-key";
 
-    static final CredentialKey TEST_KEY_SETTING = CredentialKey.optional(TEST_PRIVATE_KEY, CredentialKey.Kind.TEST_PRIVATE_KEY, "signs test callbacks");
-
+    static final CredentialKey TEST_KEY_SETTING =
+            CredentialKey.optional(TEST_PRIVATE_KEY, CredentialKey.Kind.TEST_PRIVATE_KEY, "signs test callbacks");
 
     private final Credentials credentials;
     private final List<Problem> problems = new ArrayList<>();
@@ -98,7 +98,6 @@ final class KeyReader {
     boolean isSet(String key) {
         return !credentials.texts(key).isEmpty();
     }
-
 
     List<KnownKey> publicKeys(String key, PublicKeyAlgorithm algorithm) {
         List<KnownKey> keys = new ArrayList<>();
@@ -194,7 +193,6 @@ final class KeyReader {
     List<HeldKey> held() {
         return held;
     }
-
 
     /** Returns the provider, or the collected problems if there are any. */
     Binding bind(Supplier<BoundProvider> provider) {

@@ -1,8 +1,8 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.HeldKey;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.provider.HeldKey;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.SignatureVerifier;
 import tallygate.signature.SigningKey;

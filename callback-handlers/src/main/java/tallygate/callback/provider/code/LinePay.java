@@ -20,10 +20,8 @@ import tallygate.signature.Reason;
 final class LinePay implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
 
-    static final ProviderDefinition DEFINITION = Definition.unsigned(
-            "linepay",
-            "LINE Pay",
-            RESPONSES, _ -> new LinePay());
+    static final ProviderDefinition DEFINITION =
+            Definition.unsigned("linepay", "LINE Pay", RESPONSES, _ -> new LinePay());
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)

@@ -15,10 +15,8 @@ import tallygate.signature.Reason;
 final class MollieLegacy implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
 
-    static final ProviderDefinition DEFINITION = Definition.unsigned(
-            "mollie-legacy",
-            "Mollie (classic webhook)",
-            RESPONSES, _ -> new MollieLegacy());
+    static final ProviderDefinition DEFINITION =
+            Definition.unsigned("mollie-legacy", "Mollie (classic webhook)", RESPONSES, _ -> new MollieLegacy());
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)

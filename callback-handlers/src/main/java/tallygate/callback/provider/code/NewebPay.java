@@ -1,7 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
-import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -13,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -28,6 +26,7 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.HashAlgorithm;
@@ -52,16 +51,14 @@ record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptio
                     CredentialKey.required("hash-iv", Kind.SECRET, "HashIV of the shop (16 characters)")),
             NewebPay::bindKeys);
 
-
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         Secret key = reader.secret("hash-key");
         Secret iv = Secret.of(reader.text("hash-iv"));
         Optional<BlockCipher> cipher = reader.read("hash-key", () -> BlockCipher.aesCbc(key.bytes(), iv.bytes()));
         return () -> {
             var scheme = new NewebPay(key, iv, cipher.orElseThrow(), options);
-            return CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(key, scheme::generate));
+            return CodedProvider.of(scheme, RESPONSES, reader)
+                    .generating(CallbackGenerator.withSecret(key, scheme::generate));
         };
     }
 
@@ -132,10 +129,19 @@ record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptio
 
     private RawRequest generate(SampleEvent event, String url, Instant at, Secret key) {
         String merchant = options.merchantId().orElse("MS12345678");
-        String content = TestRequests.fillJson("""
+        String content = TestRequests.fillJson(
+                """
                 {"Status":"SUCCESS","Message":"OK","Result":{"MerchantID":%s,"Amt":%s,"TradeNo":%s,\
-                "MerchantOrderNo":%s,"PaymentType":%s,"PayTime":%s,"RespondCode":"00"}}""", merchant, new TestRequests.Raw(AMOUNTS.text(event.amountMinor().orElse(0), "TWD")), event.transactionId(), event.orderId(), event.typeOr("CREDIT"), Times.text(at, Times.DASHED, Times.CHINA));
-        String info = WireText.HEX.encode(BlockCipher.aesCbc(key.bytes(), hashIv.bytes()).encrypt(content.getBytes(StandardCharsets.UTF_8)));
+                "MerchantOrderNo":%s,"PaymentType":%s,"PayTime":%s,"RespondCode":"00"}}\
+                """,
+                merchant,
+                new TestRequests.Raw(AMOUNTS.text(event.amountMinor().orElse(0), "TWD")),
+                event.transactionId(),
+                event.orderId(),
+                event.typeOr("CREDIT"),
+                Times.text(at, Times.DASHED, Times.CHINA));
+        String info = WireText.HEX.encode(
+                BlockCipher.aesCbc(key.bytes(), hashIv.bytes()).encrypt(content.getBytes(StandardCharsets.UTF_8)));
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("Status", "SUCCESS");
         fields.put("MerchantID", merchant);

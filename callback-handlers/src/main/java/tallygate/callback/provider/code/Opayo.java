@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -13,7 +12,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -80,13 +78,13 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
                             "redirect-url", Kind.PLAIN, "the shop's page that the buyer is sent to after payment")),
             Opayo::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         String redirect = reader.text("redirect-url");
         Responses responses = Responses.of("text/plain", response("OK", redirect), response("ERROR", redirect));
-        var scheme = new Opayo(reader.text("vendor").toLowerCase(Locale.ROOT), reader.secret("security-key"), responses);
-        return () -> CodedProvider.of(scheme, responses, reader).generating(CallbackGenerator.withSecret(scheme.key, scheme::generate));
+        var scheme =
+                new Opayo(reader.text("vendor").toLowerCase(Locale.ROOT), reader.secret("security-key"), responses);
+        return () -> CodedProvider.of(scheme, responses, reader)
+                .generating(CallbackGenerator.withSecret(scheme.key, scheme::generate));
     }
 
     private static String response(String status, String redirect) {
@@ -102,8 +100,7 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
                 MessageDigest.isEqual(signature(fields::text, key), received),
                 "vendor and security-key did not sign these " + fields.fields().size()
                         + " fields; each transaction has its own security key");
-        return new Judgement.Genuine(
-                List.of(event(fields, request.body())), "", key.id(), responses.success());
+        return new Judgement.Genuine(List.of(event(fields, request.body())), "", key.id(), responses.success());
     }
 
     private byte[] signature(UnaryOperator<String> fields, Secret key) {

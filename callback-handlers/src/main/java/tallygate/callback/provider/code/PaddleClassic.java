@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -25,10 +24,10 @@ import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.RawRequest;
-import tallygate.signature.Reason;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
@@ -51,12 +50,13 @@ record PaddleClassic(List<KnownKey> keys) implements Scheme {
                     KeyReader.TEST_KEY_SETTING),
             PaddleClassic::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<KnownKey> keys = reader.publicKeys("public-key", ALGORITHM);
-        Optional<CallbackMaker> maker = reader.testKey(keys, ALGORITHM).map(key -> key.generator(PaddleClassic::generate).withBodyTampering(form -> TestRequests.withAlteredField("passthrough", form)));
-        return () -> CodedProvider.of(new PaddleClassic(keys), RESPONSES, reader).generating(maker);
+        Optional<CallbackMaker> maker = reader.testKey(keys, ALGORITHM)
+                .map(key -> key.generator(PaddleClassic::generate)
+                        .withBodyTampering(form -> TestRequests.withAlteredField("passthrough", form)));
+        return () ->
+                CodedProvider.of(new PaddleClassic(keys), RESPONSES, reader).generating(maker);
     }
 
     @Override
@@ -65,7 +65,10 @@ record PaddleClassic(List<KnownKey> keys) implements Scheme {
         FormFields fields = Forms.parseUnique(request);
         byte[] signature = Require.decoded(WireText.BASE64, Forms.signature(fields, SIGNATURE), "field " + SIGNATURE);
         byte[] signed = serialized(fields.toMap());
-        KnownKey key = Require.signer(keys, candidate -> candidate.verifies(signed, signature), "no key signed these " + fields.fields().size() + " fields");
+        KnownKey key = Require.signer(
+                keys,
+                candidate -> candidate.verifies(signed, signature),
+                "no key signed these " + fields.fields().size() + " fields");
         return new Judgement.Genuine(List.of(event(fields, request.body())), "", key.id(), RESPONSES.success());
     }
 
@@ -106,7 +109,10 @@ record PaddleClassic(List<KnownKey> keys) implements Scheme {
                 .filter(field ->
                         !field.name().equals(SIGNATURE) && !field.name().equals("event_time"))
                 .forEach(field -> draft.digestField(field.name(), field.value()));
-        return draft.payment(order).effectIf(isRefund, EffectKind.REFUNDED, fields.text("alert_id")).effectIf(PAID.contains(type), EffectKind.PAID, order).build(body);
+        return draft.payment(order)
+                .effectIf(isRefund, EffectKind.REFUNDED, fields.text("alert_id"))
+                .effectIf(PAID.contains(type), EffectKind.PAID, order)
+                .build(body);
     }
 
     private static RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker key) {

@@ -18,7 +18,6 @@ import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Finding;
-import tallygate.callback.provider.Finding.Cause;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
@@ -41,7 +40,8 @@ import tallygate.signature.WireText;
  *
  * @param trustError why a configured certificate was left out of {@code signers}
  */
-record PayPal(String webhookId, List<Signer> signers, Optional<String> trustError, EndpointOptions options) implements Scheme {
+record PayPal(String webhookId, List<Signer> signers, Optional<String> trustError, EndpointOptions options)
+        implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final Set<String> CERTIFICATE_HOSTS =
@@ -68,8 +68,6 @@ record PayPal(String webhookId, List<Signer> signers, Optional<String> trustErro
     /** A certificate that PayPal may sign with. */
     private record Signer(ProviderCertificate certificate, KnownKey key) {}
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<ProviderCertificate> all = reader.certificates("certificate");
         if (all.isEmpty() && !reader.downloadsCertificates()) {
@@ -94,8 +92,12 @@ record PayPal(String webhookId, List<Signer> signers, Optional<String> trustErro
                         .ifPresent(key -> signers.add(new Signer(certificate, key)));
             }
         }
-        var scheme = new PayPal(reader.text("webhook-id"), signers, trustErrors.stream().findFirst(), options);
-        Optional<CallbackMaker> maker = reader.testKey(signers.stream().map(Signer::key).toList(), ALGORITHM).map(key -> key.generator(scheme::generate).signingTime(options.tolerance().isPresent()));
+        var scheme = new PayPal(
+                reader.text("webhook-id"), signers, trustErrors.stream().findFirst(), options);
+        Optional<CallbackMaker> maker = reader.testKey(
+                        signers.stream().map(Signer::key).toList(), ALGORITHM)
+                .map(key -> key.generator(scheme::generate)
+                        .signingTime(options.tolerance().isPresent()));
         return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
@@ -123,11 +125,17 @@ record PayPal(String webhookId, List<Signer> signers, Optional<String> trustErro
         byte[] signature = Require.decoded(WireText.BASE64, sig, "the signature");
         List<KnownKey> valid = keysAt(at);
         Optional<KnownKey> real = KnownKey.matching(valid, signedText(id, time, webhookId, request.body()), signature);
-        Optional<KnownKey> key = real.or(() -> KnownKey.matching(valid, signedText(id, time, SIMULATOR_ID, request.body()), signature));
-        Require.signatureMatches(key.isPresent(), "no certificate signed this id, time, webhook-id and CRC-32 of " + request.body().length + " bytes");
+        Optional<KnownKey> key =
+                real.or(() -> KnownKey.matching(valid, signedText(id, time, SIMULATOR_ID, request.body()), signature));
+        Require.signatureMatches(
+                key.isPresent(),
+                "no certificate signed this id, time, webhook-id and CRC-32 of " + request.body().length + " bytes");
         boolean isSimulated = real.isEmpty();
-        Require.signatureMatches(!isSimulated || options.environment() == Environment.TEST, "simulator event signed for the webhook id WEBHOOK_ID; environment: test accepts and holds it");
-        ReplayWindow.checkIfConfigured(options, Moments.iso(time), at, "the transmission time is not a valid timestamp");
+        Require.signatureMatches(
+                !isSimulated || options.environment() == Environment.TEST,
+                "simulator event signed for the webhook id WEBHOOK_ID; environment: test accepts and holds it");
+        ReplayWindow.checkIfConfigured(
+                options, Moments.iso(time), at, "the transmission time is not a valid timestamp");
         return new Judgement.Genuine(
                 List.of(PayPalEvents.read(JsonReader.read(request.body()), request.body(), isSimulated, options)),
                 "",
@@ -190,10 +198,11 @@ record PayPal(String webhookId, List<Signer> signers, Optional<String> trustErro
 
     @Override
     public List<Finding> explain(RawRequest request, Optional<Instant> at) {
-        return Scheme.headerFindings(request, List.of("PAYPAL-TRANSMISSION-SIG", "PAYPAL-TRANSMISSION-ID", "PAYPAL-TRANSMISSION-TIME"));
+        return Scheme.headerFindings(
+                request, List.of("PAYPAL-TRANSMISSION-SIG", "PAYPAL-TRANSMISSION-ID", "PAYPAL-TRANSMISSION-TIME"));
     }
 
-    private RawRequest generate( SampleEvent event, String url, Instant at, SignatureMaker key) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker key) {
         String body = event.contentOr(PayPalEvents.sample(event, at));
         String id = TestRequests.nonce(event, "transmission", 32);
         byte[] signature = key.sign(signedText(id, at.toString(), webhookId, body.getBytes(StandardCharsets.UTF_8)));

@@ -41,7 +41,7 @@ final class PayPalEvents {
                 .bizType(bizType(type))
                 .firstOrder(PayPalLinks.orderReferences(resource))
                 .transaction(transaction)
-                .status(resource.firstScalar( "/status", "/state"))
+                .status(resource.firstScalar("/status", "/state"))
                 .amount(
                         resource.firstScalar(
                                 "/amount/value",
@@ -68,7 +68,8 @@ final class PayPalEvents {
         String id = resource.scalarAt("/id");
         if (type.startsWith("CUSTOMER.DISPUTE.")) {
             draft.payment(resource.scalarAt("/disputed_transactions/0/seller_transaction_id"))
-                    .order(resource.firstScalar( "/disputed_transactions/0/custom", "/disputed_transactions/0/invoice_number"));
+                    .order(resource.firstScalar(
+                            "/disputed_transactions/0/custom", "/disputed_transactions/0/invoice_number"));
         } else if (type.startsWith("CHECKOUT.ORDER.")) {
             // PayPal fills in "default" where the shop gave no reference.
             if (resource.firstScalar(
@@ -82,9 +83,7 @@ final class PayPalEvents {
         } else if (type.startsWith("PAYMENT.")) {
             draft.payment(Stream.of(
                                     resource.firstScalar(
-                                            "/sale_id",
-                                            "/capture_id",
-                                            "/supplementary_data/related_ids/capture_id"),
+                                            "/sale_id", "/capture_id", "/supplementary_data/related_ids/capture_id"),
                                     PayPalLinks.paymentId(resource),
                                     bizType(type).equals("refund") ? "" : id)
                             .filter(found -> !found.isEmpty())
@@ -95,15 +94,14 @@ final class PayPalEvents {
     }
 
     private static void effect(EventDraft draft, String type, String id, JsonValue resource) {
-        String status = resource.firstScalar( "/status", "/state").toLowerCase(Locale.ROOT);
+        String status = resource.firstScalar("/status", "/state").toLowerCase(Locale.ROOT);
         String ifCompleted = COMPLETED.contains(status) ? id : "";
         draft.movesNoMoneyIf(status.equals("cancelled"));
         switch (type) {
             case "PAYMENT.CAPTURE.COMPLETED", "PAYMENT.SALE.COMPLETED" -> draft.effect(EffectKind.PAID, ifCompleted);
             case "PAYMENT.CAPTURE.REFUNDED", "PAYMENT.SALE.REFUNDED", "PAYMENT.REFUND.COMPLETED" ->
                 draft.effect(EffectKind.REFUNDED, ifCompleted);
-            case "PAYMENT.REFUND.FAILED" ->
-                draft.reversal(EffectKind.REFUND_REVERSED, EffectKind.REFUNDED, id);
+            case "PAYMENT.REFUND.FAILED" -> draft.reversal(EffectKind.REFUND_REVERSED, EffectKind.REFUNDED, id);
             case "PAYMENT.CAPTURE.REVERSED", "PAYMENT.SALE.REVERSED" ->
                 draft.effect(EffectKind.CHARGED_BACK, status.equals("reversed") ? id : ifCompleted);
             case "CUSTOMER.DISPUTE.RESOLVED" -> {
@@ -140,9 +138,18 @@ final class PayPalEvents {
     static String sample(SampleEvent event, Instant at) {
         String type = event.typeOr("PAYMENT.CAPTURE.COMPLETED");
         String currency = event.currencyOr("USD");
-        return TestRequests.fillJson("""
+        return TestRequests.fillJson(
+                """
                 {"id":%s,"event_version":"1.0","create_time":"%s","resource_type":"capture","resource_version":"2.0",\
                 "event_type":%s,"summary":"tallygate","resource":{"id":%s,"amount":{"currency_code":%s,"value":%s},\
-                "custom_id":%s,"status":"COMPLETED","breakdown":{},"items":[]},"links":[]}""", event.eventId(), at, type, event.transactionId(), currency, AMOUNTS.text(event.amountMinor().orElse(0), currency), event.orderId());
+                "custom_id":%s,"status":"COMPLETED","breakdown":{},"items":[]},"links":[]}\
+                """,
+                event.eventId(),
+                at,
+                type,
+                event.transactionId(),
+                currency,
+                AMOUNTS.text(event.amountMinor().orElse(0), currency),
+                event.orderId());
     }
 }

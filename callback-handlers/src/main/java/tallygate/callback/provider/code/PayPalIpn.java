@@ -1,8 +1,6 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -19,6 +17,7 @@ import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.RawRequest;
@@ -37,12 +36,8 @@ record PayPalIpn(EndpointOptions options) implements Scheme {
      */
     private static final Set<String> NOT_PAYMENTS = Set.of("auth", "order");
 
-    static final ProviderDefinition DEFINITION = Definition.unsigned(
-            "paypal-ipn",
-            "PayPal IPN",
-            RESPONSES, PayPalIpn::new);
-
-
+    static final ProviderDefinition DEFINITION =
+            Definition.unsigned("paypal-ipn", "PayPal IPN", RESPONSES, PayPalIpn::new);
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
@@ -83,7 +78,7 @@ record PayPalIpn(EndpointOptions options) implements Scheme {
                 .payment(
                         status.equals("Completed") && !isAdjustment
                                 ? transaction
-                                : fields.firstText( "parent_txn_id", "txn_id"))
+                                : fields.firstText("parent_txn_id", "txn_id"))
                 .test(fields.text("test_ipn").equals("1"));
         switch (status) {
             case "Completed" -> {

@@ -1,7 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
-import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -13,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -29,6 +27,7 @@ import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonSlice;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.HashAlgorithm;
@@ -49,8 +48,23 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
     private static final int SALT_CHARACTERS = 4;
 
     /** The form's name for each JSON field. */
-    private static final Map<String, String> FORM_NAMES = Map.of("orderId", "ORDERID", "txnId", "TXNID", "txnAmount", "TXNAMOUNT", "currency", "CURRENCY", "status", "STATUS", "txnDate", "TXNDATE", "txnType", "TXNTYPE", "refId", "REFID");
-
+    private static final Map<String, String> FORM_NAMES = Map.of(
+            "orderId",
+            "ORDERID",
+            "txnId",
+            "TXNID",
+            "txnAmount",
+            "TXNAMOUNT",
+            "currency",
+            "CURRENCY",
+            "status",
+            "STATUS",
+            "txnDate",
+            "TXNDATE",
+            "txnType",
+            "TXNTYPE",
+            "refId",
+            "REFID");
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "paytm",
@@ -58,14 +72,13 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
             List.of(CredentialKey.required("merchant-key", Kind.SECRET, "the merchant key (16 characters)")),
             Paytm::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         Secret key = reader.secret("merchant-key");
         Optional<BlockCipher> cipher = reader.read("merchant-key", () -> cipher(key));
         return () -> {
             var scheme = new Paytm(key.id(), cipher.orElseThrow(), options);
-            return CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(key, scheme::generate));
+            return CodedProvider.of(scheme, RESPONSES, reader)
+                    .generating(CallbackGenerator.withSecret(key, scheme::generate));
         };
     }
 
@@ -76,7 +89,9 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
-        PaymentEvent event = Forms.isJson(request) ? verifyJson(request.body()) : verifyForm(Forms.parseUnique(request), request.body());
+        PaymentEvent event = Forms.isJson(request)
+                ? verifyJson(request.body())
+                : verifyForm(Forms.parseUnique(request), request.body());
         return new Judgement.Genuine(List.of(event), "", keyId, RESPONSES.success());
     }
 
@@ -147,20 +162,29 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
         boolean isRefund = !refundId.isEmpty();
         String subject = isRefund ? refundId : order;
         EventDraft draft = new EventDraft(EventIds.orDigest(subject.isEmpty() ? "" : subject + ":" + status, body))
-                .type(type.isEmpty() ? "SALE" : type).bizType(isRefund ? "refund" : "payment").order(order).transaction(transaction).status(status)
-                .amount(field.apply(isRefund ? "refundAmount" : "txnAmount"), AMOUNTS, currency.isEmpty() ? "INR" : currency)
-                .digestField("refId", refundId).payment(transaction).occurredAt(Times.local(field.apply("txnDate"), Times.DASHED, Times.INDIA));
+                .type(type.isEmpty() ? "SALE" : type)
+                .bizType(isRefund ? "refund" : "payment")
+                .order(order)
+                .transaction(transaction)
+                .status(status)
+                .amount(
+                        field.apply(isRefund ? "refundAmount" : "txnAmount"),
+                        AMOUNTS,
+                        currency.isEmpty() ? "INR" : currency)
+                .digestField("refId", refundId)
+                .payment(transaction)
+                .occurredAt(Times.local(field.apply("txnDate"), Times.DASHED, Times.INDIA));
         if (status.equals("TXN_SUCCESS")) {
             draft.effect(isRefund ? EffectKind.REFUNDED : EffectKind.PAID, isRefund ? refundId : transaction);
-        } else if (isRefund && status.isEmpty() && !field.apply("userCreditInitiateTimestamp").isEmpty()) {
+        } else if (isRefund
+                && status.isEmpty()
+                && !field.apply("userCreditInitiateTimestamp").isEmpty()) {
             // The "Success Refund" webhook has no status, only the time of the credit. It gets an id of its own,
             // because the later notification with the bank's reference number has no status either.
             draft.replaceId(refundId + ":credited").effect(EffectKind.REFUNDED, refundId);
-        } else {
-            // A pending or failed payment, or a refund's acceptance, failure or bank reference.
-            draft.movesNoMoneyIf(true);
         }
-        return draft.build(body);
+        // Anything else is a pending or failed payment, or a refund's acceptance, failure or bank reference.
+        return draft.movesNoMoneyIf(true).build(body);
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, Secret key) {

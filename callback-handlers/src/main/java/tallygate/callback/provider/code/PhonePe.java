@@ -33,7 +33,8 @@ import tallygate.signature.WireText;
  * @param salts by index
  * @param trustsBody whether webhooks are booked although their body is unsigned
  */
-record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolean trustsBody, EndpointOptions options) implements Scheme {
+record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolean trustsBody, EndpointOptions options)
+        implements Scheme {
     private static final Responses RESPONSES = Responses.statusOnly();
     private static final String SALTS = "salt-keys";
     private static final String TRUST = "trust-unsigned-fields";
@@ -52,8 +53,6 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
                     CredentialKey.optional(SALTS, Kind.SECRETS_BY_ID, "salt keys by index, for the older callbacks")),
             PhonePe::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         String username = reader.text("username");
         Secret password = reader.secret("password");
@@ -64,7 +63,9 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
         if (password.text().isEmpty() && salts.isEmpty()) {
             reader.problem("username", "is missing: set username and password, or salt-keys");
         }
-        Optional<Secret> authorization = password.text().isEmpty() ? Optional.empty() : Optional.of(new Secret(password.id(), HashAlgorithm.SHA256.hex(username + ":" + password.text())));
+        Optional<Secret> authorization = password.text().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Secret(password.id(), HashAlgorithm.SHA256.hex(username + ":" + password.text())));
         var scheme = new PhonePe(authorization, salts, reader.text(TRUST).equals("true"), options);
         return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(scheme.generator());
     }
@@ -72,10 +73,12 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
     private CallbackMaker generator() {
         if (authorization.isPresent()) {
             // A changed body would be accepted, so there is no tampered variant.
-            return CallbackGenerator.withSecret(authorization.get(), PhonePe::generateWithPassword).withBodyTampering(_ -> Optional.empty());
+            return CallbackGenerator.withSecret(authorization.get(), PhonePe::generateWithPassword)
+                    .withBodyTampering(_ -> Optional.empty());
         }
         Secret salt = salts.values().iterator().next();
-        return CallbackGenerator.withSecret(salt, (event, url, at, key) -> generateWithSalt(salt.id(), event, url, key));
+        return CallbackGenerator.withSecret(
+                salt, (event, url, at, key) -> generateWithSalt(salt.id(), event, url, key));
     }
 
     @Override
@@ -89,11 +92,10 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
             throws VerificationException, UnreadableException {
         String received = Require.header(request, "Authorization", Reason.SIGNATURE_MISSING);
         Require.signatureMatches(
-                MessageDigest.isEqual(
-                        expected.bytes(), received.getBytes(StandardCharsets.UTF_8)),
+                MessageDigest.isEqual(expected.bytes(), received.getBytes(StandardCharsets.UTF_8)),
                 "the Authorization header is not the digest of username and password");
         JsonValue notification = JsonReader.read(request.body());
-        if (notification.member( "payload").members().isEmpty()) {
+        if (notification.member("payload").members().isEmpty()) {
             throw new VerificationException(Reason.BODY_MALFORMED, "member payload is missing");
         }
         Require.identity("merchantId", options.merchantId(), notification.scalarAt("/payload/merchantId"));

@@ -17,8 +17,8 @@ final class PhonePeEvents {
      * The webhook types that complete an order or refund. {@code event} writes them with dots, {@code type} with
      * underscores.
      */
-    private static final Pattern COMPLETION_TYPE = Pattern.compile("(?i)(checkout|pg|paylink)[._](order|refund)[._]completed");
-
+    private static final Pattern COMPLETION_TYPE =
+            Pattern.compile("(?i)(checkout|pg|paylink)[._](order|refund)[._]completed");
 
     private PhonePeEvents() {}
 
@@ -36,11 +36,20 @@ final class PhonePeEvents {
         boolean isRefund = !refundId.isEmpty();
         String subject = isRefund ? refundId : order;
         boolean isCompleted = state.equals("COMPLETED");
-        boolean isBooked = isTrusted && isCompleted && COMPLETION_TYPE.matcher(type).matches();
+        boolean isBooked =
+                isTrusted && isCompleted && COMPLETION_TYPE.matcher(type).matches();
         return new EventDraft(EventIds.orDigest(subject.isEmpty() ? "" : subject + ":" + type + ":" + state, body))
-                .type(type).bizType(isRefund ? "refund" : "payment").order(order).transaction(payload.firstScalar("/refundId", "/orderId")).status(state)
-                .amount(payload.scalarAt("/amount"), AMOUNTS, "INR").payment(order).effectIf(isBooked, isRefund ? EffectKind.REFUNDED : EffectKind.PAID, subject)
-                .movesNoMoneyIf(isRefund && !isCompleted).digestField("payload", payload).build(body);
+                .type(type)
+                .bizType(isRefund ? "refund" : "payment")
+                .order(order)
+                .transaction(payload.firstScalar("/refundId", "/orderId"))
+                .status(state)
+                .amount(payload.scalarAt("/amount"), AMOUNTS, "INR")
+                .payment(order)
+                .effectIf(isBooked, isRefund ? EffectKind.REFUNDED : EffectKind.PAID, subject)
+                .movesNoMoneyIf(isRefund && !isCompleted)
+                .digestField("payload", payload)
+                .build(body);
     }
 
     /** Reads the decoded content of a legacy callback, which is signed. */
@@ -55,23 +64,30 @@ final class PhonePeEvents {
                 .transaction(transaction)
                 .status(state)
                 .amount(notification.scalarAt("/data/amount"), AMOUNTS, "INR")
-                .digestField("data", notification.member( "data"));
+                .digestField("data", notification.member("data"));
         boolean isPaid = code.equals("PAYMENT_SUCCESS") && state.equals("COMPLETED");
         return draft.effectIf(isPaid, EffectKind.PAID, transaction).build(content);
     }
 
     static String webhookSample(SampleEvent event) {
         return sample("""
-                {"event":%s,"payload":{"merchantOrderId":%s,"orderId":%s,"state":"COMPLETED","amount":%s}}""", "checkout.order.completed", event);
+            {"event":%s,"payload":{"merchantOrderId":%s,"orderId":%s,"state":"COMPLETED","amount":%s}}\
+            """, "checkout.order.completed", event);
     }
 
     static String callbackSample(SampleEvent event) {
         return sample("""
-                {"success":true,"code":%s,\
-                "data":{"merchantTransactionId":%s,"transactionId":%s,"amount":%s,"state":"COMPLETED"}}""", "PAYMENT_SUCCESS", event);
+            {"success":true,"code":%s,\
+            "data":{"merchantTransactionId":%s,"transactionId":%s,"amount":%s,"state":"COMPLETED"}}\
+            """, "PAYMENT_SUCCESS", event);
     }
 
     private static String sample(String template, String usualType, SampleEvent event) {
-        return TestRequests.fillJson(template, event.typeOr(usualType), event.orderId(), event.transactionId(), event.amountMinor().orElse(0));
+        return TestRequests.fillJson(
+                template,
+                event.typeOr(usualType),
+                event.orderId(),
+                event.transactionId(),
+                event.amountMinor().orElse(0));
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -18,7 +17,6 @@ import java.util.function.Supplier;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -30,6 +28,7 @@ import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.Hmac;
@@ -65,7 +64,6 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
     private static final String REFUND = "3";
     private static final String CANCELLED_PAYMENT = "45";
 
-
     private static final int AES_BYTES = 16;
     private static final int BLOCK_BYTES = 8;
     private static final int KEY_BYTES = 24;
@@ -78,12 +76,12 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
 
     private record Key(String id, BlockCipher tripleDes, BlockCipher aes) {
         static Key of(Secret secret) {
-            byte[] bytes = WireText.BASE64.decode(secret.text()).orElseThrow(() -> new UnusableKeyException("must be base64"));
+            byte[] bytes =
+                    WireText.BASE64.decode(secret.text()).orElseThrow(() -> new UnusableKeyException("must be base64"));
             return new Key(
                     secret.id(),
                     BlockCipher.tripleDesCbcZeroIv(bytes),
-                    BlockCipher.aesCbc(
-                            Arrays.copyOf(secret.bytes(), AES_BYTES), new byte[AES_BYTES]));
+                    BlockCipher.aesCbc(Arrays.copyOf(secret.bytes(), AES_BYTES), new byte[AES_BYTES]));
         }
 
         /** The HMAC key is the base64 text of the encrypted order, not its bytes. */
@@ -99,23 +97,22 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
         }
     }
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<Key> keys = reader.secrets("secrets").stream()
                 .flatMap(secret -> reader.read("secrets", () -> Key.of(secret)).stream())
                 .toList();
         return () -> {
             var scheme = new Redsys(keys, options);
-            return CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.of(keys.getFirst(), Redsys::unknownKey, scheme::generate))
+            return CodedProvider.of(scheme, RESPONSES, reader)
+                    .generating(CallbackGenerator.of(keys.getFirst(), Redsys::unknownKey, scheme::generate))
                     .spelling(NumericCurrency::digits);
         };
     }
 
     private static Key unknownKey() {
-        return Key.of(Secret.of(WireText.BASE64.encode(Secret.of("x".repeat(KEY_BYTES)).forged().bytes())));
+        return Key.of(Secret.of(
+                WireText.BASE64.encode(Secret.of("x".repeat(KEY_BYTES)).forged().bytes())));
     }
-
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
@@ -142,8 +139,11 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
             throw new VerificationException(Reason.BODY_MALFORMED, "Ds_Order is missing, so the key cannot be derived");
         }
         byte[] signed = parameters.getBytes(StandardCharsets.US_ASCII);
-        Key key = Require.signer(keys, k -> (isSha512 ? k.sha512ForOrder(order) : k.sha256ForOrder(order)).matches(received, signed), "none of " + keys.size() + " keys, derived for this order, signed these " + signed.length
-                                + " characters");
+        Key key = Require.signer(
+                keys,
+                k -> (isSha512 ? k.sha512ForOrder(order) : k.sha256ForOrder(order)).matches(received, signed),
+                "none of " + keys.size() + " keys, derived for this order, signed these " + signed.length
+                        + " characters");
         Require.identity("Ds_MerchantCode", options.merchantId(), values.getOrDefault("ds_merchantcode", ""));
         return new Judgement.Genuine(List.of(event(values, content)), "", key.id(), RESPONSES.success());
     }
@@ -219,11 +219,21 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
         return draft.build(content);
     }
 
-    private RawRequest generate( SampleEvent event, String url, Instant at, Key key) {
+    private RawRequest generate(SampleEvent event, String url, Instant at, Key key) {
         String[] time = Times.text(at, TIME, SPAIN).split(" ", 2);
-        String json = TestRequests.fillJson("""
+        String json = TestRequests.fillJson(
+                """
                 {"Ds_Date":%s,"Ds_Hour":%s,"Ds_Amount":"%s","Ds_Currency":%s,"Ds_Order":%s,"Ds_MerchantCode":%s,\
-                "Ds_Terminal":"1","Ds_Response":"0000","Ds_TransactionType":%s,"Ds_AuthorisationCode":%s}""", time[0].replace("/", "%2F"), time[1].replace(":", "%3A"), event.amountMinor().orElse(0), NumericCurrency.digits(event.currencyOr("EUR")), event.orderId(), options.merchantId().orElse("999008881"), event.typeOr("0"), event.transactionId());
+                "Ds_Terminal":"1","Ds_Response":"0000","Ds_TransactionType":%s,"Ds_AuthorisationCode":%s}\
+                """,
+                time[0].replace("/", "%2F"),
+                time[1].replace(":", "%3A"),
+                event.amountMinor().orElse(0),
+                NumericCurrency.digits(event.currencyOr("EUR")),
+                event.orderId(),
+                options.merchantId().orElse("999008881"),
+                event.typeOr("0"),
+                event.transactionId());
         String parameters = WireText.BASE64.encode(event.contentOr(json).getBytes(StandardCharsets.UTF_8));
         byte[] signature = key.sha256ForOrder(event.orderId()).of(parameters.getBytes(StandardCharsets.US_ASCII));
         Map<String, String> fields = new LinkedHashMap<>();

@@ -1,9 +1,9 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.EndpointOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import tallygate.callback.provider.EndpointOptions;
 import tallygate.signature.Reason;
 
 /**
@@ -19,13 +19,15 @@ record ReplayWindow(Duration width) {
      * @param signedAt empty if the timestamp is unreadable
      * @param whenUnreadable the error message for that case
      */
-    static void checkIfConfigured(EndpointOptions options, Optional<Instant> signedAt, Optional<Instant> at, String whenUnreadable) throws VerificationException {
+    static void checkIfConfigured(
+            EndpointOptions options, Optional<Instant> signedAt, Optional<Instant> at, String whenUnreadable)
+            throws VerificationException {
         if (options.tolerance().isPresent()) {
-            Instant timestamp = signedAt.orElseThrow(() -> new VerificationException(Reason.TIMESTAMP_MISSING, whenUnreadable));
+            Instant timestamp =
+                    signedAt.orElseThrow(() -> new VerificationException(Reason.TIMESTAMP_MISSING, whenUnreadable));
             new ReplayWindow(options.tolerance().get().plusNanos(1)).check(timestamp, at);
         }
     }
-
 
     void check(Instant signedAt, Optional<Instant> at) throws VerificationException {
         if (at.isEmpty()) {

@@ -1,8 +1,8 @@
 package tallygate.callback.provider.code;
 
-import java.util.function.Predicate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -19,7 +19,8 @@ final class Require {
 
     /** Returns a required header. A duplicate is rejected as ambiguous. */
     static String header(RawRequest request, String name, Reason whenMissing) throws VerificationException {
-        return optionalHeader(request, name).orElseThrow(() -> new VerificationException(whenMissing, "header " + name + " is missing"));
+        return optionalHeader(request, name)
+                .orElseThrow(() -> new VerificationException(whenMissing, "header " + name + " is missing"));
     }
 
     /** Returns an optional header. A duplicate is rejected as ambiguous. */
@@ -64,7 +65,10 @@ final class Require {
      * @param detail the error message if none did
      */
     static <K> K signer(List<K> keys, Predicate<K> hasSigned, String detail) throws VerificationException {
-        return keys.stream().filter(hasSigned).findFirst().orElseThrow(() -> new VerificationException(Reason.SIGNATURE_MISMATCH, detail));
+        return keys.stream()
+                .filter(hasSigned)
+                .findFirst()
+                .orElseThrow(() -> new VerificationException(Reason.SIGNATURE_MISMATCH, detail));
     }
 
     /**
@@ -73,9 +77,10 @@ final class Require {
      * @param where names the content in the error message
      */
     static byte[] base64(String content, String where) throws VerificationException {
-        return WireText.BASE64.decode(content).orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, where + " is not base64"));
+        return WireText.BASE64
+                .decode(content)
+                .orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, where + " is not base64"));
     }
-
 
     /** Returns the JSON member that holds the signature. */
     static String signature(JsonValue body, String pointer) throws VerificationException {

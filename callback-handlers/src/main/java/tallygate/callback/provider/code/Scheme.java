@@ -1,7 +1,7 @@
 package tallygate.callback.provider.code;
 
-import java.util.ArrayList;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
@@ -41,5 +41,4 @@ interface Scheme {
         }
         return findings;
     }
-
 }

@@ -1,7 +1,7 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.HeldKey;
 import java.nio.charset.StandardCharsets;
+import tallygate.callback.provider.HeldKey;
 import tallygate.signature.HashAlgorithm;
 
 /**

@@ -1,19 +1,13 @@
 package tallygate.callback.provider.code;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.UnreadableException;
@@ -40,7 +34,10 @@ final class TestRequests {
     }
 
     static RawRequest form(String url, Map<String, String> fields) {
-        return post(url, List.of(new Header("Content-Type", "application/x-www-form-urlencoded; charset=UTF-8")), Forms.encode(fields));
+        return post(
+                url,
+                List.of(new Header("Content-Type", "application/x-www-form-urlencoded; charset=UTF-8")),
+                Forms.encode(fields));
     }
 
     /** Prefixes the value of a signed field with a digit and leaves the signature unchanged. */
@@ -48,7 +45,6 @@ final class TestRequests {
         String body = new String(form.body(), StandardCharsets.US_ASCII).replace(field + "=", field + "=9");
         return Optional.of(form.withBody(body.getBytes(StandardCharsets.US_ASCII)));
     }
-
 
     /** The fields in which a sample differs from the usual one. */
     static Map<String, String> overrides(SampleEvent event) {
@@ -59,7 +55,6 @@ final class TestRequests {
         }
     }
 
-
     /** A JSON text with its quotes. */
     static String quoted(String text) {
         return "\"" + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + "\"";
@@ -67,7 +62,9 @@ final class TestRequests {
 
     /** Fills each {@code %s} of a JSON template. Strings are quoted; numbers and {@link Raw} values are not. */
     static String fillJson(String template, Object... values) {
-        return template.formatted(Stream.of(values).map(value -> value instanceof String text ? quoted(text) : value).toArray());
+        return template.formatted(Stream.of(values)
+                .map(value -> value instanceof String text ? quoted(text) : value)
+                .toArray());
     }
 
     /** Text that is already JSON. */
@@ -77,7 +74,6 @@ final class TestRequests {
             return json;
         }
     }
-
 
     /** An alphanumeric nonce derived from the delivery number and content. */
     static String nonce(SampleEvent event, String content, int length) {

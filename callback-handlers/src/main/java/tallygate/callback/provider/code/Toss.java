@@ -21,7 +21,6 @@ import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Header;
-import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
@@ -51,13 +50,11 @@ record Toss(List<HmacKey> keys, List<Secret> depositSecrets) implements Scheme {
                             "secrets", Kind.SECRETS, "secrets of payments into virtual accounts (DEPOSIT_CALLBACK)")),
             Toss::bindKeys);
 
-
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<Secret> securityKeys = reader.secrets("security-keys");
         var scheme = new Toss(securityKeys.stream().map(HmacKey::sha256).toList(), reader.secrets("secrets"));
-        Optional<CallbackMaker> maker = securityKeys.stream().findFirst().map(secret -> CallbackGenerator.withSecret(secret, Toss::generate));
+        Optional<CallbackMaker> maker =
+                securityKeys.stream().findFirst().map(secret -> CallbackGenerator.withSecret(secret, Toss::generate));
         return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
     }
 
@@ -99,7 +96,12 @@ record Toss(List<HmacKey> keys, List<Secret> depositSecrets) implements Scheme {
             throw new VerificationException(Reason.SIGNATURE_MALFORMED, "no signature is base64");
         }
         byte[] suffix = (":" + time).getBytes(StandardCharsets.UTF_8);
-        return Require.signer(keys, key -> candidates.stream().anyMatch(candidate -> key.hmac().matches(candidate, request.body(), suffix)), "none of " + keys.size() + " security keys matches any of " + candidates.size() + " signatures").id();
+        return Require.signer(
+                        keys,
+                        key -> candidates.stream()
+                                .anyMatch(candidate -> key.hmac().matches(candidate, request.body(), suffix)),
+                        "none of " + keys.size() + " security keys matches any of " + candidates.size() + " signatures")
+                .id();
     }
 
     private Secret depositSecret(JsonValue notification) throws VerificationException {
@@ -107,7 +109,10 @@ record Toss(List<HmacKey> keys, List<Secret> depositSecrets) implements Scheme {
                 ? Require.signature(notification, "/data/secret")
                 : notification.scalarAt("/secret");
         byte[] bytes = received.getBytes(StandardCharsets.UTF_8);
-        return Require.signer(depositSecrets, secret -> MessageDigest.isEqual(secret.bytes(), bytes), "the deposit carries none of the configured secrets");
+        return Require.signer(
+                depositSecrets,
+                secret -> MessageDigest.isEqual(secret.bytes(), bytes),
+                "the deposit carries none of the configured secrets");
     }
 
     private static RawRequest generate(SampleEvent event, String url, Instant at, Secret secret) {

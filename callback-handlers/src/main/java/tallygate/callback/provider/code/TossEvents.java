@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.time.Instant;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
@@ -9,6 +8,7 @@ import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Times;
 
 /** Reads Toss Payments' events. Amounts are whole won, times are Korea's (UTC+9). */
 final class TossEvents {
@@ -31,7 +31,7 @@ final class TossEvents {
                         notification.scalarAt("/entityBody/amount/value"),
                         AMOUNTS,
                         notification.scalarAt("/entityBody/amount/currency"))
-                .digestField("entity", notification.member( "entityBody"));
+                .digestField("entity", notification.member("entityBody"));
         boolean isDone = type.equals("payout.changed") && status.equals("COMPLETED");
         return (isDone ? draft.effect("paid-out", entity) : draft).build(body);
     }
@@ -61,8 +61,11 @@ final class TossEvents {
                 .order(order)
                 .transaction(payment)
                 .status(status)
-                .amount(notification.scalarAt("/data/totalAmount"), AMOUNTS, notification.scalarAt("/data/currency", WON))
-                .digestField("data", notification.member( "data"))
+                .amount(
+                        notification.scalarAt("/data/totalAmount"),
+                        AMOUNTS,
+                        notification.scalarAt("/data/currency", WON))
+                .digestField("data", notification.member("data"))
                 .build(body);
     }
 
@@ -73,8 +76,15 @@ final class TossEvents {
     }
 
     static String sample(SampleEvent event, Instant at) {
-        return TestRequests.fillJson("""
+        return TestRequests.fillJson(
+                """
                 {"eventType":%s,"createdAt":%s,"entityType":"payout","entityBody":{"id":%s,"refPayoutId":%s,\
-                "status":"COMPLETED","amount":{"currency":"KRW","value":%s}}}""", event.typeOr("payout.changed"), Times.text(at, Times.ISO_LOCAL, Times.KOREA), event.transactionId(), event.orderId(), event.amountMinor().orElse(0));
+                "status":"COMPLETED","amount":{"currency":"KRW","value":%s}}}\
+                """,
+                event.typeOr("payout.changed"),
+                Times.text(at, Times.ISO_LOCAL, Times.KOREA),
+                event.transactionId(),
+                event.orderId(),
+                event.amountMinor().orElse(0));
     }
 }

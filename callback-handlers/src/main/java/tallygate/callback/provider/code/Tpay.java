@@ -1,8 +1,5 @@
 package tallygate.callback.provider.code;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -12,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.Answer;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
@@ -29,6 +28,7 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.DetachedJws;
 import tallygate.signature.HashAlgorithm;
@@ -40,7 +40,8 @@ import tallygate.signature.SignatureMaker;
 import tallygate.signature.WireText;
 
 /** Tpay (Poland): a detached JWS over the body, and an MD5 sum with the merchant's security code (docs-api.tpay.com). */
-record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateUrlPrefix, EndpointOptions options) implements Scheme {
+record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateUrlPrefix, EndpointOptions options)
+        implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
     private static final String PREFIX = "https://secure.tpay.com/";
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
@@ -64,14 +65,13 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
                     KeyReader.TEST_KEY_SETTING),
             Tpay::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<KnownKey> keys = reader.publicKeys("public-key", ALGORITHM);
         List<Secret> securityCodes = reader.secrets("secrets");
         String configured = reader.text("x5u-prefix");
         // The trailing slash prevents a match with a longer host name.
-        String certificateUrlPrefix = configured.isEmpty() ? PREFIX : configured.endsWith("/") ? configured : configured + "/";
+        String certificateUrlPrefix =
+                configured.isEmpty() ? PREFIX : configured.endsWith("/") ? configured : configured + "/";
         if (!certificateUrlPrefix.startsWith("https://")) {
             reader.problem("x5u-prefix", "must be an https URL");
         }
@@ -88,8 +88,12 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
                 .orElseThrow(() ->
                         new VerificationException(Reason.SIGNATURE_MALFORMED, "the header is not a detached JWS"));
         checkHeader(jws);
-        KnownKey key = Require.signer(keys, candidate -> candidate.verifies(jws.signingInput(request.body()), jws.signature()), "no key signed the JWS over these " + request.body().length + " bytes");
-        PaymentEvent event = Forms.isJson(request) ? notice(request.body()) : payment(Forms.parseUnique(request), request.body());
+        KnownKey key = Require.signer(
+                keys,
+                candidate -> candidate.verifies(jws.signingInput(request.body()), jws.signature()),
+                "no key signed the JWS over these " + request.body().length + " bytes");
+        PaymentEvent event =
+                Forms.isJson(request) ? notice(request.body()) : payment(Forms.parseUnique(request), request.body());
         return new Judgement.Genuine(List.of(event), "", key.id(), RESPONSES.success());
     }
 
@@ -109,7 +113,8 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
         String url = header.scalarAt("/x5u");
         if (!url.startsWith(certificateUrlPrefix)) {
             throw new VerificationException(
-                    Reason.CERTIFICATE_UNTRUSTED, "x5u is '" + Require.sanitized(url) + "', not under " + certificateUrlPrefix);
+                    Reason.CERTIFICATE_UNTRUSTED,
+                    "x5u is '" + Require.sanitized(url) + "', not under " + certificateUrlPrefix);
         }
     }
 
@@ -118,7 +123,8 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
         if (!transaction.isEmpty() && !securityCodes.isEmpty()) {
             byte[] received = Require.decoded(WireText.HEX, Forms.signature(fields, "md5sum"), "field md5sum");
             Require.signatureMatches(
-                    securityCodes.stream().anyMatch(code -> MessageDigest.isEqual(md5(fields.toMap(), code.text()), received)),
+                    securityCodes.stream()
+                            .anyMatch(code -> MessageDigest.isEqual(md5(fields.toMap(), code.text()), received)),
                     "none of " + securityCodes.size() + " security codes matches md5sum");
         }
         Require.identity("id", options.merchantId(), fields.text("id"));
@@ -143,17 +149,19 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
                 .payment(transaction)
                 .freezeDigest();
         // The buyer may transfer more or less than was asked.
-        draft.amount(fields.firstText( "tr_paid", "tr_amount"), AMOUNTS, "PLN");
+        draft.amount(fields.firstText("tr_paid", "tr_amount"), AMOUNTS, "PLN");
         if (status.equalsIgnoreCase("CHARGEBACK")) {
             // Tpay's word for a full refund from the merchant panel.
             draft.bizType("refund").effect(EffectKind.REFUNDED, transaction);
         }
-        return draft.effectIf(status.equalsIgnoreCase("TRUE"), EffectKind.PAID, transaction).build(body);
+        return draft.effectIf(status.equalsIgnoreCase("TRUE"), EffectKind.PAID, transaction)
+                .build(body);
     }
 
-
     private static byte[] md5(Map<String, String> fields, String code) {
-        return HashAlgorithm.MD5.of(Stream.of("id", "tr_id", "tr_amount", "tr_crc").map(name -> fields.getOrDefault(name, "")).collect(Collectors.joining("", "", code)));
+        return HashAlgorithm.MD5.of(Stream.of("id", "tr_id", "tr_amount", "tr_crc")
+                .map(name -> fields.getOrDefault(name, ""))
+                .collect(Collectors.joining("", "", code)));
     }
 
     /** Tokens, aliases and the like come as JSON. */
@@ -180,8 +188,8 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
         fields.put("md5sum", WireText.HEX.encode(md5(fields, code)));
         fields.put("test_mode", "0");
         RawRequest unsigned = TestRequests.form(url, fields);
-        String header =
-                "{\"alg\":\"RS256\",\"x5u\":" + TestRequests.quoted(certificateUrlPrefix + "x509/notifications-jws.pem") + "}";
+        String header = "{\"alg\":\"RS256\",\"x5u\":"
+                + TestRequests.quoted(certificateUrlPrefix + "x509/notifications-jws.pem") + "}";
         String jws = DetachedJws.make(header.getBytes(StandardCharsets.UTF_8), unsigned.body(), key);
         return TestRequests.post(
                 url,

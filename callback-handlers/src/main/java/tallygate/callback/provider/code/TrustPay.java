@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.EffectKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -9,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -24,7 +23,6 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
-import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 import tallygate.signature.WireText;
@@ -41,13 +39,11 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
             List.of(CredentialKey.required("secrets", Kind.SECRETS, "the secret key of the project")),
             TrustPay::bindKeys);
 
-
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<Secret> secrets = reader.secrets("secrets");
         var scheme = new TrustPay(secrets.stream().map(HmacKey::sha256).toList());
-        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(secrets.getFirst(), TrustPay::generate));
+        return () -> CodedProvider.of(scheme, RESPONSES, reader)
+                .generating(CallbackGenerator.withSecret(secrets.getFirst(), TrustPay::generate));
     }
 
     @Override
@@ -57,7 +53,10 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
         byte[] signature =
                 Require.decoded(WireText.HEX, Require.signature(notification, "/Signature"), "member Signature");
         byte[] signed = signedText(notification);
-        HmacKey key = Require.signer(keys, k -> k.hmac().matches(signature, signed), "none of " + keys.size() + " keys signed these " + signed.length + " bytes of values");
+        HmacKey key = Require.signer(
+                keys,
+                k -> k.hmac().matches(signature, signed),
+                "none of " + keys.size() + " keys signed these " + signed.length + " bytes of values");
         checkComplete(notification);
         return new Judgement.Genuine(List.of(event(notification, request.body())), "", key.id(), RESPONSES.success());
     }
@@ -121,11 +120,8 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
                 .order(notification.scalarAt("/PaymentInformation/References/EndToEndId"))
                 .transaction(payment)
                 .status(status)
-                .amount(
-                        amount(notification),
-                        AMOUNTS,
-                        notification.scalarAt("/PaymentInformation/Amount/Currency"))
-                .digestField("information", notification.member( "PaymentInformation"));
+                .amount(amount(notification), AMOUNTS, notification.scalarAt("/PaymentInformation/Amount/Currency"))
+                .digestField("information", notification.member("PaymentInformation"));
         // MerchantReference is the order, except in a refund, which can have a reference of its own.
         String reference = notification.scalarAt("/PaymentInformation/References/MerchantReference");
         boolean isChargeback = isDebit && status.equals("Chargebacked");
@@ -146,11 +142,19 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
 
     private static RawRequest generate(SampleEvent event, String url, Instant at, Secret secret) {
         String currency = event.currencyOr("EUR");
-        String information = TestRequests.fillJson("""
+        String information = TestRequests.fillJson(
+                """
                 {"CreditDebitIndicator":"CRDT","References":{"EndToEndId":%s,"PaymentId":%s},"Status":%s,\
-                "Amount":{"InstructedAmount":%s,"Currency":%s}}""", event.orderId(), event.transactionId(), event.typeOr("Paid"), AMOUNTS.text(event.amountMinor().orElse(0), currency), currency);
+                "Amount":{"InstructedAmount":%s,"Currency":%s}}\
+                """,
+                event.orderId(),
+                event.transactionId(),
+                event.typeOr("Paid"),
+                AMOUNTS.text(event.amountMinor().orElse(0), currency),
+                currency);
         byte[] hmac = HmacKey.sha256(secret).hmac().of(signedText(JsonReader.readOrNothing(information)));
         String signature = WireText.HEX.encode(hmac).toUpperCase(Locale.ROOT);
-        return TestRequests.json(url, List.of(), "{\"PaymentInformation\":" + information + ",\"Signature\":\"" + signature + "\"}");
+        return TestRequests.json(
+                url, List.of(), "{\"PaymentInformation\":" + information + ",\"Signature\":\"" + signature + "\"}");
     }
 }

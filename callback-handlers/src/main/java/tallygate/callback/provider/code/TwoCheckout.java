@@ -1,7 +1,5 @@
 package tallygate.callback.provider.code;
 
-import java.util.stream.Stream;
-import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -11,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tallygate.callback.Answer;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -21,6 +19,7 @@ import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Hmac;
 import tallygate.signature.RawRequest;
@@ -61,11 +60,10 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
         }
     }
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<Secret> secrets = reader.secrets("secrets");
-        return () -> CodedProvider.of(new TwoCheckout(secrets), RESPONSES, reader).generating(CallbackGenerator.withSecret(secrets.getFirst(), TwoCheckout::generate));
+        return () -> CodedProvider.of(new TwoCheckout(secrets), RESPONSES, reader)
+                .generating(CallbackGenerator.withSecret(secrets.getFirst(), TwoCheckout::generate));
     }
 
     @Override
@@ -78,8 +76,10 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
         byte[] plain = signedText(fields, false);
         // 2Checkout's PHP sample strips backslashes before it signs, so both texts are tried.
         byte[] stripped = signedText(fields, true);
-        Secret secret = Require.signer(secrets, s -> matches(variant, s, signature, plain) || matches(variant, s, signature, stripped), "none of " + secrets.size() + " keys signed these " + plain.length + " bytes as "
-                                + variant.field);
+        Secret secret = Require.signer(
+                secrets,
+                s -> matches(variant, s, signature, plain) || matches(variant, s, signature, stripped),
+                "none of " + secrets.size() + " keys signed these " + plain.length + " bytes as " + variant.field);
         Forms.requireFields(fields, TwoCheckoutEvents.REQUIRED_FIELDS);
         return new Judgement.Genuine(
                 List.of(TwoCheckoutEvents.read(fields, request.body())),
@@ -139,9 +139,7 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
         append(text, first(fields, "IPN_PNAME[]"));
         append(text, fields.text("IPN_DATE"));
         append(text, date);
-        byte[] hmac = variant.hash
-                .keyed(secret.bytes())
-                .of(text.toString().getBytes(StandardCharsets.UTF_8));
+        byte[] hmac = variant.hash.keyed(secret.bytes()).of(text.toString().getBytes(StandardCharsets.UTF_8));
         String hex = WireText.HEX.encode(hmac);
         String body = variant == Variant.MD5
                 ? "<EPAYMENT>" + date + "|" + hex + "</EPAYMENT>"
@@ -162,8 +160,7 @@ record TwoCheckout(List<Secret> secrets) implements Scheme {
         List<FormFields.Field> fields = new ArrayList<>();
         values.forEach((name, value) -> fields.add(new FormFields.Field(name, value)));
         byte[] text = signedText(new FormFields(fields), false);
-        byte[] hmac =
-                Variant.SHA3.hash.keyed(secret.bytes()).of(text);
+        byte[] hmac = Variant.SHA3.hash.keyed(secret.bytes()).of(text);
         Map<String, String> signed = new LinkedHashMap<>(values);
         signed.put(Variant.SHA3.field, WireText.HEX.encode(hmac));
         return TestRequests.form(url, signed);

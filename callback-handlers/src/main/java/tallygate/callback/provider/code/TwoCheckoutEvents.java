@@ -1,7 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
-import tallygate.callback.EffectKind;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -9,12 +7,14 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.Times;
 
 /** Parses 2Checkout's notifications. Amounts are in major units. */
 final class TwoCheckoutEvents {

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -65,8 +64,6 @@ record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions
                             TEST_CERTIFICATE, Kind.CERTIFICATE, "the certificate of the test private key")),
             UnionPay::bindKeys);
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<ProviderCertificate> roots = reader.certificates(ROOT);
         List<ProviderCertificate> intermediates = reader.certificates(INTERMEDIATE);
@@ -87,7 +84,8 @@ record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions
             Optional<UnionPayTrust> trust = takesCertificates
                     ? Optional.of(new UnionPayTrust(trusted, rootId, intermediates, owner.isEmpty() ? OWNER : owner))
                     : Optional.empty();
-            return CodedProvider.of(new UnionPay(trust, secureKey, options), RESPONSES, reader).generating(maker)
+            return CodedProvider.of(new UnionPay(trust, secureKey, options), RESPONSES, reader)
+                    .generating(maker)
                     .slow();
         };
     }
@@ -97,16 +95,15 @@ record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions
         if (certificate.isEmpty()) {
             return secureKey.text().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(CallbackGenerator.withSecret(secureKey,
-                            new UnionPayGenerator(options)::withSecureKey));
+                    : Optional.of(
+                            CallbackGenerator.withSecret(secureKey, new UnionPayGenerator(options)::withSecureKey));
         }
         PublicKeyAlgorithm algorithm = PublicKeyAlgorithm.RSA_SHA256;
         Optional<KnownKey> known = reader.read(
                 TEST_CERTIFICATE,
                 () -> KnownKey.of("test", certificate.getFirst().key(algorithm.family()), algorithm));
         return known.flatMap(key -> reader.testKey(List.of(key), algorithm))
-                .map(key -> key.generator(
-                                new UnionPayGenerator(options).withCertificate(certificate.getFirst()))
+                .map(key -> key.generator(new UnionPayGenerator(options).withCertificate(certificate.getFirst()))
                         .withBodyTampering(request -> TestRequests.withAlteredField("orderId", request)));
     }
 

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.util.Map;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
@@ -8,6 +7,7 @@ import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.Times;
 
 /** Reads UnionPay's notifications: every payment, revocation and refund has a query id of its own. */
 final class UnionPayEvents {

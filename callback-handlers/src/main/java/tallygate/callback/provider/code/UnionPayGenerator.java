@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -9,6 +8,7 @@ import java.util.Map;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.Times;
 import tallygate.signature.HashAlgorithm;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.RawRequest;

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
@@ -55,14 +54,13 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
         }
     }
 
-
-
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         List<Secret> secrets = reader.secrets("secrets");
         String signType = reader.oneOf(SIGN_TYPE, List.of(MD5, HMAC));
         var scheme = new WechatPayV2(secrets.stream().map(Key::of).toList(), signType, options);
         var generator = new WechatPayV2Generator(signType, options);
-        return () -> CodedProvider.of(scheme, RESPONSES, reader).generating(CallbackGenerator.withSecret(secrets.getFirst(), generator::make));
+        return () -> CodedProvider.of(scheme, RESPONSES, reader)
+                .generating(CallbackGenerator.withSecret(secrets.getFirst(), generator::make));
     }
 
     private static String response(String code, String message) {
@@ -99,9 +97,13 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
         }
         byte[] signature = Require.decoded(WireText.HEX, sign, "element sign");
         String signed = signedText(notification);
-        Key key = Require.signer(keys, candidate -> MessageDigest.isEqual(signature(candidate, signed, signType), signature), "none of " + keys.size() + " keys signed these " + signed.length() + " characters");
+        Key key = Require.signer(
+                keys,
+                candidate -> MessageDigest.isEqual(signature(candidate, signed, signType), signature),
+                "none of " + keys.size() + " keys signed these " + signed.length() + " characters");
         checkIdentity(notification);
-        return new Judgement.Genuine(WechatPayV2Events.payments(notification, body), "", key.secret().id(), RESPONSES.success());
+        return new Judgement.Genuine(
+                WechatPayV2Events.payments(notification, body), "", key.secret().id(), RESPONSES.success());
     }
 
     private static byte[] signature(Key key, String fields, String signType) {

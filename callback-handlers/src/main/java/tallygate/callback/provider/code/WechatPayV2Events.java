@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.Times;
 import java.util.ArrayList;
 import java.util.List;
 import tallygate.callback.EffectKind;
@@ -10,7 +9,7 @@ import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
-import tallygate.callback.provider.read.UnreadableException;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.XmlElement;
 
 /**
@@ -75,7 +74,9 @@ final class WechatPayV2Events {
 
     /** The element holds JSON. */
     private static List<JsonValue> subOrders(XmlElement notification) {
-        return JsonReader.readOrNothing(notification.textAt("sub_order_list")).member("order_list").elements();
+        return JsonReader.readOrNothing(notification.textAt("sub_order_list"))
+                .member("order_list")
+                .elements();
     }
 
     private static EventDraft draft(XmlElement notification, byte[] body) {

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +13,7 @@ import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.read.WechatSigning;
 import tallygate.signature.AeadCipher;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.PublicKeyAlgorithm;
@@ -44,7 +44,9 @@ record WechatPayV3Definition(
     public List<CredentialKey> keys() {
         List<CredentialKey> keys = new ArrayList<>();
         keys.add(CredentialKey.required(
-                apiKeySetting, Kind.SECRET, "the key of 32 characters that the merchant set at the provider for decryption"));
+                apiKeySetting,
+                Kind.SECRET,
+                "the key of 32 characters that the merchant set at the provider for decryption"));
         keys.add(CredentialKey.optional(
                 PUBLIC_KEYS, Kind.PUBLIC_KEYS_BY_ID, "the provider's public keys by their id (PUB_KEY_ID_…)"));
         if (takesCertificates) {
@@ -70,7 +72,9 @@ record WechatPayV3Definition(
         reader.certificatesById(CERTIFICATES)
                 .forEach((id, certificate) ->
                         certified(reader, id, certificate).ifPresent(key -> keys.put(key.id(), key)));
-        if (!reader.isSet(PUBLIC_KEYS) && !reader.isSet(CERTIFICATES) && !(takesCertificates && reader.downloadsCertificates())) {
+        if (!reader.isSet(PUBLIC_KEYS)
+                && !reader.isSet(CERTIFICATES)
+                && !(takesCertificates && reader.downloadsCertificates())) {
             reader.problem(
                     PUBLIC_KEYS,
                     takesCertificates
@@ -81,7 +85,9 @@ record WechatPayV3Definition(
         Optional<AeadCipher> cipher = cipher(reader);
         Optional<TestKey> testKey = reader.testKey(keys.values(), variant.algorithm());
         return reader.bind(() -> {
-            Optional<CallbackMaker> maker = testKey.map(key -> key.generator(new WechatPayV3Generator(variant, key.id(), cipher.orElseThrow(), options)::generate).signingTime(variant.checksTime(options)));
+            Optional<CallbackMaker> maker = testKey.map(key -> key.generator(
+                            new WechatPayV3Generator(variant, key.id(), cipher.orElseThrow(), options)::generate)
+                    .signingTime(variant.checksTime(options)));
             var scheme = new WechatPayV3Scheme(variant, keys, cipher.orElseThrow(), options);
             CodedProvider provider = CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
             return variant.algorithm() == PublicKeyAlgorithm.SM2_SM3 ? provider.slow() : provider;

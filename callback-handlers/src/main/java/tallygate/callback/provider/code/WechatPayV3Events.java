@@ -3,7 +3,6 @@ package tallygate.callback.provider.code;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
@@ -55,10 +54,12 @@ final class WechatPayV3Events {
             if (resource.scalarAt("/combine_mchid").isEmpty()) {
                 checkIdentity(order, options);
             }
-            String part = order.firstScalar( "/transaction_id", "/out_trade_no");
+            String part = order.firstScalar("/transaction_id", "/out_trade_no");
             events.add(event(id + ":" + part, type, notification, order).build(content));
         }
-        return orders.isEmpty() ? List.of(event(id, type, notification, resource).build(content)) : events;
+        return orders.isEmpty()
+                ? List.of(event(id, type, notification, resource).build(content))
+                : events;
     }
 
     private static void checkIdentity(JsonValue content, EndpointOptions options) throws VerificationException {
@@ -83,10 +84,9 @@ final class WechatPayV3Events {
             return refund(draft, type, content);
         }
         draft.bizType("notice")
-                .order(content.firstScalar( "/out_trade_no", "/out_order_no", "/out_bill_no", "/out_batch_no"))
-                .transaction(
-                        content.firstScalar( "/transaction_id", "/order_id", "/transfer_bill_no", "/batch_id"))
-                .status(content.firstScalar( "/state", "/status"));
+                .order(content.firstScalar("/out_trade_no", "/out_order_no", "/out_bill_no", "/out_batch_no"))
+                .transaction(content.firstScalar("/transaction_id", "/order_id", "/transfer_bill_no", "/batch_id"))
+                .status(content.firstScalar("/state", "/status"));
         draft.freezeDigest();
         if (type.equals("PAYSCORE.USER_PAID")) {
             return payScore(draft, content);
@@ -99,22 +99,20 @@ final class WechatPayV3Events {
 
     /** WeChat Pay Score: a service is used first and collected later, possibly in several transactions. */
     private static EventDraft payScore(EventDraft draft, JsonValue content) {
-        String transaction = content.firstScalar( "/collection/details/0/transaction_id", "/order_id");
-        content.member("collection").member("details")
+        String transaction = content.firstScalar("/collection/details/0/transaction_id", "/order_id");
+        content.member("collection")
+                .member("details")
                 .elements()
                 .forEach(detail -> draft.reference(detail.scalarAt("/transaction_id")));
         draft.bizType("payment")
                 .transaction(transaction)
-                .amount(
-                        content.firstScalar( "/collection/paid_amount", "/total_amount"),
-                        AMOUNTS,
-                        DEFAULT_CURRENCY);
+                .amount(content.firstScalar("/collection/paid_amount", "/total_amount"), AMOUNTS, DEFAULT_CURRENCY);
         return draft.effectIf(content.scalarAt("/collection/state").equals("USER_PAID"), EffectKind.PAID, transaction);
     }
 
     private static EventDraft transfer(EventDraft draft, JsonValue content) {
         return draft.amount(
-                content.firstScalar( "/transfer_amount", "/receiver/amount", "/success_amount", "/total_amount"),
+                content.firstScalar("/transfer_amount", "/receiver/amount", "/success_amount", "/total_amount"),
                 AMOUNTS,
                 DEFAULT_CURRENCY);
     }
@@ -125,14 +123,14 @@ final class WechatPayV3Events {
         draft.order(content.scalarAt("/out_trade_no"))
                 .transaction(transaction)
                 .status(state)
-                .amount(content.firstScalar( "/amount/total", "/amount/total_amount"), AMOUNTS, currency(content));
+                .amount(content.firstScalar("/amount/total", "/amount/total_amount"), AMOUNTS, currency(content));
         draft.freezeDigest();
         if (state.isEmpty() && !content.scalarAt("/out_order_no").isEmpty()) {
             // Profit sharing uses the event type of payments.
             return transfer(draft, content).bizType("transfer").order(content.scalarAt("/out_order_no"));
         }
         // The cross-border API calls the transaction "id".
-        String payment = content.firstScalar( "/transaction_id", "/id");
+        String payment = content.firstScalar("/transaction_id", "/id");
         draft.transaction(payment).payment(payment);
         return draft.effectIf(state.equals(SUCCESS), EffectKind.PAID, payment);
     }

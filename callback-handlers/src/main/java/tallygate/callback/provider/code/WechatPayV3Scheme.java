@@ -1,15 +1,12 @@
 package tallygate.callback.provider.code;
 
-import java.util.stream.Stream;
-import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
@@ -19,6 +16,7 @@ import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.callback.provider.read.WechatSigning;
 import tallygate.signature.AeadCipher;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -31,12 +29,10 @@ import tallygate.signature.WireText;
  * @param keys by normalised id
  */
 record WechatPayV3Scheme(
-            WechatPayV3Variant variant, Map<String, KnownKey> keys, AeadCipher cipher, EndpointOptions options) implements Scheme, Resigner {
+        WechatPayV3Variant variant, Map<String, KnownKey> keys, AeadCipher cipher, EndpointOptions options)
+        implements Scheme, Resigner {
     /** WeChat Pay's own test of whether a merchant checks signatures: such a notification must be rejected. */
     static final String PROBE = "WECHATPAY/SIGNTEST/";
-
-
-
 
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
@@ -149,7 +145,9 @@ record WechatPayV3Scheme(
 
     @Override
     public List<Finding> explain(RawRequest request, Optional<Instant> at) {
-        List<String> headers = Stream.of("Signature", "Timestamp", "Nonce", "Serial").map(variant::header).toList();
+        List<String> headers = Stream.of("Signature", "Timestamp", "Nonce", "Serial")
+                .map(variant::header)
+                .toList();
         List<Finding> findings = Scheme.headerFindings(request, headers);
         return findings.isEmpty() ? explainSignature(request).stream().toList() : findings;
     }

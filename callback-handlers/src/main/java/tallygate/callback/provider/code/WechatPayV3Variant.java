@@ -1,16 +1,12 @@
 package tallygate.callback.provider.code;
 
-import tallygate.callback.provider.read.WechatSigning;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.function.Function;
 import tallygate.callback.provider.EndpointOptions;
+import tallygate.callback.provider.read.WechatSigning;
 import tallygate.signature.AeadCipher;
 import tallygate.signature.AesGcm;
-import tallygate.signature.HashAlgorithm;
 import tallygate.signature.PublicKeyAlgorithm;
-import tallygate.signature.Sm4Gcm;
 
 /**
  * The differences between WeChat Pay API v3, its SM variant and Douyin Pay. All sign in headers and encrypt a resource
@@ -30,7 +26,6 @@ record WechatPayV3Variant(
         Function<byte[], AeadCipher> cipher) {
     /** The official Go SDK rejects a skew of 300 s or more in either direction; the Java SDK does not check. */
     static final Duration WINDOW = Duration.ofSeconds(300);
-
 
     static final WechatPayV3Variant WECHAT_RSA = new WechatPayV3Variant(
             "Wechatpay", "WECHATPAY2-SHA256-RSA2048", PublicKeyAlgorithm.RSA_SHA256, "AEAD_AES_256_GCM", AesGcm::new);
@@ -53,6 +48,4 @@ record WechatPayV3Variant(
     String header(String suffix) {
         return headerPrefix + "-" + suffix;
     }
-
-
 }

@@ -61,9 +61,8 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
         Optional<BlockCipher> cipher = reader.read("aes-key", () -> cipher(reader.text("aes-key")));
         return () -> {
             var scheme = new WechatVirtual(tokens, cipher.orElseThrow(), options);
-            return CodedProvider.of(
-                    scheme,
-                    RESPONSES, reader).generating(CallbackGenerator.withSecret(tokens.getFirst(), scheme::generate));
+            return CodedProvider.of(scheme, RESPONSES, reader)
+                    .generating(CallbackGenerator.withSecret(tokens.getFirst(), scheme::generate));
         };
     }
 
@@ -95,16 +94,16 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
         Secret token = signedBy(query, "msg_signature", encrypted);
         byte[] message = decrypt(encrypted);
         return new Judgement.Genuine(
-                List.of(event(message)),
-                new String(message, StandardCharsets.UTF_8),
-                token.id(),
-                RESPONSES.success());
+                List.of(event(message)), new String(message, StandardCharsets.UTF_8), token.id(), RESPONSES.success());
     }
 
     private Secret signedBy(FormFields query, String parameter, String content) throws VerificationException {
         byte[] signature = Require.decoded(WireText.HEX, Forms.signature(query, parameter), "parameter " + parameter);
-        return Require.signer(tokens, token -> MessageDigest.isEqual(
-                        signature, sign(token.text(), query.text("timestamp"), query.text("nonce"), content)), "none of " + tokens.size() + " tokens signed this request");
+        return Require.signer(
+                tokens,
+                token -> MessageDigest.isEqual(
+                        signature, sign(token.text(), query.text("timestamp"), query.text("nonce"), content)),
+                "none of " + tokens.size() + " tokens signed this request");
     }
 
     private static byte[] sign(String... parts) {
@@ -178,9 +177,15 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, Secret token) {
-        String sample = TestRequests.fillJson("""
+        String sample = TestRequests.fillJson(
+                """
                 {"Event":%s,"OutTradeNo":%s,"Env":0,"WeChatPayInfo":{"TransactionId":%s},\
-                "GoodsInfo":{"Quantity":1,"ActualPrice":%s}}""", DELIVER, event.orderId(), event.transactionId(), event.amountMinor().orElse(0));
+                "GoodsInfo":{"Quantity":1,"ActualPrice":%s}}\
+                """,
+                DELIVER,
+                event.orderId(),
+                event.transactionId(),
+                event.amountMinor().orElse(0));
         byte[] message = event.contentOr(sample).getBytes(StandardCharsets.UTF_8);
         byte[] app = options.appId().orElse("wx0000000000000001").getBytes(StandardCharsets.UTF_8);
         int length = RANDOM_BYTES + Integer.BYTES + message.length + app.length;
@@ -201,5 +206,4 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
                 List.of(),
                 "{\"Encrypt\":\"" + encrypted + "\"}");
     }
-
 }

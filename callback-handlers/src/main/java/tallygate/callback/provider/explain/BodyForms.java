@@ -15,7 +15,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Minifier;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** Candidate originals of a body that was re-encoded in transit. */
+/** Lists what a body may have been before a proxy or framework re-encoded it, so that each variant can be verified. */
 public final class BodyForms {
     private static final byte[] BOM = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
     private static final Pattern PERCENT = Pattern.compile("%[0-9a-fA-F]{2}");
@@ -32,27 +32,27 @@ public final class BodyForms {
     /** All variants that differ from the received body. */
     public static List<Form> of(byte[] received) {
         List<Form> forms = new ArrayList<>();
-        ends(received, forms);
-        charsets(received, forms);
+        addWhitespaceAndBomVariants(received, forms);
+        addCharsetVariants(received, forms);
         String text = new String(received, StandardCharsets.UTF_8);
-        json(received, text, forms);
-        form(text, forms);
+        addJsonVariants(received, text, forms);
+        addFormVariants(text, forms);
         return forms.stream()
                 .filter(form -> !Arrays.equals(form.body(), received))
                 .toList();
     }
 
-    private static void ends(byte[] received, List<Form> forms) {
-        String latin = new String(received, StandardCharsets.ISO_8859_1);
+    private static void addWhitespaceAndBomVariants(byte[] received, List<Form> forms) {
+        String latin1 = new String(received, StandardCharsets.ISO_8859_1);
         UnaryOperator<String> unix = t -> t.replace("\r\n", "\n");
-        add(forms, "the body with a trailing line feed: it was trimmed in transit", latin + "\n");
-        add(forms, "the body with a trailing CR LF: it was trimmed in transit", latin + "\r\n");
-        add(forms, "the body without surrounding whitespace: a line break was added in transit", latin.strip());
-        add(forms, "the body with LF line breaks: they were converted to CR LF in transit", unix.apply(latin));
+        add(forms, "the body with a trailing line feed: it was trimmed in transit", latin1 + "\n");
+        add(forms, "the body with a trailing CR LF: it was trimmed in transit", latin1 + "\r\n");
+        add(forms, "the body without surrounding whitespace: a line break was added in transit", latin1.strip());
+        add(forms, "the body with LF line breaks: they were converted to CR LF in transit", unix.apply(latin1));
         add(
                 forms,
                 "the body with CR LF line breaks: they were converted in transit",
-                unix.apply(latin).replace("\n", "\r\n"));
+                unix.apply(latin1).replace("\n", "\r\n"));
         boolean hasBom = received.length > BOM.length && Arrays.equals(Arrays.copyOf(received, BOM.length), BOM);
         if (hasBom) {
             forms.add(new Form(
@@ -62,15 +62,15 @@ public final class BodyForms {
             add(
                     forms,
                     "the body with a byte-order mark: it was removed in transit",
-                    new String(BOM, StandardCharsets.ISO_8859_1) + latin);
+                    new String(BOM, StandardCharsets.ISO_8859_1) + latin1);
         }
     }
 
-    private static void add(List<Form> forms, String words, String latin) {
-        forms.add(new Form(words, latin.getBytes(StandardCharsets.ISO_8859_1)));
+    private static void add(List<Form> forms, String words, String latin1) {
+        forms.add(new Form(words, latin1.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
-    private static void charsets(byte[] received, List<Form> forms) {
+    private static void addCharsetVariants(byte[] received, List<Form> forms) {
         for (String name : List.of("ISO-8859-1", "windows-1252", "GBK")) {
             Charset charset = Charset.forName(name);
             forms.add(new Form(
@@ -85,7 +85,7 @@ public final class BodyForms {
         }
     }
 
-    private static void json(byte[] received, String text, List<Form> forms) {
+    private static void addJsonVariants(byte[] received, String text, List<Form> forms) {
         JsonValue value;
         try {
             value = JsonReader.read(received);
@@ -104,7 +104,7 @@ public final class BodyForms {
                 text.replace("\\/", "/").getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static void form(String text, List<Form> forms) {
+    private static void addFormVariants(String text, List<Form> forms) {
         if (!text.contains("=") || text.startsWith("{") || text.startsWith("<")) {
             return;
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Finding.Cause;
 import tallygate.signature.Header;
@@ -41,22 +42,17 @@ record HeaderVariants(Predicate<RawRequest> hasValidSignature) {
     }
 
     private Optional<Finding> renamed(RawRequest request, boolean isOneMissing) {
-        List<List<Header>> candidates = new ArrayList<>();
-        candidates.add(request.headers().stream()
-                .map(header -> new Header(header.name().replace('_', '-'), header.value()))
-                .toList());
-        for (String prefix : isOneMissing ? PREFIXES : List.<String>of()) {
-            candidates.add(request.headers().stream()
-                    .map(header -> new Header(without(prefix, header.name().replace('_', '-')), header.value()))
-                    .toList());
-        }
+        List<UnaryOperator<String>> renamings = new ArrayList<>();
+        renamings.add(name -> name.replace('_', '-'));
         if (isOneMissing) {
-            candidates.add(request.headers().stream()
-                    .map(header -> new Header("X-" + header.name(), header.value()))
-                    .toList());
+            PREFIXES.forEach(prefix -> renamings.add(name -> without(prefix, name.replace('_', '-'))));
+            renamings.add(name -> "X-" + name);
         }
-        for (List<Header> headers : candidates) {
-            if (!headers.equals(request.headers()) && hasValidSignature.test(withHeaders(request, headers))) {
+        for (UnaryOperator<String> renaming : renamings) {
+            List<Header> headers = request.headers().stream()
+                    .map(header -> new Header(renaming.apply(header.name()), header.value()))
+                    .toList();
+            if (!headers.equals(request.headers()) && hasValidSignature.test(request.withHeaders(headers))) {
                 return Optional.of(new Finding(
                         Cause.HEADER_MISSING,
                         "the signature matches when " + difference(request.headers(), headers)
@@ -84,7 +80,7 @@ record HeaderVariants(Predicate<RawRequest> hasValidSignature) {
         for (String name : repeated(request)) {
             List<String> values = request.headerValues(name);
             for (int kept = 0; kept < values.size(); kept++) {
-                if (hasValidSignature.test(withHeaders(request, keepOnly(request.headers(), name, kept)))) {
+                if (hasValidSignature.test(request.withHeaders(keepOnly(request.headers(), name, kept)))) {
                     return Optional.of(new Finding(
                             Cause.HEADER_AMBIGUOUS,
                             name + " appears " + values.size() + " times, and the signature matches with occurrence "
@@ -115,16 +111,5 @@ record HeaderVariants(Predicate<RawRequest> hasValidSignature) {
             }
         }
         return left;
-    }
-
-    private static RawRequest withHeaders(RawRequest request, List<Header> headers) {
-        return new RawRequest(
-                request.method(),
-                request.scheme(),
-                request.authority(),
-                request.target(),
-                headers,
-                request.body(),
-                request.remoteAddress());
     }
 }

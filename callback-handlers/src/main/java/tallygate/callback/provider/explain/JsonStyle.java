@@ -5,7 +5,6 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.StringJoiner;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 
@@ -72,11 +71,10 @@ record JsonStyle(
             return open + close;
         }
         String between = indent == 0 ? "," + afterComma : ",\n" + " ".repeat(indent * level);
-        StringJoiner joiner = new StringJoiner(between);
-        parts.forEach(joiner::add);
+        String joined = String.join(between, parts);
         return indent == 0
-                ? open + joiner + close
-                : open + "\n" + " ".repeat(indent * level) + joiner + "\n" + " ".repeat(indent * (level - 1)) + close;
+                ? open + joined + close
+                : open + "\n" + " ".repeat(indent * level) + joined + "\n" + " ".repeat(indent * (level - 1)) + close;
     }
 
     private String number(String literal) {
@@ -88,9 +86,7 @@ record JsonStyle(
     }
 
     private String quoted(String text) {
-        StringBuilder out = new StringBuilder();
-        JsonWriter.appendText(out, text);
-        String quoted = escapesSlash ? out.toString().replace("/", "\\/") : out.toString();
+        String quoted = escapesSlash ? JsonWriter.quoted(text).replace("/", "\\/") : JsonWriter.quoted(text);
         return isAscii ? ascii(quoted) : quoted;
     }
 

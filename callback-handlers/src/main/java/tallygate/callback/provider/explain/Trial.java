@@ -15,8 +15,8 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /**
- * Diagnoses a rejection from the scheme's own findings, and by undoing common in-transit changes and verifying again,
- * which works for any scheme.
+ * Diagnoses why a request was rejected. It asks the provider's scheme first. Then it undoes common proxy changes to
+ * headers, body and URL and verifies again, which works for any scheme.
  *
  * @param publicUrl as configured, where the endpoint has one
  */
@@ -99,7 +99,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
         return singleFinding(
                 Cause.NO_KEY_FITS,
                 refused.detail() + "; tried the request as received and with common proxy changes undone; body of "
-                        + bytes(request.body()) + describeKeys()
+                        + describe(request.body()) + describeKeys()
                         + ": most likely the key is another endpoint's or environment's, or your own in place of the"
                         + " provider's");
     }
@@ -128,17 +128,17 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
 
     private Optional<Finding> alteredBody(RawRequest request) {
         return BodyForms.of(request.body()).stream()
-                .filter(form -> hasValidSignature(withBody(request, form.body())))
+                .filter(form -> hasValidSignature(request.withBody(form.body())))
                 .findFirst()
                 .map(form -> new Finding(
                         Cause.BODY_ALTERED,
-                        "the signature matches " + form.words() + "; received " + bytes(request.body()) + "; signed "
-                                + bytes(form.body())));
+                        "the signature matches " + form.words() + "; received " + describe(request.body()) + "; signed "
+                                + describe(form.body())));
     }
 
     private Optional<Finding> rewrittenUrl(RawRequest request) {
         return UrlForms.of(request, publicUrl).stream()
-                .filter(url -> hasValidSignature(at(request, url)))
+                .filter(url -> hasValidSignature(withUrl(request, url)))
                 .findFirst()
                 .map(url -> new Finding(
                         Cause.URL_REWRITTEN,
@@ -155,18 +155,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
         };
     }
 
-    private static RawRequest withBody(RawRequest request, byte[] body) {
-        return new RawRequest(
-                request.method(),
-                request.scheme(),
-                request.authority(),
-                request.target(),
-                request.headers(),
-                body,
-                request.remoteAddress());
-    }
-
-    private static RawRequest at(RawRequest request, String url) {
+    private static RawRequest withUrl(RawRequest request, String url) {
         int authority = url.indexOf("://") + "://".length();
         int target = url.indexOf('/', authority);
         return new RawRequest(
@@ -179,7 +168,7 @@ public record Trial(BoundProvider provider, Optional<String> publicUrl) {
                 request.remoteAddress());
     }
 
-    private static String bytes(byte[] body) {
+    private static String describe(byte[] body) {
         return body.length + " bytes, SHA-256 " + HashAlgorithm.SHA256.hex(body).substring(0, DIGEST_DIGITS) + "…";
     }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import tallygate.signature.RawRequest;
 
-/** Candidate originals of a URL that a proxy rewrote. */
+/** Lists what a URL may have been before a proxy rewrote it, so that each variant can be verified. */
 public final class UrlForms {
     /** Headers in which proxies record the original path and query. */
     private static final List<String> ORIGINAL_TARGETS =

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
@@ -129,23 +131,17 @@ public final class JudgementReport {
     }
 
     private static void findings(Json json, List<Finding> findings) {
-        StringBuilder list = new StringBuilder("[");
-        for (Finding finding : findings) {
-            list.append(list.length() > 1 ? "," : "")
-                    .append(new Json()
-                            .text("cause", finding.cause().code())
-                            .text("detail", finding.detail())
-                            .end());
-        }
-        json.raw("findings", list.append(']').toString());
+        json.array(
+                "findings",
+                findings.stream()
+                        .map(finding -> new Json()
+                                .text("cause", finding.cause().code())
+                                .text("detail", finding.detail())
+                                .end()));
     }
 
     private static void events(Json json, List<PaymentEvent> events, BoundProvider provider) {
-        StringBuilder list = new StringBuilder("[");
-        for (PaymentEvent event : events) {
-            list.append(list.length() > 1 ? "," : "").append(event(event, provider));
-        }
-        json.raw("events", list.append(']').toString());
+        json.array("events", events.stream().map(event -> event(event, provider)));
     }
 
     private static String event(PaymentEvent event, BoundProvider provider) {
@@ -188,26 +184,23 @@ public final class JudgementReport {
 
     /** Builds a JSON object. Empty strings are written as null. */
     private static final class Json {
-        private final StringBuilder out = new StringBuilder("{");
+        private final StringJoiner members = new StringJoiner(",", "{", "}");
 
         Json text(String name, String value) {
-            if (value.isEmpty()) {
-                return raw(name, "null");
-            }
-            StringBuilder quoted = new StringBuilder();
-            JsonWriter.appendText(quoted, value);
-            return raw(name, quoted.toString());
+            return raw(name, value.isEmpty() ? "null" : JsonWriter.quoted(value));
+        }
+
+        Json array(String name, Stream<String> elements) {
+            return raw(name, elements.collect(Collectors.joining(",", "[", "]")));
         }
 
         Json raw(String name, String value) {
-            out.append(out.length() > 1 ? "," : "");
-            JsonWriter.appendText(out, name);
-            out.append(':').append(value);
+            members.add(JsonWriter.quoted(name) + ":" + value);
             return this;
         }
 
         String end() {
-            return out.append('}').toString();
+            return members.toString();
         }
     }
 }

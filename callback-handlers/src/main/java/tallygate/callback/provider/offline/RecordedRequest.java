@@ -7,7 +7,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import tallygate.callback.provider.read.JsonPath;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
@@ -22,8 +21,6 @@ import tallygate.signature.RawRequest;
  * @param at arrival time; if empty, the replay window is not checked
  */
 public record RecordedRequest(String endpoint, Optional<Instant> at, RawRequest request) {
-    private static final JsonPath REQUEST = JsonPath.of("/request");
-    private static final JsonPath HEADERS = JsonPath.of("/headers");
 
     /**
      * Reads a record: either the request alone or {@code {endpoint, at, request}}.
@@ -32,7 +29,7 @@ public record RecordedRequest(String endpoint, Optional<Instant> at, RawRequest 
      */
     public static RecordedRequest read(byte[] json) throws UnreadableException {
         JsonValue root = JsonReader.read(json);
-        JsonValue request = root.at(REQUEST).orElse(root);
+        JsonValue request = root.members().getOrDefault("request", root);
         String at = root.scalarAt("/at");
         Optional<Instant> instant = at.isEmpty() ? Optional.empty() : Moments.iso(at);
         if (!at.isEmpty() && instant.isEmpty()) {
@@ -47,7 +44,7 @@ public record RecordedRequest(String endpoint, Optional<Instant> at, RawRequest 
         if (slashes < 0) {
             throw UnreadableException.notThisForm("'url' must be the absolute URL as the provider called it");
         }
-        int target = firstOf(url, slashes + 3);
+        int target = authorityEnd(url, slashes + 3);
         String method = request.scalarAt("/method");
         String rest = url.substring(target);
         return new RawRequest(
@@ -61,7 +58,7 @@ public record RecordedRequest(String endpoint, Optional<Instant> at, RawRequest 
     }
 
     /** Where the authority ends: at the path or the query. */
-    private static int firstOf(String url, int from) {
+    private static int authorityEnd(String url, int from) {
         for (int i = from; i < url.length(); i++) {
             if (url.charAt(i) == '/' || url.charAt(i) == '?') {
                 return i;
@@ -72,7 +69,7 @@ public record RecordedRequest(String endpoint, Optional<Instant> at, RawRequest 
 
     private static List<Header> headers(JsonValue request) throws UnreadableException {
         List<Header> headers = new ArrayList<>();
-        for (JsonValue pair : request.at(HEADERS).map(JsonValue::elements).orElse(List.of())) {
+        for (JsonValue pair : request.member("headers").elements()) {
             List<JsonValue> parts = pair.elements();
             if (parts.size() != 2) {
                 throw UnreadableException.notThisForm("'headers' must be pairs of name and value");

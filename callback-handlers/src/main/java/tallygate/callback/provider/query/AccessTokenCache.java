@@ -61,7 +61,7 @@ final class AccessTokenCache {
             JsonValue answer = response.json();
             String found = answer.scalarAt("/access_token");
             String seconds = answer.scalarAt("/expires_in");
-            if (response.isFound() && !found.isEmpty() && seconds.matches("[0-9]{1,9}")) {
+            if (response.isSuccess() && !found.isEmpty() && seconds.matches("[0-9]{1,9}")) {
                 token = found;
                 long lifetimeSeconds = Math.min(Long.parseLong(seconds), SECONDS_MAX);
                 renewAt = tools.clock().instant().plusSeconds(lifetimeSeconds).minus(RENEWAL_MARGIN);
@@ -70,9 +70,9 @@ final class AccessTokenCache {
         } catch (UnreadableException e) {
             // Reported below as a missing token.
         }
-        boolean isOurs = response.status() >= 400;
+        boolean needsOperator = response.status() >= 400;
         return new Grant.None(new ApiResult.Failure(
-                "no access token: the provider returned HTTP " + response.status(), isOurs, Optional.empty()));
+                "no access token: the provider returned HTTP " + response.status(), needsOperator, Optional.empty()));
     }
 
     /** Discards a token that the provider rejected. */

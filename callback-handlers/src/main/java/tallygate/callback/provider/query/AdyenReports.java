@@ -10,11 +10,11 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
 
 /**
- * Adyen's settlement detail reports (docs.adyen.com, reporting, automatic download). A notification {@code
- * REPORT_AVAILABLE} names the report; its address is made here from the name, so that the key goes to Adyen and nowhere
- * else.
+ * Downloads Adyen's settlement detail reports (docs.adyen.com, reporting, automatic download). A
+ * {@code REPORT_AVAILABLE} notification names the report. The URL is built from that name rather than taken from the
+ * notification, so the API key is sent only to Adyen.
  */
-record AdyenReports(Api api, String account, String apiKey) implements StatementSource {
+record AdyenReports(Api api, String account) implements StatementSource {
     /** Names can include a date or an identifier. A format that the importer cannot read raises an alert there. */
     private static final Pattern SETTLEMENT = Pattern.compile("(?i)[\\w .-]*settlement_details?_report[\\w .-]*");
 
@@ -27,8 +27,8 @@ record AdyenReports(Api api, String account, String apiKey) implements Statement
             keys -> {
                 Api api = keys.api("https://ca-live.adyen.com", "https://ca-test.adyen.com");
                 return keys.has("report-api-key", "report-account")
-                        ? Queries.NONE.with(
-                                new AdyenReports(api, keys.text("report-account"), keys.text("report-api-key")))
+                        ? Queries.NONE.with(new AdyenReports(
+                                api.withHeader("X-API-Key", keys.text("report-api-key")), keys.text("report-account")))
                         : Queries.NONE;
             });
 
@@ -53,15 +53,8 @@ record AdyenReports(Api api, String account, String apiKey) implements Statement
         if (!SETTLEMENT.matcher(wanted.report()).matches()) {
             return new Fetched.NothingThatDay("report " + wanted.report() + " is not a settlement detail report");
         }
-        OutboundRequest request = OutboundRequest.get(api.at("/reports/download/MerchantAccount/" + Api.encoded(account)
-                        + "/" + Api.encoded(wanted.report())))
-                .with("X-API-Key", apiKey);
+        OutboundRequest request = api.get(
+                "/reports/download/MerchantAccount/" + Api.encoded(account) + "/" + Api.encoded(wanted.report()));
         return Downloads.into(into, request, wanted.bytesMax(), tools).orElse(new Fetched.Whole(""));
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "AdyenReports[" + api.base() + "]";
     }
 }

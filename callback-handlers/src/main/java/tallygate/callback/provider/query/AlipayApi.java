@@ -1,14 +1,9 @@
 package tallygate.callback.provider.query;
 
-import java.math.BigInteger;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,9 +14,8 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonSlice;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
-import tallygate.signature.HashAlgorithm;
-import tallygate.signature.ProviderCertificate;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.SignatureVerifier;
 import tallygate.signature.WireText;
@@ -34,9 +28,7 @@ import tallygate.signature.WireText;
  * @param verifiers all valid Alipay keys
  */
 record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<SignatureVerifier> verifiers) {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
-    private static final ZoneOffset CHINA = ZoneOffset.ofHours(8);
-    private static final int HEX = 16;
+    /** Alipay's codes for a missing parameter, an invalid parameter, an unmet condition and a missing permission. */
     static final Set<String> CREDENTIAL_ERRORS = Set.of("40001", "40002", "40003", "40006");
 
     AlipayApi {
@@ -44,14 +36,18 @@ record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<S
         verifiers = List.copyOf(verifiers);
     }
 
+    /**
+     * Builds a signed request.
+     *
+     * @param bizContent the method's arguments as JSON
+     */
     OutboundRequest call(String method, String bizContent, QueryTools tools) {
         Map<String, String> parameters = new TreeMap<>(common);
         parameters.put("method", method);
         parameters.put("format", "json");
         parameters.put("charset", "UTF-8");
         parameters.put("sign_type", "RSA2");
-        parameters.put(
-                "timestamp", TIME.format(LocalDateTime.ofInstant(tools.clock().instant(), CHINA)));
+        parameters.put("timestamp", Times.text(tools.clock().instant(), Times.DASHED_SECONDS, Times.CHINA));
         parameters.put("version", "1.0");
         parameters.put("biz_content", bizContent);
         parameters.put("sign", sign(parameters));
@@ -95,8 +91,8 @@ record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<S
     /** The error in a response whose signature is absent or wrong. It is for diagnosis only. */
     static ApiResult.Failure unverified(ApiResult.Response response, String node) throws UnreadableException {
         JsonValue json = JsonReader.read(recode(response.body(), charset(response), StandardCharsets.UTF_8));
-        String code = json.firstScalar( "/error_response/code", "/" + node + "/code");
-        String detail = json.firstScalar( "/error_response/sub_code", "/" + node + "/sub_code");
+        String code = json.firstScalar("/error_response/code", "/" + node + "/code");
+        String detail = json.firstScalar("/error_response/sub_code", "/" + node + "/sub_code");
         return new ApiResult.Failure(
                 "Alipay's response (HTTP " + response.status() + ", code " + ApiJson.errorCode(code) + " "
                         + ApiJson.errorCode(detail) + ") has no valid signature",
@@ -113,11 +109,5 @@ record AlipayApi(Api api, Map<String, String> common, SignatureMaker key, List<S
 
     private static byte[] recode(byte[] bytes, Charset from, Charset to) {
         return new String(bytes, from).getBytes(to);
-    }
-
-    /** The number that identifies a certificate in requests and responses: MD5 over issuer and serial (AntCertificationUtil). */
-    static String number(ProviderCertificate certificate) {
-        String text = certificate.issuer() + new BigInteger(certificate.serial(), HEX);
-        return HashAlgorithm.MD5.hex(text);
     }
 }

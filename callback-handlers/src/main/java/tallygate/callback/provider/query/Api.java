@@ -3,18 +3,23 @@ package tallygate.callback.provider.query;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.callback.outbound.Destination;
+import tallygate.callback.outbound.OutboundRequest;
+import tallygate.signature.Header;
 
 /**
- * The base URL of a provider's API.
+ * The address of a provider's API, and the headers that every request to it carries.
  *
  * @param base without a slash at its end
  * @param isConfigured true if the operator configured it, which allows any address
+ * @param headers may hold credentials, and are never printed
  */
-record Api(URI base, boolean isConfigured) {
+record Api(URI base, boolean isConfigured, List<Header> headers) {
     Api {
         boolean isHttp = "https".equalsIgnoreCase(base.getScheme()) || "http".equalsIgnoreCase(base.getScheme());
         if (!isHttp || base.getHost() == null || base.getRawQuery() != null || base.getRawFragment() != null) {
@@ -23,11 +28,41 @@ record Api(URI base, boolean isConfigured) {
     }
 
     static Api ofProvider(URI base) {
-        return new Api(base, false);
+        return new Api(base, false, List.of());
     }
 
     static Api configured(URI base) {
-        return new Api(base, true);
+        return new Api(base, true, List.of());
+    }
+
+    Api withHeader(String name, String value) {
+        return new Api(
+                base,
+                isConfigured,
+                Stream.concat(headers.stream(), Stream.of(new Header(name, value)))
+                        .toList());
+    }
+
+    Api withBearer(String token) {
+        return withHeader("Authorization", "Bearer " + token);
+    }
+
+    OutboundRequest get(String resource) {
+        return withHeaders(OutboundRequest.get(at(resource)));
+    }
+
+    OutboundRequest postForm(String resource, String form) {
+        return withHeaders(OutboundRequest.post(at(resource), "application/x-www-form-urlencoded", form));
+    }
+
+    OutboundRequest postJson(String resource, String json) {
+        return withHeaders(OutboundRequest.post(at(resource), "application/json", json));
+    }
+
+    OutboundRequest withHeaders(OutboundRequest request) {
+        List<Header> all =
+                Stream.concat(request.headers().stream(), headers.stream()).toList();
+        return new OutboundRequest(request.method(), request.to(), all, request.body(), request.limits());
     }
 
     /**
@@ -52,14 +87,14 @@ record Api(URI base, boolean isConfigured) {
     Optional<String> resourceOf(String link) {
         try {
             URI url = URI.create(link);
-            boolean isHere = base.getHost().equalsIgnoreCase(url.getHost())
+            boolean isSameHost = base.getHost().equalsIgnoreCase(url.getHost())
                     && url.getRawUserInfo() == null
                     && url.getRawFragment() == null;
-            String path = isHere && url.getRawPath() != null ? url.getRawPath() : "";
-            String own = base.getRawPath() == null ? "" : base.getRawPath();
-            return path.startsWith(own + "/")
-                    ? Optional.of(
-                            path.substring(own.length()) + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery()))
+            String path = isSameHost && url.getRawPath() != null ? url.getRawPath() : "";
+            String basePath = base.getRawPath() == null ? "" : base.getRawPath();
+            return path.startsWith(basePath + "/")
+                    ? Optional.of(path.substring(basePath.length())
+                            + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery()))
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
@@ -69,5 +104,10 @@ record Api(URI base, boolean isConfigured) {
     /** Encodes an untrusted value as a single path segment or query value. */
     static String encoded(String value) {
         return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    @Override
+    public String toString() {
+        return "Api[" + base + "]";
     }
 }

@@ -1,7 +1,11 @@
 package tallygate.callback.provider.query;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.read.JsonValue;
+import tallygate.callback.provider.read.JsonWriter;
+import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Reads required and untrusted parts of a provider's JSON responses. */
@@ -17,8 +21,6 @@ final class ApiJson {
         return list.elements();
     }
 
-
-
     static UnreadableException missing(String name) {
         return UnreadableException.notThisForm("the response has no usable " + name);
     }
@@ -26,5 +28,15 @@ final class ApiJson {
     /** An error code from an unverified response, if it is safe to log. */
     static String errorCode(String code) {
         return code.matches("[\\w.-]{0,64}") ? code : "?";
+    }
+
+    /** An entry of an event list, with the event itself as the body that its callback would carry. */
+    static EventList.ListedEvent listedEvent(JsonValue event, String idField, String typeField, String timeField)
+            throws UnreadableException {
+        return new EventList.ListedEvent(
+                event.member(idField).scalar(),
+                event.member(typeField).scalar(),
+                Moments.iso(event.member(timeField).scalar()).orElseThrow(() -> missing(timeField)),
+                JsonWriter.write(event).getBytes(StandardCharsets.UTF_8));
     }
 }

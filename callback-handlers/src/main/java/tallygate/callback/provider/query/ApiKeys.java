@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tallygate.callback.provider.CertificateDownload;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Problem;
+import tallygate.signature.ProviderCertificate;
 import tallygate.signature.UnusableKeyException;
 
 /** Reads an endpoint's API credentials and collects their problems. */
@@ -48,16 +50,20 @@ final class ApiKeys {
 
     /** Whether all settings are present. A partial set is recorded as a problem. */
     boolean has(String... keys) {
-        List<String> missing = new ArrayList<>();
-        for (String key : keys) {
-            if (text(key).isEmpty()) {
-                missing.add(key);
-            }
-        }
-        if (!missing.isEmpty() && missing.size() < keys.length) {
+        List<String> missing =
+                Stream.of(keys).filter(key -> text(key).isEmpty()).toList();
+        if (missing.size() < keys.length) {
             missing.forEach(key -> problem(key, "is missing: the provider's API requires " + String.join(", ", keys)));
         }
         return missing.isEmpty();
+    }
+
+    /** The readable certificates of {@code root-certificate}. The callback verifier reports the others. */
+    List<ProviderCertificate> rootCertificates() {
+        return credentials.texts("root-certificate").stream()
+                .flatMap(text -> readQuietly(() -> ProviderCertificate.readAll(text)).stream())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** The address of an API that serves both environments, unless {@code api-url} overrides it. */

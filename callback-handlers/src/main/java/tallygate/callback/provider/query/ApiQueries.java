@@ -25,9 +25,9 @@ public final class ApiQueries {
                     StripeQuery.DEFINITION,
                     PayPalQuery.DEFINITION,
                     SquareQuery.DEFINITION,
-                    WechatQuery.DEFINITION,
-                    WechatQuery.DEFINITION_SM,
-                    AlipayQuery.DEFINITION,
+                    WechatApiKeys.DEFINITION,
+                    WechatApiKeys.DEFINITION_SM,
+                    AlipayApiKeys.DEFINITION,
                     GoCardlessQuery.DEFINITION,
                     GooglePlayQuery.DEFINITION,
                     AdyenReports.DEFINITION)

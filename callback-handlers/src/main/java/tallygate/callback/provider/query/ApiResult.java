@@ -35,7 +35,7 @@ sealed interface ApiResult {
             return values.size() == 1 ? values.getFirst() : "";
         }
 
-        boolean isFound() {
+        boolean isSuccess() {
             return status >= 200 && status < 300;
         }
 
@@ -48,19 +48,30 @@ sealed interface ApiResult {
         JsonValue json() throws UnreadableException {
             return JsonReader.read(body);
         }
-    }
 
-    /** No usable response. */
-    record Failure(String why, boolean isOurs, Optional<Duration> notBefore) implements ApiResult {
-        Found.Failed found() {
-            return new Found.Failed(why, isOurs, notBefore);
-        }
-
-        EventList.Failed listed() {
-            return new EventList.Failed(why, isOurs, notBefore);
+        /** A temporary failure: the response lacks the requested object, but does not say that there is none. */
+        Found.Failed without(String provider, String object) {
+            return Found.Failed.later(provider + " returned HTTP " + status + " without the " + object);
         }
     }
 
+    /**
+     * No usable response.
+     *
+     * @param needsOperator whether it lasts until our credentials or settings are corrected
+     * @param notBefore the provider's Retry-After
+     */
+    record Failure(String why, boolean needsOperator, Optional<Duration> notBefore) implements ApiResult {
+        Found.Failed asStateResult() {
+            return new Found.Failed(why, needsOperator, notBefore);
+        }
+
+        EventList.Failed asListResult() {
+            return new EventList.Failed(why, needsOperator, notBefore);
+        }
+    }
+
+    /** Reads the state of a payment or refund. */
     @FunctionalInterface
     interface Reader {
         Found read(Response response) throws UnreadableException;
@@ -72,9 +83,12 @@ sealed interface ApiResult {
         EventList.Listed read(Response response) throws UnreadableException;
     }
 
-    static Found state(OutboundRequest request, QueryTools tools, Reader reader) throws InterruptedException {
+    /**
+     * Sends a state query. A 404 that the reader does not recognise as "no such object" means that the URL is wrong.
+     */
+    static Found queryState(OutboundRequest request, QueryTools tools, Reader reader) throws InterruptedException {
         return switch (send(request, tools)) {
-            case Failure failure -> failure.found();
+            case Failure failure -> failure.asStateResult();
             case Response response -> {
                 Found found = read(response, reader);
                 yield response.isMissing() && found instanceof Found.Failed failed && !failed.isOurs()
@@ -92,12 +106,12 @@ sealed interface ApiResult {
         }
     }
 
-    static EventList.Listed page(OutboundRequest request, QueryTools tools, PageReader reader)
+    static EventList.Listed queryPage(OutboundRequest request, QueryTools tools, PageReader reader)
             throws InterruptedException {
         return switch (send(request.within(PAGE_LIMITS), tools)) {
-            case Failure failure -> failure.listed();
+            case Failure failure -> failure.asListResult();
             case Response response
-            when !response.isFound() ->
+            when !response.isSuccess() ->
                 new EventList.Failed("the list returned HTTP " + response.status(), true, Optional.empty());
             case Response response -> {
                 try {

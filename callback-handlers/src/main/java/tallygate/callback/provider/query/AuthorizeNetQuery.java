@@ -7,7 +7,6 @@ import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.JsonReader;
@@ -52,17 +51,13 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
         }
         PaymentEvent webhook = subject.claimed().getFirst();
         // The API validates the order of the members.
-        String body = "{\"getTransactionDetailsRequest\":{\"merchantAuthentication\":{\"name\":" + quoted(loginId)
-                + ",\"transactionKey\":" + quoted(transactionKey) + "},\"transId\":" + quoted(webhook.providerTxnId())
-                + "}}";
-        return ApiResult.state(
-                OutboundRequest.post(api.at("/xml/v1/request.api"), "application/json", body),
-                tools,
-                response -> read(response, webhook));
-    }
-
-    private static String quoted(String text) {
-        return JsonWriter.quoted(text);
+        String body =
+                "{\"getTransactionDetailsRequest\":{\"merchantAuthentication\":{\"name\":" + JsonWriter.quoted(loginId)
+                        + ",\"transactionKey\":" + JsonWriter.quoted(transactionKey) + "},\"transId\":"
+                        + JsonWriter.quoted(webhook.providerTxnId())
+                        + "}}";
+        return ApiResult.queryState(
+                api.postJson("/xml/v1/request.api", body), tools, response -> read(response, webhook));
     }
 
     private static Found read(ApiResult.Response response, PaymentEvent webhook) throws UnreadableException {

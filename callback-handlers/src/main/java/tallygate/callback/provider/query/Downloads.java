@@ -62,6 +62,6 @@ final class Downloads {
     }
 
     static Fetched.Failed failed(ApiResult.Failure failure) {
-        return new Fetched.Failed(failure.why(), failure.isOurs(), failure.notBefore());
+        return new Fetched.Failed(failure.why(), failure.needsOperator(), failure.notBefore());
     }
 }

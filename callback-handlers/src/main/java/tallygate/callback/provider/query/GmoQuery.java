@@ -2,26 +2,20 @@ package tallygate.callback.provider.query;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.FormFields;
+import tallygate.callback.provider.read.Times;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
@@ -31,9 +25,10 @@ import tallygate.callback.provider.read.UnreadableException;
 record GmoQuery(Api api, String shopId, String shopPassword) implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Charset SHIFT_JIS = Charset.forName("Windows-31J");
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT);
-    private static final ZoneOffset JAPAN = ZoneOffset.ofHours(9);
     private static final String CARD = "0";
+
+    private static final String NO_SUCH_ORDER = "E01110002";
+
     private static final Map<String, Standing> STANDINGS = Map.of(
             "CAPTURE", Standing.PAID,
             "SALES", Standing.PAID,
@@ -72,13 +67,10 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
         String method = notification.text("PayType");
         boolean isCard = method.isEmpty() || method.equals(CARD);
         String resource = isCard ? "/payment/SearchTrade.idPass" : "/payment/SearchTradeMulti.idPass";
-        String body =
-                Map.of("ShopID", shopId, "ShopPass", shopPassword, "OrderID", subject.orderId()).entrySet().stream()
-                                .map(field -> field.getKey() + "=" + Api.encoded(field.getValue()))
-                                .collect(Collectors.joining("&"))
-                        + (isCard ? "" : "&PayType=" + Api.encoded(method));
-        return ApiResult.state(
-                OutboundRequest.post(api.at(resource), "application/x-www-form-urlencoded", body),
+        String body = "ShopID=" + Api.encoded(shopId) + "&ShopPass=" + Api.encoded(shopPassword) + "&OrderID="
+                + Api.encoded(subject.orderId()) + (isCard ? "" : "&PayType=" + Api.encoded(method));
+        return ApiResult.queryState(
+                api.postForm(resource, body),
                 tools,
                 response -> read(response, subject.orderId(), notification.text("AccessID")));
     }
@@ -86,15 +78,16 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
     private static Found read(ApiResult.Response response, String order, String accessId) throws UnreadableException {
         FormFields trade = FormFields.decode(response.body(), SHIFT_JIS);
         String error = trade.text("ErrInfo");
-        if (error.contains("E01110002")) {
+        if (error.contains(NO_SUCH_ORDER)) {
             return new Found.NoSuch("GMO has no such order of this shop");
         }
         String status = trade.text("Status");
         if (!error.isEmpty() || status.isEmpty()) {
-            boolean isOurs = error.contains("E01010") || error.contains("E01030002");
+            // These codes concern the shop id or its password.
+            boolean needsOperator = error.contains("E01010") || error.contains("E01030002");
             return new Found.Failed(
                     "GMO returned HTTP " + response.status() + " " + error.replaceAll("[^A-Z0-9|]", ""),
-                    isOurs,
+                    needsOperator,
                     Optional.empty());
         }
         String access = trade.text("AccessID");
@@ -120,13 +113,13 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
                 .amount(amount, AMOUNTS, "JPY")
                 .digestField("access", access)
                 .payment(access)
-                .occurredAt(time(trade.text("ProcessDate")));
+                .occurredAt(Times.local(trade.text("ProcessDate"), Times.DENSE, Times.JAPAN));
         draft.freezeDigest().amount(total(amount, trade.text("Tax")), AMOUNTS, "JPY");
         if (standing == Standing.PAID) {
             // A changed amount replaces the earlier one.
             draft.effect(EffectKind.PAID, reference).basis(PaymentFacts.Basis.RUNNING_TOTAL);
         } else if (isReturned) {
-            // Cancelling a mere authorisation has the same status.
+            // A cancelled authorisation has the same status, so the refund counts only if the payment was booked.
             draft.reversal(EffectKind.REFUNDED, EffectKind.PAID, reference);
         } else if (status.equals("CANCEL")) {
             draft.reversal(EffectKind.PAYMENT_REVERSED, EffectKind.PAID, reference);
@@ -147,14 +140,6 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
         return amount.matches("[0-9]{1,15}") && tax.matches("[0-9]{1,15}")
                 ? Long.toString(Long.parseLong(amount) + Long.parseLong(tax))
                 : "";
-    }
-
-    private static Optional<Instant> time(String text) {
-        try {
-            return Optional.of(LocalDateTime.parse(text, TIME).toInstant(JAPAN));
-        } catch (DateTimeException e) {
-            return Optional.empty();
-        }
     }
 
     /** Omits the credentials. */

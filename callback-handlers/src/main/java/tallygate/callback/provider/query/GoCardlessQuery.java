@@ -9,7 +9,6 @@ import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -21,8 +20,11 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** GoCardless' payments and events (developer.gocardless.com/api-reference). Events are kept for 18 months. */
-record GoCardlessQuery(Api api, String accessToken) implements StateQuery, EventList {
+/**
+ * Queries GoCardless for payments and refunds, and lists its events, which it keeps for 18 months
+ * (developer.gocardless.com/api-reference).
+ */
+record GoCardlessQuery(Api api) implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final String VERSION = "2015-07-06";
     private static final Set<String> PAID = Set.of("confirmed", "paid_out");
@@ -36,7 +38,8 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
                 if (!keys.has("access-token")) {
                     return Queries.NONE;
                 }
-                GoCardlessQuery query = new GoCardlessQuery(api, keys.text("access-token"));
+                GoCardlessQuery query = new GoCardlessQuery(
+                        api.withBearer(keys.text("access-token")).withHeader("GoCardless-Version", VERSION));
                 return Queries.of(query, query);
             });
 
@@ -56,17 +59,11 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
             return new Found.NotAskable("GoCardless is queried for payments by their id");
         }
         if (subject.transactionId().startsWith("RF")) {
-            return ApiResult.state(
-                    get("/refunds/" + Api.encoded(subject.transactionId())), tools, GoCardlessQuery::refund);
+            return ApiResult.queryState(
+                    api.get("/refunds/" + Api.encoded(subject.transactionId())), tools, GoCardlessQuery::refund);
         }
-        return ApiResult.state(
-                get("/payments/" + Api.encoded(subject.transactionId())), tools, GoCardlessQuery::payment);
-    }
-
-    private OutboundRequest get(String resource) {
-        return OutboundRequest.get(api.at(resource))
-                .with("Authorization", "Bearer " + accessToken)
-                .with("GoCardless-Version", VERSION);
+        return ApiResult.queryState(
+                api.get("/payments/" + Api.encoded(subject.transactionId())), tools, GoCardlessQuery::payment);
     }
 
     private static boolean isUnknownId(ApiResult.Response response) throws UnreadableException {
@@ -79,24 +76,24 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
             return new Found.NoSuch("GoCardless has no such payment");
         }
         JsonValue payment = response.json().members().get("payments");
-        if (!response.isFound() || payment == null) {
-            return Found.Failed.later("GoCardless returned HTTP " + response.status() + " without the payment");
+        if (!response.isSuccess() || payment == null) {
+            return response.without("GoCardless", "payment");
         }
         String id = payment.scalarAt("/id");
         String status = payment.scalarAt("/status");
         EventDraft draft = new EventDraft(id + ":" + status)
                 .type("payments." + status)
-                // Events have a second reference, in their own metadata.
+                // The empty entry keeps the ranks equal to those of webhooks, which have one more reference.
                 .firstOrder(payment.scalarAt("/metadata/order_id"), "", payment.scalarAt("/reference"))
                 .transaction(id)
                 .payment(id)
                 .status(status)
                 .amount(payment.scalarAt("/amount"), AMOUNTS, payment.scalarAt("/currency"))
                 .occurredAt(Moments.iso(payment.scalarAt("/created_at")));
-        PaymentEvent event = (PAID.contains(status)
-                        ? draft.effect(EffectKind.PAID, id).basis(PaymentFacts.Basis.LATEST_STATE)
-                        : draft)
-                .build(response.body());
+        if (PAID.contains(status)) {
+            draft.effect(EffectKind.PAID, id).basis(PaymentFacts.Basis.LATEST_STATE);
+        }
+        PaymentEvent event = draft.build(response.body());
         return new Found.Known(standing(payment, status), List.of(event));
     }
 
@@ -105,8 +102,8 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
             return new Found.NoSuch("GoCardless has no such refund");
         }
         JsonValue refund = response.json().members().get("refunds");
-        if (!response.isFound() || refund == null) {
-            return Found.Failed.later("GoCardless returned HTTP " + response.status() + " without the refund");
+        if (!response.isSuccess() || refund == null) {
+            return response.without("GoCardless", "refund");
         }
         String id = refund.scalarAt("/id");
         String status = refund.scalarAt("/status");
@@ -142,7 +139,7 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
                 + Api.encoded(span.since().toString())
                 + "&created_at%5Blt%5D=" + Api.encoded(span.until().toString())
                 + (cursor.isEmpty() ? "" : "&after=" + Api.encoded(cursor));
-        return ApiResult.page(get(resource), tools, GoCardlessQuery::events);
+        return ApiResult.queryPage(api.get(resource), tools, GoCardlessQuery::events);
     }
 
     private static Listed events(ApiResult.Response response) throws UnreadableException {
@@ -159,11 +156,5 @@ record GoCardlessQuery(Api api, String accessToken) implements StateQuery, Event
         }
         return new Page(
                 events, Optional.of(list.scalarAt("/meta/cursors/after")).filter(c -> !c.isEmpty()));
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "GoCardlessQuery[" + api.base() + "]";
     }
 }

@@ -3,7 +3,6 @@ package tallygate.callback.provider.query;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.CompactJws;
@@ -42,7 +41,7 @@ record GoogleCertificates(Api api) implements CertificateSource {
     @Override
     public Fetched fetch(String name, QueryTools tools) throws InterruptedException {
         // Without these certificates every notification is rejected, so any failure raises the alert.
-        return switch (ApiResult.send(OutboundRequest.get(api.at("/oauth2/v1/certs")), tools)) {
+        return switch (ApiResult.send(api.get("/oauth2/v1/certs"), tools)) {
             case ApiResult.Failure failure -> new Fetched.Failed(failure.why(), true);
             case ApiResult.Response response -> {
                 List<String> pems = certificates(response);
@@ -60,7 +59,7 @@ record GoogleCertificates(Api api) implements CertificateSource {
                     .map(JsonValue::scalar)
                     .toList();
             pems.forEach(ProviderCertificate::read);
-            return response.isFound() ? pems : List.of();
+            return response.isSuccess() ? pems : List.of();
         } catch (UnreadableException | UnusableKeyException _) {
             return List.of();
         }

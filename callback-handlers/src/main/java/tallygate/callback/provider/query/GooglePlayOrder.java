@@ -47,8 +47,7 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
         List<EventDraft> drafts = new ArrayList<>();
         drafts.add(draft(id, "order.processed", total)
                 .effect(EffectKind.PAID, id)
-                .occurredAt(
-                        Moments.iso(order.firstScalar( "/orderHistory/processedEvent/eventTime", "/createTime"))));
+                .occurredAt(Moments.iso(order.firstScalar("/orderHistory/processedEvent/eventTime", "/createTime"))));
         long refundedMinor = 0;
         for (JsonValue refund : partialRefunds()) {
             if (isProcessed(refund)) {
@@ -59,7 +58,7 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
                 drafts.add(draft(reference, "order.partially_refunded", amount)
                         .bizType("refund")
                         .effect(EffectKind.REFUNDED, reference)
-                        .occurredAt(Moments.iso(refund.firstScalar( "/processTime", "/createTime"))));
+                        .occurredAt(Moments.iso(refund.firstScalar("/processTime", "/createTime"))));
             }
         }
         if (state().equals("REFUNDED")) {
@@ -100,7 +99,7 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
     }
 
     private String reference(String name) {
-        return purchase.firstScalar( "/" + name, "/externalAccountIdentifiers/" + name);
+        return purchase.firstScalar("/" + name, "/externalAccountIdentifiers/" + name);
     }
 
     private List<JsonValue> partialRefunds() {

@@ -27,7 +27,7 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
                     QueryDefinition.DOWNLOAD),
             GooglePlayQuery::bind);
 
-    /** Ends a sequence of API calls. */
+    /** Aborts a query that consists of several API calls. */
     private static final class QueryFailure extends Exception {
         private static final long serialVersionUID = 1;
         private final transient Found.Failed result;
@@ -132,18 +132,18 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
             throws InterruptedException, QueryFailure, UnreadableException {
         String token = switch (tokens.current(tools)) {
             case AccessTokenCache.Grant.None none ->
-                throw new QueryFailure(none.why().found());
+                throw new QueryFailure(none.why().asStateResult());
             case AccessTokenCache.Grant.Token granted -> granted.text();
         };
-        OutboundRequest request = OutboundRequest.get(api.at(resource)).with("Authorization", "Bearer " + token);
+        OutboundRequest request = api.withBearer(token).get(resource);
         return switch (ApiResult.send(request, tools)) {
             case ApiResult.Failure failure -> {
-                if (failure.isOurs()) {
+                if (failure.needsOperator()) {
                     tokens.invalidate();
                 }
-                throw new QueryFailure(failure.found());
+                throw new QueryFailure(failure.asStateResult());
             }
-            case ApiResult.Response response -> response.isFound() ? response.json() : requireUnknownObject(response);
+            case ApiResult.Response response -> response.isSuccess() ? response.json() : requireUnknownObject(response);
         };
     }
 

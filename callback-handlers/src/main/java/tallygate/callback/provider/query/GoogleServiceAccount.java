@@ -44,10 +44,8 @@ record GoogleServiceAccount(String email, SignatureMaker signer) {
                         + TOKEN_HOST + "/token\",\"iat\":" + now.getEpochSecond() + ",\"exp\":"
                         + now.plus(ASSERTION_LIFETIME).getEpochSecond() + "}");
         String signature = CompactJws.encode(signer.sign(unsigned.getBytes(StandardCharsets.US_ASCII)));
-        return OutboundRequest.post(
-                api.at("/token"),
-                "application/x-www-form-urlencoded",
-                "grant_type=" + Api.encoded(GRANT_TYPE) + "&assertion=" + unsigned + "." + signature);
+        return api.postForm(
+                "/token", "grant_type=" + Api.encoded(GRANT_TYPE) + "&assertion=" + unsigned + "." + signature);
     }
 
     /** Omits the key. */

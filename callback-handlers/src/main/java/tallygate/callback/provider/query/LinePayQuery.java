@@ -1,6 +1,5 @@
 package tallygate.callback.provider.query;
 
-import tallygate.callback.EffectKind;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
@@ -42,7 +42,9 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
             "0123",
             Standing.PAID);
 
+    /** Return codes for an unknown transaction. */
     private static final Set<String> NO_SUCH = Set.of("1150", "1155", "1159");
+
     private static final Set<String> CREDENTIAL_ERRORS = Set.of("1104", "1105", "1106");
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
@@ -63,20 +65,20 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
         if (!transaction.matches("[0-9]{1,24}")) {
             return new Found.NotAskable("LINE Pay is queried by transaction id");
         }
-        Found checked = ApiResult.state(
-                get("/v3/payments/requests/" + transaction + "/check", "", tools),
+        Found checked = ApiResult.queryState(
+                signedGet("/v3/payments/requests/" + transaction + "/check", "", tools),
                 tools,
-                response -> check(response, transaction, subject.orderId()));
+                response -> requestState(response, transaction, subject.orderId()));
         // The amount needs a second call, which only finds confirmed payments.
         return checked instanceof Found.Known(Standing standing, var _) && standing == Standing.PAID
-                ? ApiResult.state(
-                        get("/v3/payments", "transactionId=" + transaction, tools),
+                ? ApiResult.queryState(
+                        signedGet("/v3/payments", "transactionId=" + transaction, tools),
                         tools,
                         response -> details(response, transaction))
                 : checked;
     }
 
-    private OutboundRequest get(String path, String query, QueryTools tools) {
+    private OutboundRequest signedGet(String path, String query, QueryTools tools) {
         byte[] random = new byte[16];
         tools.dice().nextBytes(random);
         String nonce = HexFormat.of().formatHex(random);
@@ -84,14 +86,14 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
         byte[] mac = Hmac.Hash.SHA256
                 .keyed(channelSecret.getBytes(StandardCharsets.UTF_8))
                 .of(text.getBytes(StandardCharsets.UTF_8));
-        return OutboundRequest.get(api.at(path + (query.isEmpty() ? "" : "?" + query)))
+        return api.get(path + (query.isEmpty() ? "" : "?" + query))
                 .with("Content-Type", "application/json")
                 .with("X-LINE-ChannelId", channelId)
                 .with("X-LINE-Authorization-Nonce", nonce)
                 .with("X-LINE-Authorization", WireText.BASE64.encode(mac));
     }
 
-    private static Found check(ApiResult.Response response, String transaction, String claimedOrder)
+    private static Found requestState(ApiResult.Response response, String transaction, String claimedOrder)
             throws UnreadableException {
         String code = response.json().scalarAt("/returnCode");
         if (NO_SUCH.contains(code)) {
@@ -128,14 +130,15 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
         }
         for (JsonValue payment : ApiJson.list(answer, "info")) {
             if (payment.scalarAt("/transactionId").equals(transaction)) {
-                return known(payment, transaction, response.body());
+                return paymentAndRefunds(payment, transaction, response.body());
             }
         }
         return Found.Failed.later("LINE Pay's response does not contain the requested payment");
     }
 
-    private static Found known(JsonValue payment, String transaction, byte[] body) throws UnreadableException {
-        String status = payment.scalarAt("/payStatus").isEmpty() ? "CAPTURE" : payment.scalarAt("/payStatus");
+    private static Found paymentAndRefunds(JsonValue payment, String transaction, byte[] body)
+            throws UnreadableException {
+        String status = payment.scalarAt("/payStatus", "CAPTURE");
         String currency = payment.scalarAt("/currency");
         EventDraft draft = new EventDraft(transaction + ":" + status)
                 .type("payment." + status)
@@ -145,7 +148,8 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
                 .amount(total(payment), AMOUNTS, currency)
                 .occurredAt(Moments.iso(payment.scalarAt("/transactionDate")));
         List<PaymentEvent> events = new ArrayList<>();
-        events.add(draft.effectIf(status.equals("CAPTURE"), EffectKind.PAID, transaction).build(body));
+        events.add(draft.effectIf(status.equals("CAPTURE"), EffectKind.PAID, transaction)
+                .build(body));
         List<JsonValue> refunds = payment.member("refundList").elements();
         for (JsonValue refund : refunds) {
             String id = refund.scalarAt("/refundTransactionId");

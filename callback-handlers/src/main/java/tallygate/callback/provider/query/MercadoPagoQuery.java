@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -18,7 +17,7 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Completes Mercado Pago's webhooks, which carry only an id, with the payment, its refunds and its chargeback. */
-record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorId) implements StateQuery {
+record MercadoPagoQuery(Api api, Optional<String> collectorId) implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final String APPROVED = "approved";
     private static final Set<String> AFTER_APPROVAL = Set.of("refunded", "charged_back", "in_mediation");
@@ -31,7 +30,8 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
                 Api api = keys.api("https://api.mercadopago.com");
                 return keys.has("access-token")
                         ? Queries.of(new MercadoPagoQuery(
-                                api, keys.text("access-token"), keys.options().merchantId()))
+                                api.withBearer(keys.text("access-token")),
+                                keys.options().merchantId()))
                         : Queries.NONE;
             });
 
@@ -61,17 +61,18 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
                 : queryPayment(id, tools);
     }
 
-    private OutboundRequest get(String resource, String id) {
-        return OutboundRequest.get(api.at(resource + Api.encoded(id))).with("Authorization", "Bearer " + accessToken);
-    }
-
     private Found queryPayment(String id, QueryTools tools) throws InterruptedException {
-        return ApiResult.state(get("/v1/payments/", id), tools, response -> payment(response, id));
+        return ApiResult.queryState(
+                api.get("/v1/payments/" + Api.encoded(id)), tools, response -> payment(response, id));
     }
 
-    /** The payment's status says whether the money was taken. A chargeback that it does not account for is reported. */
+    /**
+     * Only the payment's status says whether the money was taken, so the payment is queried too. If it shows no
+     * chargeback of this amount, the chargeback is added without an effect, which reports it to an operator.
+     */
     private Found queryChargeback(String id, QueryTools tools) throws InterruptedException {
-        Found found = ApiResult.state(get("/v1/chargebacks/", id), tools, response -> chargeback(response, id));
+        Found found = ApiResult.queryState(
+                api.get("/v1/chargebacks/" + Api.encoded(id)), tools, response -> chargeback(response, id));
         if (!(found instanceof Found.Known known)
                 || known.events().getFirst().facts().paymentId().isEmpty()) {
             return found;
@@ -92,36 +93,33 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
 
     private static Found chargeback(ApiResult.Response response, String id) throws UnreadableException {
         JsonValue chargeback = response.json();
-        if (!response.isFound()) {
+        if (!response.isSuccess()) {
             return failure(response, "chargeback");
         }
         PaymentEvent event = new EventDraft("chargeback:" + id)
                 .type("chargeback")
                 .bizType("dispute")
                 .transaction(id)
-                .payment(chargeback.firstScalar( "/payment_id", "/payments/0"))
-                .amount(
-                        chargeback.scalarAt("/amount"),
-                        AMOUNTS,
-                        chargeback.firstScalar( "/currency_id", "/currency"))
+                .payment(chargeback.firstScalar("/payment_id", "/payments/0"))
+                .amount(chargeback.scalarAt("/amount"), AMOUNTS, chargeback.firstScalar("/currency_id", "/currency"))
                 .occurredAt(Moments.iso(chargeback.scalarAt("/date_created")))
                 .build(response.body());
         return new Found.Known(Standing.PAID_THEN_REFUNDED, List.of(event));
     }
 
     private static Found failure(ApiResult.Response response, String object) throws UnreadableException {
-        // An unknown path gives "resource not found".
+        // "not_found" is about the object. A wrong URL gives "resource not found" instead.
         return response.isMissing() && response.json().scalarAt("/error").equals("not_found")
                 ? new Found.NoSuch("Mercado Pago has no such " + object)
-                : Found.Failed.later("Mercado Pago returned HTTP " + response.status() + " without the " + object);
+                : response.without("Mercado Pago", object);
     }
 
     private Found payment(ApiResult.Response response, String id) throws UnreadableException {
         JsonValue payment = response.json();
-        if (!response.isFound() || !payment.scalarAt("/id").equals(id)) {
+        if (!response.isSuccess() || !payment.scalarAt("/id").equals(id)) {
             return failure(response, "payment");
         }
-        String collector = payment.firstScalar( "/collector_id", "/collector/id");
+        String collector = payment.firstScalar("/collector_id", "/collector/id");
         if (!collector.isEmpty() && !collectorId.orElse(collector).equals(collector)) {
             return new Found.NoSuch("the payment was made to another merchant");
         }
@@ -132,30 +130,36 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
         drafts.add(draft(payment, "payment", id, wasPaid ? APPROVED : status)
                 .amount(payment.scalarAt("/transaction_amount"), AMOUNTS, currency(payment))
                 .effectIf(wasPaid, EffectKind.PAID, id)
-                .occurredAt(Moments.iso(payment.firstScalar( "/date_approved", "/date_created"))));
-        long left = minor(payment, payment.scalarAt("/transaction_amount"));
-        for (JsonValue refund : payment.member("refunds").elements()) {
-            drafts.add(refund(payment, refund));
-            left -= isApproved(refund) ? minor(payment, refund.scalarAt("/amount")) : 0;
-        }
-        if (status.equals("charged_back")) {
-            drafts.add(dispute(payment, "charged_back", left).effect(EffectKind.CHARGED_BACK, id));
-            if (payment.scalarAt("/status_detail").equals("reimbursed")) {
-                drafts.add(dispute(payment, "reimbursed", left)
-                        .reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id));
-            }
-        } else if (status.equals("refunded") && left > 0) {
-            // The listed refunds do not add up to the payment, so the rest is reported.
-            drafts.add(draft(payment, "payment", id, status)
-                    .bizType("refund")
-                    .amount(AMOUNTS.text(left, currency(payment)), AMOUNTS, currency(payment)));
-        }
+                .occurredAt(Moments.iso(payment.firstScalar("/date_approved", "/date_created"))));
+        drafts.addAll(refundsAndChargebacks(payment, id, status));
         Standing standing = wasPaid
                 ? drafts.size() == 1 ? Standing.PAID : Standing.PAID_THEN_REFUNDED
                 : ENDED.contains(status) ? Standing.ENDED_UNPAID : Standing.IN_PROGRESS;
         return new Found.Known(
                 standing,
                 drafts.stream().map(draft -> draft.build(response.body())).toList());
+    }
+
+    private static List<EventDraft> refundsAndChargebacks(JsonValue payment, String id, String status) {
+        List<EventDraft> drafts = new ArrayList<>();
+        long unrefunded = minor(payment, payment.scalarAt("/transaction_amount"));
+        for (JsonValue refund : payment.member("refunds").elements()) {
+            drafts.add(refund(payment, refund));
+            unrefunded -= isApproved(refund) ? minor(payment, refund.scalarAt("/amount")) : 0;
+        }
+        if (status.equals("charged_back")) {
+            drafts.add(dispute(payment, "charged_back", unrefunded).effect(EffectKind.CHARGED_BACK, id));
+            if (payment.scalarAt("/status_detail").equals("reimbursed")) {
+                drafts.add(dispute(payment, "reimbursed", unrefunded)
+                        .reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id));
+            }
+        } else if (status.equals("refunded") && unrefunded > 0) {
+            // The listed refunds do not add up to the payment, so the rest is reported.
+            drafts.add(draft(payment, "payment", id, status)
+                    .bizType("refund")
+                    .amount(AMOUNTS.text(unrefunded, currency(payment)), AMOUNTS, currency(payment)));
+        }
+        return drafts;
     }
 
     private static boolean isApproved(JsonValue refund) {
@@ -196,11 +200,5 @@ record MercadoPagoQuery(Api api, String accessToken, Optional<String> collectorI
 
     private static long minor(JsonValue payment, String amount) {
         return AMOUNTS.minor(amount, currency(payment)).orElse(0);
-    }
-
-    /** Omits the access token. */
-    @Override
-    public String toString() {
-        return "MercadoPagoQuery[" + api.base() + "]";
     }
 }

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -18,10 +17,10 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Mollie's payments (docs.mollie.com/reference/get-payment). A refunded payment stays {@code paid}, so refunds and
- * chargebacks are asked for with it and are separate events.
+ * Queries Mollie for payments and orders (docs.mollie.com/reference/get-payment). A refunded payment stays
+ * {@code paid}, so its refunds and chargebacks are fetched with it and become separate events.
  */
-record MollieQuery(Api api, String apiKey) implements StateQuery {
+record MollieQuery(Api api) implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> ENDED = Set.of("canceled", "expired", "failed");
     /** The rank of {@code orderId}, after {@code metadata.order_id} and an order's {@code orderNumber}. */
@@ -38,8 +37,10 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
                 List.of(QueryDefinition.secret(
                         "api-key", "an API key of the profile (live_… or test_…), used to query payments")),
                 keys -> {
-                    Api api = keys.api("https://api.mollie.com", "https://api.mollie.com");
-                    return keys.has("api-key") ? Queries.of(new MollieQuery(api, keys.text("api-key"))) : Queries.NONE;
+                    Api api = keys.api("https://api.mollie.com");
+                    return keys.has("api-key")
+                            ? Queries.of(new MollieQuery(api.withBearer(keys.text("api-key"))))
+                            : Queries.NONE;
                 });
     }
 
@@ -62,8 +63,8 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
                 && known.events().getFirst().facts().orderRank() == MOLLIE_ORDER_RANK) {
             // A payment of the Orders API names only Mollie's order. The shop's number is in that order.
             String orderId = known.events().getFirst().bizId();
-            Found order = ApiResult.state(
-                    get("/v2/orders/" + Api.encoded(orderId)), tools, response -> order(response, orderId));
+            Found order = ApiResult.queryState(
+                    api.get("/v2/orders/" + Api.encoded(orderId)), tools, response -> order(response, orderId));
             return switch (order) {
                 case Found.Known(var _, var events) -> queryPayment(id, Optional.of(events.getFirst()), tools);
                 case Found.Failed _ -> order;
@@ -73,21 +74,17 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         return found;
     }
 
-    private OutboundRequest get(String resource) {
-        return OutboundRequest.get(api.at(resource)).with("Authorization", "Bearer " + apiKey);
-    }
-
     private Found queryPayment(String id, Optional<PaymentEvent> order, QueryTools tools) throws InterruptedException {
-        return ApiResult.state(
-                get("/v2/payments/" + Api.encoded(id) + "?embed=refunds,chargebacks"),
+        return ApiResult.queryState(
+                api.get("/v2/payments/" + Api.encoded(id) + "?embed=refunds,chargebacks"),
                 tools,
                 response -> read(response, id, order));
     }
 
     /** The order's state is one event. Money moves in its payments, which are queried one by one for their refunds. */
     private Found queryOrder(String id, QueryTools tools) throws InterruptedException {
-        Found found = ApiResult.state(
-                get("/v2/orders/" + Api.encoded(id) + "?embed=payments"), tools, response -> order(response, id));
+        Found found = ApiResult.queryState(
+                api.get("/v2/orders/" + Api.encoded(id) + "?embed=payments"), tools, response -> order(response, id));
         if (!(found instanceof Found.Known known)) {
             return found;
         }
@@ -110,8 +107,8 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
             return missing(response, "order");
         }
         JsonValue order = response.json();
-        if (!response.isFound() || !order.scalarAt("/id").equals(id)) {
-            return Found.Failed.later("Mollie returned HTTP " + response.status() + " without the order");
+        if (!response.isSuccess() || !order.scalarAt("/id").equals(id)) {
+            return response.without("Mollie", "order");
         }
         String status = order.scalarAt("/status");
         EventDraft draft = draft(order, id + ":" + status, "order." + status)
@@ -131,8 +128,8 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
             return missing(response, "payment");
         }
         JsonValue payment = response.json();
-        if (!response.isFound() || !payment.scalarAt("/id").equals(id)) {
-            return Found.Failed.later("Mollie returned HTTP " + response.status() + " without the payment");
+        if (!response.isSuccess() || !payment.scalarAt("/id").equals(id)) {
+            return response.without("Mollie", "payment");
         }
         List<EventDraft> drafts = new ArrayList<>(List.of(payment(payment)));
         for (JsonValue refund : embedded(payment, "refunds")) {
@@ -158,7 +155,7 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         }
         return NO_SUCH_ID.matcher(detail).find()
                 ? new Found.NoSuch("Mollie has no " + object + " with this id")
-                : Found.Failed.later("Mollie returned HTTP " + response.status() + " without the " + object);
+                : response.without("Mollie", object);
     }
 
     private static Standing standing(JsonValue payment) {
@@ -179,7 +176,7 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         return amount.isEmpty() || amount.matches("0+(\\.0+)?");
     }
 
-    private EventDraft payment(JsonValue payment) {
+    private static EventDraft payment(JsonValue payment) {
         String id = payment.scalarAt("/id");
         String status = payment.scalarAt("/status");
         EventDraft draft = draft(payment, id + ":" + status, "payment." + status)
@@ -194,7 +191,7 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         return draft.effectIf(status.equals("paid"), EffectKind.PAID, id);
     }
 
-    private EventDraft refund(JsonValue payment, JsonValue refund) {
+    private static EventDraft refund(JsonValue payment, JsonValue refund) {
         String id = refund.scalarAt("/id");
         String status = refund.scalarAt("/status");
         EventDraft draft = draft(payment, id + ":" + status, "refund." + status)
@@ -211,7 +208,7 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
         };
     }
 
-    private EventDraft chargeback(JsonValue payment, JsonValue chargeback) {
+    private static EventDraft chargeback(JsonValue payment, JsonValue chargeback) {
         String id = chargeback.scalarAt("/id");
         String status = chargeback.scalarAt("/reversedAt").isEmpty() ? "charged-back" : "reversed";
         EventDraft draft = draft(payment, id + ":" + status, "chargeback." + status)
@@ -226,8 +223,9 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
                 : draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id);
     }
 
-    private EventDraft draft(JsonValue payment, String eventId, String type) {
+    private static EventDraft draft(JsonValue payment, String eventId, String type) {
 
+        // The empty reference stands for an order's orderNumber, so that orderId gets MOLLIE_ORDER_RANK.
         return new EventDraft(eventId)
                 .type(type)
                 .firstOrder(payment.scalarAt("/metadata/order_id"), "", payment.scalarAt("/orderId"))
@@ -235,19 +233,11 @@ record MollieQuery(Api api, String apiKey) implements StateQuery {
                 .test(payment.scalarAt("/mode").equals("test"));
     }
 
-    private static void amount(EventDraft draft, JsonValue object, String at) {
-        draft.amount(object.scalarAt(at + "/value"), AMOUNTS, object.scalarAt(at + "/currency"));
+    private static EventDraft amount(EventDraft draft, JsonValue object, String pointer) {
+        return draft.amount(object.scalarAt(pointer + "/value"), AMOUNTS, object.scalarAt(pointer + "/currency"));
     }
 
     private static List<JsonValue> embedded(JsonValue payment, String name) {
-        JsonValue list =
-                payment.members().getOrDefault("_embedded", payment).members().get(name);
-        return list == null ? List.of() : list.elements();
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "MollieQuery[" + api.base() + "]";
+        return payment.members().getOrDefault("_embedded", payment).member(name).elements();
     }
 }

@@ -89,16 +89,16 @@ record PayPalCertificates(Set<String> hosts, List<ProviderCertificate> roots) im
         return switch (ApiResult.send(request, tools)) {
             case ApiResult.Failure failure -> new Fetched.Failed(failure.why(), false);
             case ApiResult.Response response
-            when !response.isFound() ->
+            when !response.isSuccess() ->
                 new Fetched.Failed("PayPal returned HTTP " + response.status() + " instead of a certificate", false);
             case ApiResult.Response response ->
-                checked(
+                validated(
                         new String(response.body(), StandardCharsets.US_ASCII),
                         tools.clock().instant());
         };
     }
 
-    private Fetched checked(String pem, Instant now) {
+    private Fetched validated(String pem, Instant now) {
         try {
             List<ProviderCertificate> chain = ProviderCertificate.readAll(pem);
             ProviderCertificate leaf = chain.getFirst();

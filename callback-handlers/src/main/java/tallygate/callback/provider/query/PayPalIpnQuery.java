@@ -1,8 +1,8 @@
 package tallygate.callback.provider.query;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -25,30 +25,29 @@ record PayPalIpnQuery(Api api, boolean hasMerchantId) implements StateQuery {
     @Override
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         if (!hasMerchantId) {
-            return new Found.Failed(
+            return Found.Failed.misconfigured(
                     "set merchant-id (receiver_id of your notifications): PayPal verifies notifications to other"
-                            + " accounts too",
-                    true,
-                    Optional.empty());
+                            + " accounts too");
         }
         byte[] notification = subject.request().body();
         if (notification.length == 0 || subject.claimed().isEmpty()) {
             return new Found.NotAskable("PayPal IPN can only validate a received notification");
         }
-        byte[] body = new byte[COMMAND.length + notification.length];
-        System.arraycopy(COMMAND, 0, body, 0, COMMAND.length);
-        System.arraycopy(notification, 0, body, COMMAND.length, notification.length);
+        byte[] body = ByteBuffer.allocate(COMMAND.length + notification.length)
+                .put(COMMAND)
+                .put(notification)
+                .array();
         OutboundRequest request =
                 OutboundRequest.post(api.at("/cgi-bin/webscr"), "application/x-www-form-urlencoded", body);
-        return ApiResult.state(request, tools, response -> read(response, subject));
+        return ApiResult.queryState(request, tools, response -> read(response, subject));
     }
 
     private static Found read(ApiResult.Response response, Subject subject) {
         String answer = new String(response.body(), StandardCharsets.UTF_8).strip();
-        if (response.isFound() && answer.equals("VERIFIED")) {
+        if (response.isSuccess() && answer.equals("VERIFIED")) {
             return new Found.Known(standing(subject), subject.claimed());
         }
-        if (response.isFound() && answer.equals("INVALID")) {
+        if (response.isSuccess() && answer.equals("INVALID")) {
             return new Found.NoSuch("PayPal says that it did not send this notification");
         }
         return Found.Failed.later("PayPal returned HTTP " + response.status() + ", neither VERIFIED nor INVALID");

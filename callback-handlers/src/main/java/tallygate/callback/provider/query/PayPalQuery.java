@@ -1,14 +1,16 @@
 package tallygate.callback.provider.query;
 
-import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.CertificateSource;
@@ -20,21 +22,29 @@ import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonValue;
-import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.PayPalLinks;
 import tallygate.callback.provider.read.UnreadableException;
-import tallygate.signature.ProviderCertificate;
 import tallygate.signature.WireText;
 
 /**
- * PayPal's captures, refunds and webhook events (developer.paypal.com: payments v2, notifications v1), with an OAuth token. An
- * order says nothing about money; its capture does.
+ * Queries PayPal for captures and refunds, and lists its webhook events (developer.paypal.com: payments v2,
+ * notifications v1). Orders are not queried, because only a capture moves money.
  */
 record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> PAID = Set.of("COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED");
-    private static final Set<String> ENDED = Set.of("DECLINED", "FAILED");
+    private static final Map<String, Standing> STANDINGS = Map.of(
+            "COMPLETED",
+            Standing.PAID,
+            "PARTIALLY_REFUNDED",
+            Standing.PAID_THEN_REFUNDED,
+            "REFUNDED",
+            Standing.PAID_THEN_REFUNDED,
+            "DECLINED",
+            Standing.ENDED_UNPAID,
+            "FAILED",
+            Standing.ENDED_UNPAID);
     private static final Set<String> NO_SUCH_ID = Set.of("RESOURCE_NOT_FOUND", "INVALID_RESOURCE_ID");
     private static final int PAGE = 100;
     private static final Pattern NEXT_PAGE = Pattern.compile(
@@ -64,20 +74,13 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         if (!keys.downloadsCertificates()) {
             return Optional.empty();
         }
-        List<ProviderCertificate> roots = keys.credentials().texts("root-certificate").stream()
-                .flatMap(text -> keys.readQuietly(() -> ProviderCertificate.readAll(text)).stream())
-                .flatMap(List::stream)
-                .toList();
         boolean isTest = keys.options().environment() == Environment.TEST;
-        return Optional.of(new PayPalCertificates(isTest ? SANDBOX_HOSTS : LIVE_HOSTS, roots));
+        return Optional.of(new PayPalCertificates(isTest ? SANDBOX_HOSTS : LIVE_HOSTS, keys.rootCertificates()));
     }
 
     private static OutboundRequest tokenRequest(Api api, String id, String secret) {
         byte[] pair = (id + ":" + secret).getBytes(StandardCharsets.UTF_8);
-        return OutboundRequest.post(
-                        api.at("/v1/oauth2/token"),
-                        "application/x-www-form-urlencoded",
-                        "grant_type=client_credentials")
+        return api.postForm("/v1/oauth2/token", "grant_type=client_credentials")
                 .with("Authorization", "Basic " + WireText.BASE64.encode(pair));
     }
 
@@ -98,7 +101,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
             return new Found.NotAskable("PayPal is queried for captures and refunds by their id");
         }
         return switch (tokens.current(tools)) {
-            case AccessTokenCache.Grant.None none -> none.why().found();
+            case AccessTokenCache.Grant.None none -> none.why().asStateResult();
             case AccessTokenCache.Grant.Token token -> {
                 Found capture = query("/v2/payments/captures/" + Api.encoded(id), token, tools, PayPalQuery::capture);
                 yield capture instanceof Found.NoSuch
@@ -110,15 +113,11 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
 
     private Found query(String resource, AccessTokenCache.Grant.Token token, QueryTools tools, ApiResult.Reader reader)
             throws InterruptedException {
-        Found found = ApiResult.state(get(resource, token), tools, reader);
+        Found found = ApiResult.queryState(api.withBearer(token.text()).get(resource), tools, reader);
         if (found instanceof Found.Failed failed && failed.isOurs()) {
             tokens.invalidate();
         }
         return found;
-    }
-
-    private OutboundRequest get(String resource, AccessTokenCache.Grant.Token token) {
-        return OutboundRequest.get(api.at(resource)).with("Authorization", "Bearer " + token.text());
     }
 
     private static boolean isUnknownId(ApiResult.Response response) throws UnreadableException {
@@ -132,18 +131,14 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         JsonValue capture = response.json();
         String id = capture.scalarAt("/id");
         String status = capture.scalarAt("/status");
-        if (!response.isFound() || id.isEmpty()) {
-            return Found.Failed.later("PayPal returned HTTP " + response.status() + " without the capture");
+        if (!response.isSuccess() || id.isEmpty()) {
+            return response.without("PayPal", "capture");
         }
-        List<PaymentEvent> events = new ArrayList<>();
-        EventDraft draft = draft(capture, id + ":" + status).type("capture." + status);
-        events.add(draft.effectIf(PAID.contains(status), EffectKind.PAID, id).build(response.body()));
-        Standing standing = status.equals("COMPLETED")
-                ? Standing.PAID
-                : PAID.contains(status)
-                        ? Standing.PAID_THEN_REFUNDED
-                        : ENDED.contains(status) ? Standing.ENDED_UNPAID : Standing.IN_PROGRESS;
-        return new Found.Known(standing, events);
+        PaymentEvent event = draft(capture, id + ":" + status)
+                .type("capture." + status)
+                .effectIf(PAID.contains(status), EffectKind.PAID, id)
+                .build(response.body());
+        return new Found.Known(STANDINGS.getOrDefault(status, Standing.IN_PROGRESS), List.of(event));
     }
 
     private static Found refund(ApiResult.Response response) throws UnreadableException {
@@ -153,16 +148,17 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         JsonValue refund = response.json();
         String id = refund.scalarAt("/id");
         String status = refund.scalarAt("/status");
-        if (!response.isFound() || id.isEmpty()) {
-            return Found.Failed.later("PayPal returned HTTP " + response.status() + " without the refund");
+        if (!response.isSuccess() || id.isEmpty()) {
+            return response.without("PayPal", "refund");
         }
         boolean isDone = status.equals("COMPLETED");
         EventDraft draft = draft(refund, id + ":" + status)
                 .type("refund." + status)
                 .bizType("refund")
                 .payment(PayPalLinks.paymentId(refund));
-        PaymentEvent event =
-                (isDone ? draft.effect(EffectKind.REFUNDED, id) : draft.movesNoMoneyIf(true)).build(response.body());
+        PaymentEvent event = draft.effectIf(isDone, EffectKind.REFUNDED, id)
+                .movesNoMoneyIf(!isDone)
+                .build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }
 
@@ -179,20 +175,16 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
     /** The cursor is the page's own {@code next} link, followed only below this API's address. */
     @Override
     public Listed page(Span span, String cursor, QueryTools tools) throws InterruptedException {
+        Instant start = span.since().truncatedTo(ChronoUnit.SECONDS);
+        Instant end = span.until().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
         String resource = cursor.isEmpty()
-                ? "/v1/notifications/webhooks-events?page_size=" + PAGE + "&start_time="
-                        + Api.encoded(
-                                span.since().truncatedTo(ChronoUnit.SECONDS).toString())
-                        + "&end_time="
-                        + Api.encoded(span.until()
-                                .plusSeconds(1)
-                                .truncatedTo(ChronoUnit.SECONDS)
-                                .toString())
+                ? "/v1/notifications/webhooks-events?page_size=" + PAGE + "&start_time=" + Api.encoded(start.toString())
+                        + "&end_time=" + Api.encoded(end.toString())
                 : cursor;
         return switch (tokens.current(tools)) {
-            case AccessTokenCache.Grant.None none -> none.why().listed();
+            case AccessTokenCache.Grant.None none -> none.why().asListResult();
             case AccessTokenCache.Grant.Token token -> {
-                Listed listed = ApiResult.page(get(resource, token), tools, this::events);
+                Listed listed = ApiResult.queryPage(api.withBearer(token.text()).get(resource), tools, this::events);
                 if (listed instanceof Failed failed && failed.isOurs()) {
                     tokens.invalidate();
                 }
@@ -205,11 +197,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         JsonValue list = response.json();
         List<ListedEvent> events = new ArrayList<>();
         for (JsonValue event : ApiJson.list(list, "events")) {
-            events.add(new ListedEvent(
-                    event.scalarAt("/id"),
-                    event.scalarAt("/event_type"),
-                    Moments.iso(event.scalarAt("/create_time")).orElseThrow(() -> ApiJson.missing("create_time")),
-                    JsonWriter.write(event).getBytes(StandardCharsets.UTF_8)));
+            events.add(ApiJson.listedEvent(event, "id", "event_type", "create_time"));
         }
         Optional<String> next = list.member("links").elements().stream()
                 .filter(link -> link.scalarAt("/rel").equals("next"))
@@ -228,11 +216,5 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         return cursor.isPresent()
                 ? new Page(events, cursor)
                 : new Failed("the link to the next page does not lead to PayPal's event list", false, Optional.empty());
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "PayPalQuery[" + api.base() + "]";
     }
 }

@@ -27,10 +27,13 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Pages through PayPal's transaction search (developer.paypal.com, reporting v1) and writes it as a settlement report,
- * with amounts in hundredths and CR or DR. The search lags by hours, so a day is fetched only once {@code
- * last_refreshed_datetime} is past its end. A search returns at most 10,000 transactions, so a
- * larger day is read in shorter windows. A retry resumes after the last page written.
+ * Builds a day's PayPal settlement report from the transaction search (developer.paypal.com, reporting v1), so that one
+ * importer reads both. The report is CSV with amounts in hundredths, marked CR or DR. Each line begins with its type:
+ * RH, FH, SH and CH are headers, SB is a transaction, SC and RC are counts, and FF ends the file.
+ *
+ * The search lags by hours, so a day is fetched only once {@code last_refreshed_datetime} is past its end. A search
+ * returns at most 10,000 transactions, so a larger day is read in shorter windows. A retry resumes after the last page
+ * written.
  */
 record PayPalTransactions(Api api, AccessTokenCache tokens) implements StatementSource {
     /** Pending and denied transactions have moved no money. */
@@ -134,12 +137,10 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
                 + "&end_date="
                 + Api.encoded(QUERY.format(window.last())) + "&fields=transaction_info&page_size=" + PAGE + "&page="
                 + position.page();
-        OutboundRequest request = OutboundRequest.get(api.at(resource))
-                .with("Authorization", "Bearer " + token.text())
-                .within(ApiResult.PAGE_LIMITS);
+        OutboundRequest request = api.withBearer(token.text()).get(resource).within(ApiResult.PAGE_LIMITS);
         return switch (ApiResult.send(request, tools)) {
             case ApiResult.Failure failure
-            when failure.isOurs() -> {
+            when failure.needsOperator() -> {
                 tokens.invalidate();
                 yield new End(new Fetched.Failed(
                         failure.why() + "; the REST app needs the Transaction Search feature", true, Optional.empty()));
@@ -165,7 +166,7 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
         if (error.equals("RESULTSET_TOO_LARGE") && position.page() == 1 && window.seconds() > 1) {
             return new Position(1, position.rows(), position.bytes(), position.start(), window.seconds() / 2);
         }
-        if (!response.isFound()) {
+        if (!response.isSuccess()) {
             return new End(Fetched.Failed.later("PayPal returned HTTP " + response.status() + " " + error));
         }
         boolean coversDay = Moments.iso(zoned(page.scalarAt("/last_refreshed_datetime")))
@@ -270,11 +271,5 @@ record PayPalTransactions(Api api, AccessTokenCache tokens) implements Statement
         text.append(fields.map(field -> "\"" + field.replace("\"", "\"\"").replaceAll("[\\r\\n]", " ") + "\"")
                 .collect(Collectors.joining(",")));
         text.append('\n');
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "PayPalTransactions[" + api.base() + "]";
     }
 }

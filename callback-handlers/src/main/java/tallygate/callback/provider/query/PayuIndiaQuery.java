@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -64,11 +63,8 @@ record PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnable
                 String.join("|", merchantKey, COMMAND, id, salt).getBytes(StandardCharsets.UTF_8));
         String form = "key=" + Api.encoded(merchantKey) + "&command=" + COMMAND + "&var1=" + Api.encoded(id) + "&hash="
                 + hash;
-        return ApiResult.state(
-                OutboundRequest.post(
-                        api.at("/merchant/postservice.php?form=2"), "application/x-www-form-urlencoded", form),
-                tools,
-                response -> read(response, id));
+        return ApiResult.queryState(
+                api.postForm("/merchant/postservice.php?form=2", form), tools, response -> read(response, id));
     }
 
     private static Found read(ApiResult.Response response, String id) throws UnreadableException {
@@ -82,7 +78,7 @@ record PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnable
         if (!result.scalarAt(refund + "/action").equals("refund")) {
             return result.scalarAt("/msg").contains("Invalid Hash")
                     ? Found.Failed.misconfigured("PayU rejects the merchant key or the first salt")
-                    : Found.Failed.later("PayU returned HTTP " + response.status() + " without the refund");
+                    : response.without("PayU", "refund");
         }
         String status = result.scalarAt(refund + "/status");
         boolean isDone = status.equalsIgnoreCase("success");

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -15,7 +14,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Completes Revolut's ORDER_COMPLETED webhook, which has no amount and looks the same for payments and refunds. */
-record RevolutQuery(Api api, String apiKey) implements StateQuery {
+record RevolutQuery(Api api) implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Map<String, EffectKind> EFFECTS =
             Map.of("payment", EffectKind.PAID, "payment_request", EffectKind.PAID, "refund", EffectKind.REFUNDED);
@@ -25,7 +24,9 @@ record RevolutQuery(Api api, String apiKey) implements StateQuery {
             List.of(QueryDefinition.secret("api-key", "the Merchant API secret key, used to query completed orders")),
             keys -> {
                 Api api = keys.api("https://merchant.revolut.com", "https://sandbox-merchant.revolut.com");
-                return keys.has("api-key") ? Queries.of(new RevolutQuery(api, keys.text("api-key"))) : Queries.NONE;
+                return keys.has("api-key")
+                        ? Queries.of(new RevolutQuery(api.withBearer(keys.text("api-key"))))
+                        : Queries.NONE;
             });
 
     @Override
@@ -41,9 +42,8 @@ record RevolutQuery(Api api, String apiKey) implements StateQuery {
             return new Found.NotAskable("Revolut is queried only to complete a webhook");
         }
         PaymentEvent webhook = subject.claimed().getFirst();
-        return ApiResult.state(
-                OutboundRequest.get(api.at("/api/orders/" + Api.encoded(webhook.providerTxnId())))
-                        .with("Authorization", "Bearer " + apiKey)
+        return ApiResult.queryState(
+                api.get("/api/orders/" + Api.encoded(webhook.providerTxnId()))
                         .with("Revolut-Api-Version", "2024-09-01"),
                 tools,
                 response -> read(response, webhook));
@@ -53,14 +53,15 @@ record RevolutQuery(Api api, String apiKey) implements StateQuery {
         JsonValue order = response.json();
         String id = webhook.providerTxnId();
         // The signed webhook proves that the order exists, so even a 404 is retried.
-        if (!response.isFound()
+        if (!response.isSuccess()
                 || !order.scalarAt("/id").equals(id)
                 || !order.scalarAt("/state").equals("completed")) {
-            return Found.Failed.later("Revolut returned HTTP " + response.status() + " without the completed order");
+            return response.without("Revolut", "completed order");
         }
         String type = order.scalarAt("/type");
         boolean isRefund = type.equals("refund");
         // Id and digest equal the webhook's, so that it stays a duplicate of an event stored without api-key.
+        // Field "0" mirrors the first entry of "digest:" in revolut.yaml, which these webhooks lack.
         EventDraft draft = new EventDraft(webhook.eventId())
                 .type(webhook.eventType())
                 .order(webhook.bizId())
@@ -75,11 +76,5 @@ record RevolutQuery(Api api, String apiKey) implements StateQuery {
         Optional.ofNullable(EFFECTS.get(type)).ifPresent(kind -> draft.effect(kind, id));
         return new Found.Known(
                 isRefund ? Standing.PAID_THEN_REFUNDED : Standing.PAID, List.of(draft.build(response.body())));
-    }
-
-    /** Omits the API key. */
-    @Override
-    public String toString() {
-        return "RevolutQuery[" + api.base() + "]";
     }
 }

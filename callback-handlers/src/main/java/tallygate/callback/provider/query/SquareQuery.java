@@ -1,15 +1,13 @@
 package tallygate.callback.provider.query;
 
-import tallygate.callback.EffectKind;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -22,10 +20,10 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Square's payments and events (developer.squareup.com/reference/square). The list of events is off until the merchant switches
- * it on ({@code PUT /v2/events/enable}) and holds 28 days.
+ * Queries Square for payments and lists its events of the last 28 days (developer.squareup.com/reference/square). The
+ * merchant must first enable the list with {@code PUT /v2/events/enable}.
  */
-record SquareQuery(Api api, String accessToken, Optional<String> merchantId) implements StateQuery, EventList {
+record SquareQuery(Api api, Optional<String> merchantId) implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Map<String, Standing> STANDINGS = Map.of(
             "COMPLETED", Standing.PAID,
@@ -44,7 +42,8 @@ record SquareQuery(Api api, String accessToken, Optional<String> merchantId) imp
                     return Queries.NONE;
                 }
                 SquareQuery query = new SquareQuery(
-                        api, keys.text("access-token"), keys.options().merchantId());
+                        api.withBearer(keys.text("access-token")),
+                        keys.options().merchantId());
                 return Queries.of(query, query);
             });
 
@@ -63,26 +62,20 @@ record SquareQuery(Api api, String accessToken, Optional<String> merchantId) imp
         if (subject.transactionId().isEmpty()) {
             return new Found.NotAskable("Square is queried for payments by their id");
         }
-        return ApiResult.state(
-                authorized(OutboundRequest.get(api.at("/v2/payments/" + Api.encoded(subject.transactionId())))),
-                tools,
-                SquareQuery::payment);
-    }
-
-    private OutboundRequest authorized(OutboundRequest request) {
-        return request.with("Authorization", "Bearer " + accessToken);
+        return ApiResult.queryState(
+                api.get("/v2/payments/" + Api.encoded(subject.transactionId())), tools, SquareQuery::payment);
     }
 
     private static Found payment(ApiResult.Response response) throws UnreadableException {
-        // An unknown path has the same code.
+        // A wrong URL is NOT_FOUND too, but its detail speaks of an endpoint.
         if (response.isMissing()
                 && response.json().scalarAt("/errors/0/code").equals("NOT_FOUND")
                 && !response.json().scalarAt("/errors/0/detail").contains("endpoint")) {
             return new Found.NoSuch("Square has no such payment");
         }
         JsonValue payment = response.json().members().get("payment");
-        if (!response.isFound() || payment == null) {
-            return Found.Failed.later("Square returned HTTP " + response.status() + " without the payment");
+        if (!response.isSuccess() || payment == null) {
+            return response.without("Square", "payment");
         }
         String id = payment.scalarAt("/id");
         String status = payment.scalarAt("/status");
@@ -110,30 +103,16 @@ record SquareQuery(Api api, String accessToken, Optional<String> merchantId) imp
                 .orElse("");
         String filter = "\"query\":{\"filter\":{" + merchant + "\"created_at\":{\"start_at\":\"" + span.since()
                 + "\",\"end_at\":\"" + span.until() + "\"}}},\"limit\":100";
-        JsonValue text = new JsonValue.Text(cursor);
-        String body = "{" + (cursor.isEmpty() ? "" : "\"cursor\":" + JsonWriter.write(text) + ",") + filter + "}";
-        return ApiResult.page(
-                authorized(OutboundRequest.post(api.at("/v2/events"), "application/json", body)),
-                tools,
-                SquareQuery::events);
+        String body = "{" + (cursor.isEmpty() ? "" : "\"cursor\":" + JsonWriter.quoted(cursor) + ",") + filter + "}";
+        return ApiResult.queryPage(api.postJson("/v2/events", body), tools, SquareQuery::events);
     }
 
     private static Listed events(ApiResult.Response response) throws UnreadableException {
         JsonValue list = response.json();
         List<ListedEvent> events = new ArrayList<>();
         for (JsonValue event : list.member("events").elements()) {
-            events.add(new ListedEvent(
-                    event.scalarAt("/event_id"),
-                    event.scalarAt("/type"),
-                    Moments.iso(event.scalarAt("/created_at")).orElseThrow(() -> ApiJson.missing("created_at")),
-                    JsonWriter.write(event).getBytes(StandardCharsets.UTF_8)));
+            events.add(ApiJson.listedEvent(event, "event_id", "type", "created_at"));
         }
         return new Page(events, Optional.of(list.scalarAt("/cursor")).filter(c -> !c.isEmpty()));
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "SquareQuery[" + api.base() + "]";
     }
 }

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.query;
 
-import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -22,9 +21,16 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 
-/** Stripe's PaymentIntents, refunds and events (docs.stripe.com/api). Events are kept for 30 days and listed newest first. */
-record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements StateQuery, EventList {
+/**
+ * Queries Stripe for PaymentIntents and refunds, and lists its events of the last 30 days, newest first
+ * (docs.stripe.com/api).
+ *
+ * @param eventTypes the types that are listed; a trailing {@code *} matches any ending
+ */
+record StripeQuery(Api api, List<String> eventTypes) implements StateQuery, EventList {
+    /** For these three currencies, Stripe's number of decimals differs from ISO 4217. */
     private static final Amounts AMOUNTS = new Amounts(AmountUnit.MINOR, Map.of("ISK", 2, "UGX", 2, "MGA", 0));
+
     private static final Set<String> OPEN =
             Set.of("requires_payment_method", "requires_confirmation", "requires_action");
     private static final int PAGE = 100;
@@ -71,17 +77,18 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                             EVENT_TYPES,
                             "the event types that gap checks recover; a trailing * matches any ending. Default: the"
                                     + " events to subscribe to")),
-            keys -> {
-                Api api = keys.api("https://api.stripe.com");
-                if (!keys.has("api-key")) {
-                    return Queries.NONE;
-                }
-                List<String> types = keys.credentials().texts(EVENT_TYPES);
-                StripeQuery query = new StripeQuery(api, keys.text("api-key"), types.isEmpty() ? BOOKING_TYPES : types);
-                return Queries.of(query, query)
-                        .with(new StripeReports(
-                                api, keys.text("api-key"), keys.credentials().texts("order-field")));
-            });
+            StripeQuery::bind);
+
+    private static Queries bind(ApiKeys keys) {
+        Api api = keys.api("https://api.stripe.com").withBearer(keys.text("api-key"));
+        if (!keys.has("api-key")) {
+            return Queries.NONE;
+        }
+        List<String> types = keys.credentials().texts(EVENT_TYPES);
+        var query = new StripeQuery(api, types.isEmpty() ? BOOKING_TYPES : types);
+        return Queries.of(query, query)
+                .with(new StripeReports(api, keys.credentials().texts("order-field")));
+    }
 
     @Override
     public Duration retention() {
@@ -97,11 +104,11 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
     public Found ask(Subject subject, QueryTools tools) throws InterruptedException {
         String id = subject.transactionId();
         if (id.startsWith("re_") || id.startsWith("pyr_")) {
-            return ApiResult.state(get("/v1/refunds/" + Api.encoded(id)), tools, StripeQuery::refund);
+            return ApiResult.queryState(api.get("/v1/refunds/" + Api.encoded(id)), tools, StripeQuery::refund);
         }
         if (id.startsWith("pi_")) {
-            return ApiResult.state(
-                    get("/v1/payment_intents/" + Api.encoded(id) + "?expand%5B%5D=latest_charge"),
+            return ApiResult.queryState(
+                    api.get("/v1/payment_intents/" + Api.encoded(id) + "?expand%5B%5D=latest_charge"),
                     tools,
                     StripeQuery::payment);
         }
@@ -121,7 +128,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                 : List.of("/v1/charges/" + id);
         List<PaymentEvent> events = new ArrayList<>();
         for (String resource : resources) {
-            Found found = ApiResult.state(get(resource), tools, StripeQuery::orderReferences);
+            Found found = ApiResult.queryState(api.get(resource), tools, StripeQuery::orderReferences);
             if (found instanceof Found.Known known) {
                 events.addAll(known.events());
             } else if (events.isEmpty() || (found instanceof Found.Failed failed && !failed.isOurs())) {
@@ -134,7 +141,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
 
     private static Found orderReferences(ApiResult.Response response) throws UnreadableException {
         JsonValue json = response.json();
-        if (!response.isFound()) {
+        if (!response.isSuccess()) {
             return json.scalarAt("/error/code").equals("resource_missing")
                     ? missing(json, "payment")
                     : Found.Failed.misconfigured("Stripe returned HTTP " + response.status());
@@ -148,18 +155,14 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                         .toList());
     }
 
-    private OutboundRequest get(String resource) {
-        return OutboundRequest.get(api.at(resource)).with("Authorization", "Bearer " + apiKey);
-    }
-
     private static Found payment(ApiResult.Response response) throws UnreadableException {
         JsonValue intent = response.json();
         if (response.isMissing() && intent.scalarAt("/error/code").equals("resource_missing")) {
             return missing(intent, "PaymentIntent");
         }
         String id = intent.scalarAt("/id");
-        if (!response.isFound() || id.isEmpty()) {
-            return Found.Failed.later("Stripe returned HTTP " + response.status() + " without the PaymentIntent");
+        if (!response.isSuccess() || id.isEmpty()) {
+            return response.without("Stripe", "PaymentIntent");
         }
         String status = intent.scalarAt("/status");
         boolean isPaid = status.equals("succeeded");
@@ -199,8 +202,8 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
             return missing(refund, "refund");
         }
         String id = refund.scalarAt("/id");
-        if (!response.isFound() || id.isEmpty()) {
-            return Found.Failed.later("Stripe returned HTTP " + response.status() + " without the refund");
+        if (!response.isSuccess() || id.isEmpty()) {
+            return response.without("Stripe", "refund");
         }
         String status = refund.scalarAt("/status");
         boolean isDone = status.equals("succeeded");
@@ -208,8 +211,9 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                 .type("refund." + status)
                 .bizType("refund")
                 .amount(refund.scalarAt("/amount"), AMOUNTS, refund.scalarAt("/currency"));
-        PaymentEvent event =
-                (isDone ? draft.effect(EffectKind.REFUNDED, id) : draft.movesNoMoneyIf(true)).build(response.body());
+        PaymentEvent event = draft.effectIf(isDone, EffectKind.REFUNDED, id)
+                .movesNoMoneyIf(!isDone)
+                .build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }
 
@@ -218,7 +222,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
         if (object.members().containsKey("livemode")) {
             draft.test(object.scalarAt("/livemode").equals("false"));
         }
-        return draft.payment(object.firstScalar( "/payment_intent", "/charge", "/id"))
+        return draft.payment(object.firstScalar("/payment_intent", "/charge", "/id"))
                 .firstOrder(ORDER_FIELDS.stream().map(object::scalarAt).toArray(String[]::new))
                 .transaction(object.scalarAt("/id"))
                 .status(object.scalarAt("/status"))
@@ -237,7 +241,7 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
                 + span.since().getEpochSecond()
                 + "&created%5Blt%5D=" + ceiling(span.until()) + typeFilter()
                 + (cursor.isEmpty() ? "" : "&starting_after=" + Api.encoded(cursor));
-        return ApiResult.page(get(resource), tools, this::events);
+        return ApiResult.queryPage(api.get(resource), tools, this::events);
     }
 
     private String typeFilter() {
@@ -279,11 +283,5 @@ record StripeQuery(Api api, String apiKey, List<String> eventTypes) implements S
         return text.matches("[0-9]{1,11}")
                 ? Optional.of(Instant.ofEpochSecond(Long.parseLong(text)))
                 : Optional.empty();
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "StripeQuery[" + api.base() + "]";
     }
 }

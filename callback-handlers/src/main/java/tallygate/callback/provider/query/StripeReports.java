@@ -20,8 +20,8 @@ import tallygate.callback.provider.read.UnreadableException;
  * Downloads Stripe's itemized balance change report (docs.stripe.com/reports/api). Report runs are asynchronous, so a
  * retry polls the existing run. Needs a live key that may write reports.
  */
-record StripeReports(Api api, String apiKey, List<String> orderFields) implements StatementSource {
-    private static final Set<String> FILES = Set.of("files.stripe.com");
+record StripeReports(Api api, List<String> orderFields) implements StatementSource {
+    private static final Set<String> FILE_HOSTS = Set.of("files.stripe.com");
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
     private static final Duration NO_DATA_YET = Duration.ofMinutes(30);
     private static final List<String> COLUMNS = List.of(
@@ -48,16 +48,13 @@ record StripeReports(Api api, String apiKey, List<String> orderFields) implement
     public Fetched fetch(Wanted wanted, Path into, QueryTools tools) throws IOException, InterruptedException {
         boolean isRequested = wanted.going().matches("frr_[A-Za-z0-9_]{1,200}");
         OutboundRequest request = isRequested
-                ? OutboundRequest.get(api.at("/v1/reporting/report_runs/" + Api.encoded(wanted.going())))
-                : OutboundRequest.post(
-                        api.at("/v1/reporting/report_runs"), "application/x-www-form-urlencoded", order(wanted));
+                ? api.get("/v1/reporting/report_runs/" + Api.encoded(wanted.going()))
+                : api.postForm("/v1/reporting/report_runs", runParameters(wanted));
         return Downloads.read(
-                ApiResult.send(authorized(request), tools),
-                "Stripe",
-                response -> handleResponse(response, wanted, into, tools));
+                ApiResult.send(request, tools), "Stripe", response -> handleResponse(response, wanted, into, tools));
     }
 
-    private String order(Wanted wanted) {
+    private String runParameters(Wanted wanted) {
         long from = wanted.day().atStartOfDay(wanted.zone()).toEpochSecond();
         long to = wanted.day().plusDays(1).atStartOfDay(wanted.zone()).toEpochSecond();
         Stream<String> fixed = Stream.of(
@@ -71,34 +68,30 @@ record StripeReports(Api api, String apiKey, List<String> orderFields) implement
         return Stream.concat(fixed, columns).collect(Collectors.joining("&"));
     }
 
-    private OutboundRequest authorized(OutboundRequest request) {
-        return request.with("Authorization", "Bearer " + apiKey);
-    }
-
     private Fetched handleResponse(ApiResult.Response response, Wanted wanted, Path into, QueryTools tools)
             throws UnreadableException, IOException, InterruptedException {
         JsonValue run = response.json();
         String id = run.scalarAt("/id");
-        if (!response.isFound() || id.isEmpty()) {
+        if (!response.isSuccess() || id.isEmpty()) {
             String why = "Stripe returned HTTP " + response.status() + " " + run.scalarAt("/error/code");
             return wanted.going().isEmpty() && response.status() == 400
                     ? new Fetched.NotYet(why + ": the day's data may not be available yet", "", NO_DATA_YET)
                     : new Fetched.NotYet(why + " for the report; requesting a new one", "", POLL_INTERVAL);
         }
         return switch (run.scalarAt("/status")) {
-            case "succeeded" -> whole(run.scalarAt("/result/url"), wanted, into, tools);
+            case "succeeded" -> download(run.scalarAt("/result/url"), wanted, into, tools);
             case "failed" -> new Fetched.NotYet("the Stripe report run failed; requesting a new one", "", NO_DATA_YET);
             default -> new Fetched.NotYet("Stripe is generating the report", id, POLL_INTERVAL);
         };
     }
 
-    private Fetched whole(String link, Wanted wanted, Path into, QueryTools tools)
+    private Fetched download(String link, Wanted wanted, Path into, QueryTools tools)
             throws IOException, InterruptedException {
         Optional<Destination> file = file(link);
         if (file.isEmpty()) {
             return Fetched.Failed.later("the download URL is not on a Stripe host");
         }
-        OutboundRequest request = authorized(OutboundRequest.get(file.get()));
+        OutboundRequest request = api.withHeaders(OutboundRequest.get(file.get()));
         return Downloads.into(into, request, wanted.bytesMax(), tools).orElse(new Fetched.Whole(""));
     }
 
@@ -113,16 +106,10 @@ record StripeReports(Api api, String apiKey, List<String> orderFields) implement
             boolean isStripeHost = !api.isConfigured()
                     && "https".equals(url.getScheme())
                     && url.getHost() != null
-                    && FILES.contains(url.getHost());
-            return isStripeHost ? Optional.of(new Destination.Listed(url, FILES)) : Optional.empty();
+                    && FILE_HOSTS.contains(url.getHost());
+            return isStripeHost ? Optional.of(new Destination.Listed(url, FILE_HOSTS)) : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "StripeReports[" + api.base() + "]";
     }
 }

@@ -1,12 +1,11 @@
 package tallygate.callback.provider.query;
 
-import tallygate.callback.EffectKind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.AmountUnit;
@@ -19,10 +18,10 @@ import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.WireText;
 
 /**
- * Toss Payments' payments (docs.tosspayments.com/reference, Payment object): asked by payment key or order id. Cancels
- * carry a transaction key each and are separate events, so that a second partial cancel is not swallowed by the first.
+ * Queries Toss Payments for a payment, by its key or its order id (docs.tosspayments.com/reference, Payment object).
+ * Each of its cancels, which are refunds, has a transaction key and becomes a separate event.
  */
-record TossQuery(Api api, String authorization) implements StateQuery {
+record TossQuery(Api api) implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> CANCELED = Set.of("CANCELED", "PARTIAL_CANCELED");
     private static final Set<String> ENDED = Set.of("ABORTED", "EXPIRED");
@@ -34,9 +33,9 @@ record TossQuery(Api api, String authorization) implements StateQuery {
             List.of(QueryDefinition.secret(
                     "api-secret-key", "the secret key of the API (live_sk_… or test_sk_…), used to query payments")),
             keys -> {
-                Api api = keys.api("https://api.tosspayments.com", "https://api.tosspayments.com");
+                Api api = keys.api("https://api.tosspayments.com");
                 return keys.has("api-secret-key")
-                        ? Queries.of(new TossQuery(api, basic(keys.text("api-secret-key"))))
+                        ? Queries.of(new TossQuery(api.withHeader("Authorization", basic(keys.text("api-secret-key")))))
                         : Queries.NONE;
             });
 
@@ -59,10 +58,7 @@ record TossQuery(Api api, String authorization) implements StateQuery {
         } else {
             return new Found.NotAskable("the notification names neither a payment key nor an order");
         }
-        return ApiResult.state(
-                OutboundRequest.get(api.at(resource)).with("Authorization", authorization),
-                tools,
-                response -> read(response, subject));
+        return ApiResult.queryState(api.get(resource), tools, response -> read(response, subject));
     }
 
     private static Found read(ApiResult.Response response, Subject subject) throws UnreadableException {
@@ -74,12 +70,13 @@ record TossQuery(Api api, String authorization) implements StateQuery {
         String key = payment.scalarAt("/paymentKey");
         boolean isAnother =
                 !subject.transactionId().isEmpty() && !subject.transactionId().equals(key);
-        if (!response.isFound() || key.isEmpty() || isAnother) {
-            return Found.Failed.later("Toss Payments returned HTTP " + response.status() + " without the payment");
+        if (!response.isSuccess() || key.isEmpty() || isAnother) {
+            return response.without("Toss Payments", "payment");
         }
         List<PaymentEvent> events = events(payment, key, response.body());
         if (payment.scalarAt("/status").equals(WAITING) && claimsUndoneDeposit(subject)) {
-            // The buyer's next deposit has the id of the first, so a reversal here could never be undone.
+            // Reported instead of booked: the buyer's next deposit has the same effect key as the first, so it could
+            // not be booked again after a reversal.
             events.add(draft(payment, key + ":deposit-undone")
                     .type("payment.DEPOSIT_UNDONE")
                     .transaction(key)
@@ -105,8 +102,7 @@ record TossQuery(Api api, String authorization) implements StateQuery {
             events.add(payment(payment, key, DONE, body));
         }
         events.add(payment(payment, key, status, body));
-        JsonValue cancels = payment.members().get("cancels");
-        for (JsonValue cancel : cancels == null ? List.<JsonValue>of() : cancels.elements()) {
+        for (JsonValue cancel : payment.member("cancels").elements()) {
             events.add(cancel(payment, cancel, key, body));
         }
         return events;
@@ -125,7 +121,7 @@ record TossQuery(Api api, String authorization) implements StateQuery {
 
     private static PaymentEvent cancel(JsonValue payment, JsonValue cancel, String key, byte[] body) {
         String id = cancel.scalarAt("/transactionKey");
-        String status = cancel.scalarAt("/cancelStatus").isEmpty() ? DONE : cancel.scalarAt("/cancelStatus");
+        String status = cancel.scalarAt("/cancelStatus", DONE);
         EventDraft draft = draft(payment, id + ":" + status)
                 .type("cancel." + status)
                 .bizType("refund")
@@ -134,8 +130,11 @@ record TossQuery(Api api, String authorization) implements StateQuery {
                 .amount(cancel.scalarAt("/cancelAmount"), AMOUNTS, currency(payment))
                 .digestField("payment", key)
                 .occurredAt(Moments.iso(cancel.scalarAt("/canceledAt")));
-        boolean wasPaid = !payment.scalarAt("/approvedAt").isEmpty();
-        return (status.equals(DONE) && wasPaid ? draft.effect(EffectKind.REFUNDED, id) : draft.movesNoMoneyIf(true)).build(body);
+        boolean isRefunded =
+                status.equals(DONE) && !payment.scalarAt("/approvedAt").isEmpty();
+        return draft.effectIf(isRefunded, EffectKind.REFUNDED, id)
+                .movesNoMoneyIf(!isRefunded)
+                .build(body);
     }
 
     private static EventDraft draft(JsonValue payment, String eventId) {
@@ -143,8 +142,7 @@ record TossQuery(Api api, String authorization) implements StateQuery {
     }
 
     private static String currency(JsonValue payment) {
-        String currency = payment.scalarAt("/currency");
-        return currency.isEmpty() ? "KRW" : currency;
+        return payment.scalarAt("/currency", "KRW");
     }
 
     private static Standing standing(JsonValue payment) {
@@ -159,11 +157,5 @@ record TossQuery(Api api, String authorization) implements StateQuery {
             return Standing.ENDED_UNPAID;
         }
         return status.equals("IN_PROGRESS") ? Standing.IN_PROGRESS : Standing.OPEN;
-    }
-
-    /** Omits the credentials. */
-    @Override
-    public String toString() {
-        return "TossQuery[" + api.base() + "]";
     }
 }

@@ -1,16 +1,16 @@
 package tallygate.callback.provider.query;
 
-import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.callback.provider.read.WechatSigning;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.SignatureVerifier;
 import tallygate.signature.WireText;
@@ -23,7 +23,6 @@ import tallygate.signature.WireText;
  * @param platform WeChat Pay's keys by serial or public key id
  */
 record WechatApi(Api api, String scheme, Merchant merchant, Map<String, SignatureVerifier> platform) {
-    static final String LIVE = "https://api.mch.weixin.qq.com";
 
     private static final Duration WINDOW = Duration.ofMinutes(5);
     private static final String NONCE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
@@ -45,7 +44,7 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
     OutboundRequest get(String resource, QueryTools tools) {
         String timestamp = Long.toString(tools.clock().instant().getEpochSecond());
         String nonce = nonce(tools.dice());
-        OutboundRequest request = OutboundRequest.get(api.at(resource))
+        OutboundRequest request = api.get(resource)
                 .with("Authorization", authorization("GET", api.signedPath(resource), timestamp, nonce, ""))
                 .with("Accept", "application/json");
         // Tells WeChat Pay which of its keys to sign with while a merchant changes from certificates to the public key.
@@ -67,11 +66,9 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
     }
 
     private static String nonce(RandomGenerator random) {
-        StringBuilder nonce = new StringBuilder(NONCE_LENGTH);
-        for (int i = 0; i < NONCE_LENGTH; i++) {
-            nonce.append(NONCE_LETTERS.charAt(random.nextInt(NONCE_LETTERS.length())));
-        }
-        return nonce.toString();
+        return random.ints(NONCE_LENGTH, 0, NONCE_LETTERS.length())
+                .mapToObj(index -> String.valueOf(NONCE_LETTERS.charAt(index)))
+                .collect(Collectors.joining());
     }
 
     /** @return the verification error; empty if the response has a valid, recent signature */
@@ -107,7 +104,7 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
 
     /** WeChat Pay does not sign every error; its SDKs verify successful responses only. */
     private static boolean isUnsignedError(ApiResult.Response response) {
-        return !response.isFound() && response.header("Wechatpay-Signature").isEmpty();
+        return !response.isSuccess() && response.header("Wechatpay-Signature").isEmpty();
     }
 
     private static String errorCode(ApiResult.Response response) {
@@ -117,6 +114,4 @@ record WechatApi(Api api, String scheme, Merchant merchant, Map<String, Signatur
             return "without an error code";
         }
     }
-
-
 }

@@ -1,6 +1,5 @@
 package tallygate.callback.provider.query;
 
-import tallygate.callback.provider.read.WechatSigning;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.callback.provider.read.WechatSigning;
 import tallygate.signature.AeadCipher;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.PublicKeyAlgorithm;
@@ -51,9 +51,9 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
     @Override
     public Fetched fetch(String name, QueryTools tools) throws InterruptedException {
         return switch (ApiResult.send(wechat.get(resource, tools), tools)) {
-            case ApiResult.Failure failure -> new Fetched.Failed(failure.why(), failure.isOurs());
+            case ApiResult.Failure failure -> new Fetched.Failed(failure.why(), failure.needsOperator());
             case ApiResult.Response response
-            when !response.isFound() ->
+            when !response.isSuccess() ->
                 new Fetched.Failed("WeChat Pay returned HTTP " + response.status() + " instead of certificates", true);
             case ApiResult.Response response -> {
                 try {
@@ -79,7 +79,8 @@ record WechatCertificates(WechatApi wechat, PublicKeyAlgorithm algorithm, AeadCi
                 knownAndIncluded.put(certificate.serial(), algorithm.verifier(certificate.key(algorithm.family())));
             }
         }
-        SignatureVerifier signer = knownAndIncluded.get(WechatSigning.normalizeKeyId(response.header("Wechatpay-Serial")));
+        SignatureVerifier signer =
+                knownAndIncluded.get(WechatSigning.normalizeKeyId(response.header("Wechatpay-Serial")));
         Optional<String> error = signer == null
                 ? Optional.of("the response is signed by a key that is neither configured nor included")
                 : WechatApi.verificationError(response, now, signer);

@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -17,6 +16,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.HashAlgorithm;
 
 /**
  * Downloads WeChat Pay's trade and fund statements (pay.weixin.qq.com, merchant/4012556654, partner/4012760535). The
@@ -26,6 +26,9 @@ import tallygate.callback.provider.read.UnreadableException;
 record WechatStatements(WechatApi wechat) implements StatementSource {
     private static final String FUND = "fund";
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(10);
+
+    /** Bounds how much of a compressed file is hashed. */
+    private static final int COMPRESSION_RATIO_MAX = 50;
 
     @Override
     public Duration readyAfter() {
@@ -66,21 +69,21 @@ record WechatStatements(WechatApi wechat) implements StatementSource {
         Optional<String> file = wechat.api().resourceOf(answer.scalarAt("/download_url"));
         String sha1 = answer.scalarAt("/hash_value").toLowerCase(Locale.ROOT);
         boolean isKnownHash = answer.scalarAt("/hash_type").equals("SHA1") && sha1.matches("[0-9a-f]{40}");
-        if (!response.isFound() || file.isEmpty() || !isKnownHash) {
+        if (!response.isSuccess() || file.isEmpty() || !isKnownHash) {
             return Fetched.Failed.later("WeChat Pay returned HTTP " + response.status() + " " + code
                     + " without a trusted download URL and SHA-1");
         }
         Optional<Fetched> failed = Downloads.into(into, wechat.get(file.get(), tools), wanted.bytesMax(), tools);
-        return failed.isPresent() ? failed.get() : checked(into, sha1, wanted.bytesMax());
+        return failed.isPresent() ? failed.get() : verifyHash(into, sha1, wanted.bytesMax());
     }
 
-    private static Fetched checked(Path file, String sha1, long bytesMax) throws IOException {
+    private static Fetched verifyHash(Path file, String sha1, long bytesMax) throws IOException {
         String found;
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
             in.mark(2);
-            boolean isPacked = in.read() == 0x1f && in.read() == 0x8b;
+            boolean isGzip = in.read() == 0x1f && in.read() == 0x8b;
             in.reset();
-            found = sha1(isPacked ? new GZIPInputStream(in, 1 << 16) : in, 50 * bytesMax);
+            found = sha1(isGzip ? new GZIPInputStream(in, 1 << 16) : in, COMPRESSION_RATIO_MAX * bytesMax);
         }
         return found.equals(sha1)
                 ? new Fetched.Whole(sha1)
@@ -88,17 +91,13 @@ record WechatStatements(WechatApi wechat) implements StatementSource {
     }
 
     private static String sha1(InputStream text, long bytesMax) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-1");
-            byte[] buffer = new byte[1 << 16];
-            long bytes = 0;
-            for (int n = text.read(buffer); n >= 0 && bytes <= bytesMax; n = text.read(buffer)) {
-                digest.update(buffer, 0, n);
-                bytes += n;
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM does not support SHA-1", e);
+        MessageDigest digest = HashAlgorithm.SHA1.newDigest();
+        byte[] buffer = new byte[1 << 16];
+        long bytes = 0;
+        for (int n = text.read(buffer); n >= 0 && bytes <= bytesMax; n = text.read(buffer)) {
+            digest.update(buffer, 0, n);
+            bytes += n;
         }
+        return HexFormat.of().formatHex(digest.digest());
     }
 }

@@ -135,7 +135,6 @@ public final class EventDraft {
         return effect(kind, reference).reverses(undone, reference);
     }
 
-
     /** Declares that the event needs no report if it has no effect: it is pending or informational, or another event books it. */
     public EventDraft movesNoMoneyIf(boolean condition) {
         movesNoMoney |= condition;
@@ -274,7 +273,6 @@ public final class EventDraft {
     public EventDraft fixDigest() {
         return freezeDigest();
     }
-
 
     /** @param content the readable content as UTF-8 */
     public PaymentEvent build(byte[] content) {

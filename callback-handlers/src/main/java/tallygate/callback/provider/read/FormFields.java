@@ -1,9 +1,5 @@
 package tallygate.callback.provider.read;
 
-import java.util.stream.Stream;
-import java.util.SequencedMap;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -12,9 +8,13 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An {@code application/x-www-form-urlencoded} text, decoded exactly once and in order: {@code +} is a space, repeated
@@ -93,7 +93,11 @@ public record FormFields(List<Field> fields) {
 
     /** The value of the first of these fields that has one; an empty string if none has. */
     public String firstText(String... names) {
-        return Stream.of(names).map(this::text).filter(value -> !value.isEmpty()).findFirst().orElse("");
+        return Stream.of(names)
+                .map(this::text)
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** The values by name, in their order. Of repeated names the last counts. */
@@ -109,7 +113,6 @@ public record FormFields(List<Field> fields) {
         fields.forEach(field -> members.putIfAbsent(field.name(), new JsonValue.Text(field.value())));
         return new JsonValue.Fields(members);
     }
-
 
     /** A duplicated field name, if any. */
     public Optional<String> repeated() {

@@ -75,7 +75,6 @@ public final class JsonReader {
         }
     }
 
-
     private static JsonValue whole(JsonParser parser) throws IOException, UnreadableException {
         if (parser.nextToken() == null) {
             throw UnreadableException.notThisForm("the document is empty");

@@ -1,13 +1,13 @@
 package tallygate.callback.provider.read;
 
-import java.util.stream.Stream;
-import java.util.LinkedHashMap;
-import java.util.Set;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** A JSON value whose numbers keep their text: {@code 72.00} stays {@code 72.00} and a 19-digit id stays exact. */
 public sealed interface JsonValue {
@@ -73,7 +73,11 @@ public sealed interface JsonValue {
 
     /** The first non-empty scalar at these pointers; empty if there is none. */
     default String firstScalar(String... pointers) {
-        return Stream.of(pointers).map(this::scalarAt).filter(found -> !found.isEmpty()).findFirst().orElse("");
+        return Stream.of(pointers)
+                .map(this::scalarAt)
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     /** The named member of an object, or JSON null if it is absent. */
@@ -86,7 +90,6 @@ public sealed interface JsonValue {
         var kept = new LinkedHashMap<>(members());
         return kept.keySet().removeAll(names) ? new Fields(kept) : this;
     }
-
 
     /** The members of an object; none for anything else. */
     default Map<String, JsonValue> members() {

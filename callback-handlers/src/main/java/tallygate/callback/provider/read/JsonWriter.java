@@ -19,7 +19,6 @@ public final class JsonWriter {
         return write(new JsonValue.Text(text));
     }
 
-
     private static void append(StringBuilder out, JsonValue value) {
         switch (value) {
             case JsonValue.Text text -> appendText(out, text.value());

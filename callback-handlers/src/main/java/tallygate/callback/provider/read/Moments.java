@@ -1,16 +1,19 @@
 package tallygate.callback.provider.read;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Parses provider timestamps. Invalid text gives an empty result, never an exception or a guess. */
+/** Parses timestamps and durations. Invalid text gives an empty result, never an exception or a guess. */
 public final class Moments {
     private static final int EPOCH_DIGITS_MAX = 15;
     /** 1e11 seconds is the year 5138, 1e11 milliseconds is 1973. */
@@ -62,6 +65,26 @@ public final class Moments {
     /** Parses a local time in the provider's zone. */
     public static Optional<Instant> local(String text, DateTimeFormatter format, ZoneOffset zone) {
         return Times.local(text, format, zone);
+    }
+
+    /**
+     * Parses a count and a unit: {@code ms}, {@code s}, {@code m}, {@code h} or {@code d}.
+     *
+     * @param syntax limits both, which are its two groups
+     */
+    public static Optional<Duration> duration(String text, Pattern syntax) {
+        Matcher parts = syntax.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        ChronoUnit unit = switch (parts.group(2)) {
+            case "ms" -> ChronoUnit.MILLIS;
+            case "s" -> ChronoUnit.SECONDS;
+            case "m" -> ChronoUnit.MINUTES;
+            case "h" -> ChronoUnit.HOURS;
+            default -> ChronoUnit.DAYS;
+        };
+        return Optional.of(Duration.of(Long.parseLong(parts.group(1)), unit));
     }
 
     private static Optional<Long> epochNumber(String text) {

@@ -40,7 +40,6 @@ public final class PayPalLinks {
     }
 
     private static Stream<String> urls(JsonValue object) {
-        return object.member("links").elements().stream()
-                .map(link -> link.scalarAt("/href"));
+        return object.member("links").elements().stream().map(link -> link.scalarAt("/href"));
     }
 }

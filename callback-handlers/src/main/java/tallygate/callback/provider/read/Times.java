@@ -19,7 +19,6 @@ public final class Times {
 
     public static final ZoneOffset JAPAN = ZoneOffset.ofHours(9);
 
-
     /** {@code 20260131235959} */
     public static final DateTimeFormatter DENSE = DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT);
 
@@ -27,8 +26,8 @@ public final class Times {
     public static final DateTimeFormatter DASHED = fractional("uuuu-MM-dd HH:mm:ss");
 
     /** {@code 2026-01-31 23:59:59}, without a fraction. */
-    public static final DateTimeFormatter DASHED_SECONDS = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
-
+    public static final DateTimeFormatter DASHED_SECONDS =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
     /** {@code 2026-01-31T23:59:59}, with or without a fraction. */
     public static final DateTimeFormatter ISO_LOCAL = fractional("uuuu-MM-dd'T'HH:mm:ss");

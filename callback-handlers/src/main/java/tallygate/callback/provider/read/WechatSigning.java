@@ -1,13 +1,13 @@
 package tallygate.callback.provider.read;
 
-import java.util.HexFormat;
-import tallygate.signature.Sm4Gcm;
-import tallygate.signature.AeadCipher;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import tallygate.signature.HashAlgorithm;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Locale;
+import tallygate.signature.AeadCipher;
+import tallygate.signature.HashAlgorithm;
+import tallygate.signature.Sm4Gcm;
 
 /** The rules of WeChat Pay API v3 that apply to both callbacks and API responses. */
 public final class WechatSigning {
@@ -18,7 +18,11 @@ public final class WechatSigning {
     /** The bytes that WeChat Pay signs: timestamp, nonce and body, each followed by a line feed. */
     public static byte[] signedText(String timestamp, String nonce, byte[] body) {
         byte[] head = (timestamp + "\n" + nonce + "\n").getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(head.length + body.length + 1).put(head).put(body).put((byte) '\n').array();
+        return ByteBuffer.allocate(head.length + body.length + 1)
+                .put(head)
+                .put(body)
+                .put((byte) '\n')
+                .array();
     }
 
     /** Ignores case and leading zeros in a hexadecimal certificate serial. A public key id is unchanged. */

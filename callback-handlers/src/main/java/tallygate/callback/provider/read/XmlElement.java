@@ -1,9 +1,9 @@
 package tallygate.callback.provider.read;
 
-import java.util.SequencedMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * An XML element without attributes or namespaces, as payment notifications use them.

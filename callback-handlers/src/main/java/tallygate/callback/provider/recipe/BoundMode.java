@@ -1,41 +1,37 @@
 package tallygate.callback.provider.recipe;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
-import tallygate.signature.Hmac;
 import tallygate.signature.Reason;
 
 /** A signing mode bound to an endpoint's keys. */
-record BoundMode(Mode mode, List<KeyVerifier> checks) {
+record BoundMode(Mode mode, List<KeyVerifier> verifiers) {
     BoundMode {
-        checks = List.copyOf(checks);
+        verifiers = List.copyOf(verifiers);
     }
 
-    /** Checks the signature with the keys valid at that time. The timestamp is checked later. */
-    SignatureResult check(Scope scope, Optional<Instant> at) throws UnreadableException {
-        scope.canonicalBy(mode.canonical());
-        scope.timestampFrom(mode.time().map(TimeRule::source));
+    /** Checks the signature with each of the mode's keys. The timestamp is checked later. */
+    SignatureResult check(Scope scope) throws UnreadableException {
+        scope.useMode(mode);
         if (mode.perItem().isEmpty()) {
-            return checkOne(scope, at);
+            return checkOne(scope);
         }
         Optional<List<JsonValue>> items = mode.perItem().get().in(scope.json());
         if (items.isEmpty() || items.get().isEmpty()) {
             return invalid(Reason.SIGNATURE_MISSING, "the body has no list of signed items");
         }
-        return checkAll(scope, at, items.get());
+        return checkAll(scope, items.get());
     }
 
     /** One invalid item rejects the whole request. */
-    private SignatureResult checkAll(Scope scope, Optional<Instant> at, List<JsonValue> items)
-            throws UnreadableException {
+    private SignatureResult checkAll(Scope scope, List<JsonValue> items) throws UnreadableException {
         SignatureResult last = invalid(Reason.SIGNATURE_MISSING, "no item");
         for (int i = 0; i < items.size(); i++) {
             scope.item(items.get(i));
-            last = checkOne(scope, at);
+            last = checkOne(scope);
             if (last instanceof SignatureResult.Invalid invalid) {
                 scope.item(null);
                 return invalid(invalid.reason(), "item " + i + " of " + items.size() + ": " + invalid.detail());
@@ -45,7 +41,7 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
         return last;
     }
 
-    private SignatureResult checkOne(Scope scope, Optional<Instant> at) throws UnreadableException {
+    private SignatureResult checkOne(Scope scope) throws UnreadableException {
         for (String header : mode.uniqueHeaders()) {
             if (scope.request().headerValues(header).size() > 1) {
                 return invalid(Reason.SIGNATURE_MALFORMED, "header " + header + " appears more than once");
@@ -70,16 +66,15 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
             return invalid(
                     missingTimestamp.get().reason(), missingTimestamp.get().detail());
         }
-        return checkKeys(scope, at, parsedSignature.get());
+        return checkKeys(scope, parsedSignature.get());
     }
 
-    private SignatureResult checkKeys(Scope scope, Optional<Instant> at, ParsedSignature parsedSignature)
-            throws UnreadableException {
+    private SignatureResult checkKeys(Scope scope, ParsedSignature parsedSignature) throws UnreadableException {
         Optional<Algorithm> algorithm = mode.algorithm().of(scope);
         if (algorithm.isEmpty()) {
             return invalid(Reason.ALGORITHM_NOT_ALLOWED, "the request names an algorithm that is not allowed");
         }
-        List<KeyVerifier> known = candidateKeys(scope, at);
+        List<KeyVerifier> known = candidateKeys(scope);
         if (known.isEmpty()) {
             return invalid(Reason.KEY_UNKNOWN, "the request names a key that is not configured");
         }
@@ -107,14 +102,14 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
             throws UnreadableException {
         boolean isPerKey = content.uses("secret");
         byte[][] parts = isPerKey ? new byte[0][] : content.render(scope);
-        for (KeyVerifier check : known) {
+        for (KeyVerifier verifier : known) {
             if (isPerKey) {
-                scope.secret(check.secret());
+                scope.secret(verifier.secret());
                 parts = content.render(scope);
             }
             for (byte[] signature : signatures) {
-                if (check.check().matches(algorithm, signature, parts)) {
-                    return Optional.of(check);
+                if (verifier.check().matches(algorithm, signature, parts)) {
+                    return Optional.of(verifier);
                 }
             }
         }
@@ -122,28 +117,23 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
     }
 
     /** The keys that the request may have been signed with. */
-    private List<KeyVerifier> candidateKeys(Scope scope, Optional<Instant> at) throws UnreadableException {
+    private List<KeyVerifier> candidateKeys(Scope scope) throws UnreadableException {
         String id = mode.keys().id().isPresent() ? mode.keys().id().get().text(scope) : "";
-        List<KeyVerifier> found = new ArrayList<>();
-        for (KeyVerifier check : checks) {
-            boolean isOtherKey = hasOwnId(check) && !check.key().id().equals(id);
-            if (check.isValidAt(at) && !isOtherKey) {
-                found.add(check);
-            }
-        }
-        return found;
+        return verifiers.stream()
+                .filter(verifier -> !hasOwnId(verifier) || verifier.key().id().equals(id))
+                .toList();
     }
 
     /** Whether the key has an explicit id, which the request must then name. */
-    private static boolean hasOwnId(KeyVerifier check) {
-        return !check.key().id().startsWith(KeyVerifier.DERIVED_ID_PREFIX);
+    private static boolean hasOwnId(KeyVerifier verifier) {
+        return !verifier.key().id().startsWith(KeyVerifier.DERIVED_ID_PREFIX);
     }
 
     /** A copy that tries keys with explicit ids regardless of the id in the request. */
     BoundMode ignoringKeyId() {
         return new BoundMode(
                 mode,
-                checks.stream()
+                verifiers.stream()
                         .filter(BoundMode::hasOwnId)
                         .map(KeyVerifier::ignoringKeyId)
                         .toList());
@@ -152,12 +142,9 @@ record BoundMode(Mode mode, List<KeyVerifier> checks) {
     /** A copy that decodes the secrets differently. */
     BoundMode decodedAs(SecretDecoding decoding, Algorithm.Keyed algorithm) {
         List<KeyVerifier> others = new ArrayList<>();
-        for (KeyVerifier check : checks) {
-            decoding.decode(check.secret()).filter(key -> key.length > 0).ifPresent(key -> {
-                Hmac hmac = algorithm.hash().keyed(key);
-                others.add(new KeyVerifier(
-                        check.key(), check.secret(), (_, signature, content) -> hmac.matches(signature, content)));
-            });
+        for (KeyVerifier verifier : verifiers) {
+            KeyVerifier.hmac(verifier.key(), verifier.secret(), decoding, algorithm)
+                    .ifPresent(others::add);
         }
         return new BoundMode(mode, others);
     }

@@ -51,7 +51,7 @@ record Canonical(Of of, Set<String> except, String prefix, Order order, boolean 
     String text(Scope scope) throws UnreadableException {
         List<FormFields.Field> chosen = new ArrayList<>();
         for (FormFields.Field field : fields(scope)) {
-            if (counts(field)) {
+            if (isSigned(field)) {
                 chosen.add(field);
             }
         }
@@ -66,7 +66,7 @@ record Canonical(Of of, Set<String> except, String prefix, Order order, boolean 
         return out.toString();
     }
 
-    private boolean counts(FormFields.Field field) {
+    private boolean isSigned(FormFields.Field field) {
         return !except.contains(field.name())
                 && (keepsEmpty || !field.value().isEmpty())
                 && field.name().regionMatches(true, 0, prefix, 0, prefix.length());

@@ -1,6 +1,7 @@
 package tallygate.callback.provider.recipe;
 
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import tallygate.callback.provider.read.UnreadableException;
 
@@ -20,75 +21,42 @@ record Condition(List<Test> tests) {
     }
 
     /**
-     * A pattern with {@code *} wildcards. {@code ""} matches only an empty value, a lone {@code *} any non-empty value,
-     * and a leading {@code !} negates.
+     * A compiled pattern with {@code *} wildcards. {@code ""} matches only an empty value, a lone {@code *} any
+     * non-empty value, and a leading {@code !} negates. <code>{key:NAME}</code> matches the value of that endpoint
+     * setting, ignoring case, and nothing if it is unset.
+     *
+     * @param pattern as written, without the negation
      */
-    record Matcher(Shape shape, boolean isNegated) {
+    record Matcher(String pattern, boolean isNegated, BiPredicate<String, Scope> compiled) {
         static Matcher of(String text) {
             boolean isNegated = text.startsWith("!");
-            String plain = isNegated ? text.substring(1) : text;
-            return new Matcher(Shape.of(plain), isNegated);
+            String pattern = isNegated ? text.substring(1) : text;
+            return new Matcher(pattern, isNegated, compile(pattern));
         }
 
         boolean matches(String value, Scope scope) {
-            return shape.matches(value, scope) != isNegated;
+            return compiled.test(value, scope) != isNegated;
         }
-    }
 
-    /** A compiled pattern. Literals and prefixes avoid regular expressions. */
-    sealed interface Shape {
-        boolean matches(String value, Scope scope);
-
-        static Shape of(String plain) {
-            if (plain.equals("*")) {
-                return new NonEmpty();
+        /** Literals and prefixes avoid regular expressions, because they run for every request. */
+        private static BiPredicate<String, Scope> compile(String text) {
+            if (text.equals("*")) {
+                return (value, _) -> !value.isEmpty();
             }
-            if (plain.startsWith("{key:") && plain.endsWith("}")) {
-                return new Setting(plain.substring("{key:".length(), plain.length() - 1));
+            if (text.startsWith("{key:") && text.endsWith("}")) {
+                String setting = text.substring("{key:".length(), text.length() - 1);
+                return (value, scope) -> !value.isEmpty() && value.equalsIgnoreCase(scope.key(setting));
             }
-            int star = plain.indexOf('*');
+            int star = text.indexOf('*');
             if (star < 0) {
-                return new Literal(plain);
+                return (value, _) -> value.equals(text);
             }
-            return star == plain.length() - 1
-                    ? new Prefix(plain.substring(0, star))
-                    : new Wildcard(Pattern.compile(Pattern.quote(plain).replace("*", "\\E.*\\Q"), Pattern.DOTALL));
-        }
-
-        record NonEmpty() implements Shape {
-            @Override
-            public boolean matches(String value, Scope scope) {
-                return !value.isEmpty();
+            if (star == text.length() - 1) {
+                String prefix = text.substring(0, star);
+                return (value, _) -> value.startsWith(prefix);
             }
-        }
-
-        /** {@code {key:NAME}} matches the value of that endpoint setting, ignoring case, and nothing if it is unset. */
-        record Setting(String key) implements Shape {
-            @Override
-            public boolean matches(String value, Scope scope) {
-                return !value.isEmpty() && value.equalsIgnoreCase(scope.key(key));
-            }
-        }
-
-        record Literal(String word) implements Shape {
-            @Override
-            public boolean matches(String value, Scope scope) {
-                return word.equals(value);
-            }
-        }
-
-        record Prefix(String prefix) implements Shape {
-            @Override
-            public boolean matches(String value, Scope scope) {
-                return value.startsWith(prefix);
-            }
-        }
-
-        record Wildcard(Pattern pattern) implements Shape {
-            @Override
-            public boolean matches(String value, Scope scope) {
-                return pattern.matcher(value).matches();
-            }
+            Pattern pattern = Pattern.compile(Pattern.quote(text).replace("*", "\\E.*\\Q"), Pattern.DOTALL);
+            return (value, _) -> pattern.matcher(value).matches();
         }
     }
 
@@ -104,6 +72,15 @@ record Condition(List<Test> tests) {
     private static boolean matchesAny(List<Matcher> anyOf, String value, Scope scope) {
         for (Matcher matcher : anyOf) {
             if (matcher.matches(value, scope)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static boolean anyMatches(List<Condition> conditions, Scope scope) throws UnreadableException {
+        for (Condition condition : conditions) {
+            if (condition.matches(scope)) {
                 return true;
             }
         }

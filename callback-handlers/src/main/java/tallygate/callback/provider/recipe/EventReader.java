@@ -2,6 +2,7 @@ package tallygate.callback.provider.recipe;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.PaymentEvent;
@@ -31,7 +32,7 @@ final class EventReader {
     List<PaymentEvent> read(Scope scope, boolean isBodySigned) throws UnreadableException {
         scope.innerFrom(rule.inner());
         try {
-            checkForm(scope);
+            checkBodyFormat(scope);
             return rule.each().isEmpty()
                     ? List.of(event(scope, scope.request().body(), isBodySigned))
                     : batch(scope, rule.each().get(), isBodySigned);
@@ -44,7 +45,10 @@ final class EventReader {
         }
     }
 
-    /** Only increments can be booked by their key alone; other effects may report the same money under several keys. */
+    /**
+     * Whether the recipe reads no amounts, so that the receiver fetches them and books under the effect key. That is
+     * safe only for plain increments: other effects may report the same money under several keys.
+     */
     boolean leavesAmountsToReceiver() {
         return rule.amounts().isEmpty()
                 && rule.overrides().amounts().isEmpty()
@@ -53,7 +57,7 @@ final class EventReader {
                                 && effect.reverses().alternatives().isEmpty());
     }
 
-    private void checkForm(Scope scope) throws UnreadableException {
+    private void checkBodyFormat(Scope scope) throws UnreadableException {
         switch (rule.body()) {
             case JSON -> scope.json();
             case FORM -> rejectDuplicate(scope.form().repeated());
@@ -106,13 +110,13 @@ final class EventReader {
         digest(scope, draft);
         override(scope, draft.freezeDigest());
         draft.payment(readField(scope, "payment", rule.links().payment()))
-                .inheritsOrder(anyMatches(rule.links().inheritsOrder(), scope));
+                .inheritsOrder(Condition.anyMatches(rule.links().inheritsOrder(), scope));
         rule.links().references().all(scope).forEach(draft::reference);
         effect(scope, draft, unit);
         if (!rule.test().isEmpty()) {
-            mode(scope, draft);
+            markLiveOrTest(scope, draft);
         }
-        if (anyMatches(rule.ping(), scope)) {
+        if (Condition.anyMatches(rule.ping(), scope)) {
             draft.hold(Judgement.Genuine.PROBE);
         }
         return draft.build(content);
@@ -136,7 +140,10 @@ final class EventReader {
         }
     }
 
-    /** An override ranks by its own position, and after all of {@code order:} if the list begins with {@code event:order}. */
+    /**
+     * Applies {@code overrides.order}, whose position is the order's rank. A list that begins with {@code event:order}
+     * extends the main {@code order:} list, so its further entries rank after all of those.
+     */
     private void overrideOrder(Scope scope, EventDraft draft) throws UnreadableException {
         Choice overrides = rule.overrides().order();
         Optional<Choice.Match> match =
@@ -160,17 +167,18 @@ final class EventReader {
     }
 
     /** An event that lacks the provider's flag is neither live nor a test. */
-    private void mode(Scope scope, EventDraft draft) throws UnreadableException {
+    private void markLiveOrTest(Scope scope, EventDraft draft) throws UnreadableException {
         for (Condition condition : rule.test()) {
             for (Condition.Test flag : condition.tests()) {
                 if (!flag.value().text(scope).isEmpty()) {
-                    draft.test(anyMatches(rule.test(), scope));
+                    draft.test(Condition.anyMatches(rule.test(), scope));
                     return;
                 }
             }
         }
     }
 
+    /** Reads a field and makes it available to later templates as {@code event:NAME}. */
     private static String readField(Scope scope, String name, Choice choice) throws UnreadableException {
         String text = choice.text(scope);
         scope.event(name, text);
@@ -221,7 +229,8 @@ final class EventReader {
                 String reference = choice.reference().text(scope);
                 if (reference.isEmpty()) {
                     // Money moved, but there is no id to book it under.
-                    draft.mayMoveMoneyIf(!anyMatches(rule.noMovement(), scope)).movesNoMoneyIf(true);
+                    draft.mayMoveMoneyIf(!Condition.anyMatches(rule.noMovement(), scope))
+                            .movesNoMoneyIf(true);
                 }
                 draft.effect(choice.kind(), reference)
                         .basis(choice.basis())
@@ -238,23 +247,15 @@ final class EventReader {
                 return;
             }
         }
-        draft.movesNoMoneyIf(anyMatches(rule.noMovement(), scope)).mayMoveMoneyIf(anyMatches(rule.unbooked(), scope));
-    }
-
-    private static boolean anyMatches(List<Condition> conditions, Scope scope) throws UnreadableException {
-        for (Condition condition : conditions) {
-            if (condition.matches(scope)) {
-                return true;
-            }
-        }
-        return false;
+        draft.movesNoMoneyIf(Condition.anyMatches(rule.noMovement(), scope))
+                .mayMoveMoneyIf(Condition.anyMatches(rule.unbooked(), scope));
     }
 
     /** Derives an id from the content, ignoring member order. */
     private static String idOf(Scope scope, byte[] content) {
         try {
             byte[] digest = new BusinessDigest().add("", scope.item()).bytes();
-            return "sha256:" + java.util.HexFormat.of().formatHex(digest);
+            return "sha256:" + HexFormat.of().formatHex(digest);
         } catch (UnreadableException e) {
             byte[] query = scope.request().query().getBytes(StandardCharsets.UTF_8);
             return "sha256:" + HashAlgorithm.SHA256.hex(content, query);

@@ -29,7 +29,7 @@ final class EventRuleReader {
                 Expressions.choice(section, "status"));
         EventRule rule = new EventRule(
                 ModeReader.batch(section, "each"),
-                section.text("inner").flatMap(word -> section.compiled("inner", word, Sources::parse)),
+                section.text("inner").flatMap(word -> section.parsed("inner", word, Sources::parse)),
                 fields,
                 amounts(section),
                 times(),
@@ -38,7 +38,7 @@ final class EventRuleReader {
                 new EventRule.Identity(
                         Expressions.templates(section, "merchant"), Expressions.templates(section, "app")),
                 Expressions.conditions(section, "test"),
-                section.word("body", EventRule.BodyForm.class, EventRule.BodyForm.JSON),
+                section.enumValue("body", EventRule.BodyForm.class, EventRule.BodyForm.JSON),
                 new EventRule.Links(
                         Expressions.choice(section, "payment"),
                         Expressions.choice(section, "references"),
@@ -98,7 +98,7 @@ final class EventRuleReader {
                 decimals.put(currency, section.number(currency, 2));
             }
         });
-        return new Amounts(amount.word("unit", AmountUnit.class, AmountUnit.MINOR), decimals);
+        return new Amounts(amount.enumValue("unit", AmountUnit.class, AmountUnit.MINOR), decimals);
     }
 
     private List<EventRule.TimeChoice> times() {
@@ -120,7 +120,7 @@ final class EventRuleReader {
                     Expressions.condition(effect, "when"),
                     effect.required("kind"),
                     Expressions.choice(effect, "reference"),
-                    effect.word("basis", PaymentFacts.Basis.class, PaymentFacts.Basis.INCREMENT),
+                    effect.enumValue("basis", PaymentFacts.Basis.class, PaymentFacts.Basis.INCREMENT),
                     Expressions.choice(effect, "reverses"),
                     Expressions.choice(effect, "authorised"),
                     Expressions.choice(effect, "uncaptured"),

@@ -10,13 +10,13 @@ final class Expressions {
 
     /** Empty if the template is absent or invalid; an invalid one is reported. */
     static Optional<Template> template(Section section, String key) {
-        return section.text(key).flatMap(text -> section.compiled(key, text, Template::parse));
+        return section.text(key).flatMap(text -> section.parsed(key, text, Template::parse));
     }
 
     static List<Template> templates(Section section, String key) {
         List<Template> templates = new ArrayList<>();
         for (String text : section.texts(key)) {
-            section.compiled(key, text, Template::parse).ifPresent(templates::add);
+            section.parsed(key, text, Template::parse).ifPresent(templates::add);
         }
         return templates;
     }
@@ -37,7 +37,7 @@ final class Expressions {
             List<Condition.Matcher> anyOf = section.texts(expression).stream()
                     .map(Condition.Matcher::of)
                     .toList();
-            section.compiled(expression, expression, Template::parse)
+            section.parsed(expression, expression, Template::parse)
                     .ifPresent(value -> tests.add(new Condition.Test(value, anyOf)));
         }
         return new Condition(tests);
@@ -76,6 +76,6 @@ final class Expressions {
                     key, "'" + text + "' is neither a value nor a template; a fixed text is written text:" + text);
             return Optional.empty();
         }
-        return section.compiled(key, text, Template::parse);
+        return section.parsed(key, text, Template::parse);
     }
 }

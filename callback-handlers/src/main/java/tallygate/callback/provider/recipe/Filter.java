@@ -1,6 +1,7 @@
 package tallygate.callback.provider.recipe;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -71,8 +72,8 @@ interface Filter {
         try {
             BigDecimal value = new BigDecimal(amount);
             BigDecimal two = value.scale() < 2 ? value.setScale(2) : value;
-            boolean endsInZero = two.scale() == 2
-                    && two.unscaledValue().mod(java.math.BigInteger.TEN).signum() == 0;
+            boolean endsInZero =
+                    two.scale() == 2 && two.unscaledValue().mod(BigInteger.TEN).signum() == 0;
             return endsInZero ? two.setScale(1).toPlainString() : two.toPlainString();
         } catch (NumberFormatException e) {
             return amount;

@@ -28,17 +28,17 @@ record IdentityCheck(EventRule rule) {
     }
 
     private Optional<String> mismatch(Scope scope, EndpointOptions options) throws UnreadableException {
-        Optional<String> merchant = other(
+        Optional<String> merchant = differing(
                 "merchant",
                 rule.identity().merchant(),
                 options.merchantId().stream().toList(),
                 scope);
         return merchant.isPresent()
                 ? merchant
-                : other("application", rule.identity().app(), options.appIds(), scope);
+                : differing("application", rule.identity().app(), options.appIds(), scope);
     }
 
-    private static Optional<String> other(String what, List<Template> values, List<String> accepted, Scope scope)
+    private static Optional<String> differing(String what, List<Template> values, List<String> accepted, Scope scope)
             throws UnreadableException {
         if (accepted.isEmpty()) {
             return Optional.empty();

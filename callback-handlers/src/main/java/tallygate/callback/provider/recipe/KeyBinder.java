@@ -6,8 +6,8 @@ import java.util.Optional;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Problem;
-import tallygate.signature.Hmac;
 import tallygate.signature.PublicKeyAlgorithm;
+import tallygate.signature.SignatureMaker;
 import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
 import tallygate.signature.VerificationKey;
@@ -15,7 +15,6 @@ import tallygate.signature.VerificationKey;
 /** Decodes an endpoint's keys once and creates their verifiers and test signers. */
 final class KeyBinder {
     static final String TEST_KEY = "test-private-key";
-    private static final int FINGERPRINT_DIGITS = 8;
 
     private final Credentials credentials;
     private final List<Problem> problems;
@@ -26,57 +25,50 @@ final class KeyBinder {
     }
 
     /** The verifiers of one mode; empty if the endpoint has no key for it. */
-    List<KeyVerifier> checks(Mode mode) {
-        List<KeyVerifier> checks = new ArrayList<>();
+    List<KeyVerifier> verifiers(Mode mode) {
+        List<KeyVerifier> verifiers = new ArrayList<>();
         for (KeyRule.Entry entry : mode.keys().entries(credentials)) {
             switch (mode.algorithm().byDefault()) {
-                case Algorithm.Keyed keyed -> keyed(checks, mode.keys(), keyed, entry);
-                case Algorithm.Public scheme -> verifying(checks, scheme.scheme(), entry);
+                case Algorithm.Keyed keyed -> addHmac(verifiers, mode.keys(), keyed, entry);
+                case Algorithm.Public scheme -> addPublicKey(verifiers, scheme.scheme(), entry);
                 case Algorithm.Plain _, Algorithm.Equal _ ->
-                    checks.add(new KeyVerifier(
-                            heldKey(entry, KeyVerifier.idOf(entry.text())), entry.text(), KeyVerifier.UNKEYED));
+                    verifiers.add(new KeyVerifier(
+                            heldKey(entry, HeldKey.idOf(entry.text())), entry.text(), KeyVerifier.UNKEYED));
             }
         }
-        return checks;
+        return verifiers;
     }
 
-    private void keyed(List<KeyVerifier> checks, KeyRule rule, Algorithm.Keyed algorithm, KeyRule.Entry entry) {
-        boolean isUsable = false;
-        for (SecretDecoding decoding : rule.decodings()) {
-            Optional<byte[]> key = decoding.decode(entry.text()).filter(bytes -> bytes.length > 0);
-            if (key.isPresent()) {
-                Hmac hmac = algorithm.hash().keyed(key.get());
-                isUsable = true;
-                checks.add(new KeyVerifier(
-                        heldKey(entry, KeyVerifier.idOf(entry.text())),
-                        entry.text(),
-                        (_, signature, content) -> hmac.matches(signature, content)));
-            }
-        }
-        if (!isUsable) {
-            problems.add(KeyRule.badForm(entry, rule.decodings().getFirst()));
+    private void addHmac(List<KeyVerifier> verifiers, KeyRule rule, Algorithm.Keyed algorithm, KeyRule.Entry entry) {
+        HeldKey key = heldKey(entry, HeldKey.idOf(entry.text()));
+        List<KeyVerifier> decoded = rule.decodings().stream()
+                .flatMap(decoding -> KeyVerifier.hmac(key, entry.text(), decoding, algorithm).stream())
+                .toList();
+        verifiers.addAll(decoded);
+        if (decoded.isEmpty()) {
+            problems.add(new Problem(
+                    entry.slot(), "must be " + rule.decodings().getFirst().form()));
         }
     }
 
-    private void verifying(List<KeyVerifier> checks, PublicKeyAlgorithm scheme, KeyRule.Entry entry) {
+    private void addPublicKey(List<KeyVerifier> verifiers, PublicKeyAlgorithm scheme, KeyRule.Entry entry) {
         try {
             VerificationKey key = VerificationKey.read(scheme.family(), entry.text());
-            String id = "key:" + key.fingerprint().substring(0, FINGERPRINT_DIGITS);
-            checks.add(new KeyVerifier(heldKey(entry, id), "", KeyVerifier.verifying(scheme.verifier(key))));
+            String id = HeldKey.idOf(key);
+            verifiers.add(new KeyVerifier(heldKey(entry, id), "", KeyVerifier.verifying(scheme.verifier(key))));
         } catch (UnusableKeyException e) {
             problems.add(new Problem(entry.slot(), String.valueOf(e.getMessage())));
         }
     }
 
     private static HeldKey heldKey(KeyRule.Entry entry, String derivedId) {
-        String id = entry.id().isEmpty() ? derivedId : entry.id();
-        return new HeldKey(id, entry.slot(), Optional.empty(), Optional.empty());
+        return new HeldKey(entry.id().isEmpty() ? derivedId : entry.id(), entry.slot());
     }
 
     /** The test signers of a mode; empty for a public-key scheme without a test private key. */
     Optional<Signers> signers(BoundMode bound) {
         Mode mode = bound.mode();
-        String keyId = bound.checks().getFirst().key().id();
+        String keyId = bound.verifiers().getFirst().key().id();
         if (mode.algorithm().byDefault() instanceof Algorithm.Public scheme) {
             return credentials.text(TEST_KEY).flatMap(text -> asymmetric(scheme.scheme(), text, keyId));
         }
@@ -88,10 +80,9 @@ final class KeyBinder {
 
     private Optional<Signers> asymmetric(PublicKeyAlgorithm scheme, String text, String keyId) {
         try {
-            Signer genuine = Signer.asymmetric(scheme.maker(SigningKey.read(text)));
-            Signer forger = Signer.asymmetric(
-                    message -> corrupted(genuine.sign(new Algorithm.Public(scheme), new byte[][] {message})));
-            return Optional.of(new Signers(genuine, forger, keyId));
+            SignatureMaker maker = scheme.maker(SigningKey.read(text));
+            Signer forger = Signer.asymmetric(message -> corrupted(maker.sign(message)));
+            return Optional.of(new Signers(Signer.asymmetric(maker), forger, keyId));
         } catch (UnusableKeyException e) {
             problems.add(new Problem(TEST_KEY, String.valueOf(e.getMessage())));
             return Optional.empty();

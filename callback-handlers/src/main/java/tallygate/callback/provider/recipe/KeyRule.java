@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Problem;
 
 /**
  * Selects and decodes the keys of a mode.
@@ -51,9 +50,5 @@ record KeyRule(
         if (text.startsWith(prefix) && (notPrefix.isEmpty() || !text.startsWith(notPrefix))) {
             entries.add(new Entry(slot, id, text.substring(prefix.length())));
         }
-    }
-
-    static Problem badForm(Entry entry, SecretDecoding expected) {
-        return new Problem(entry.slot(), "must be " + expected.form());
     }
 }

@@ -1,12 +1,9 @@
 package tallygate.callback.provider.recipe;
 
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import tallygate.callback.provider.HeldKey;
-import tallygate.signature.HashAlgorithm;
 import tallygate.signature.SignatureVerifier;
 
 /**
@@ -18,8 +15,6 @@ import tallygate.signature.SignatureVerifier;
 record KeyVerifier(HeldKey key, String secret, Check check) {
     /** The prefix of ids derived from a key that has no provider-assigned id. */
     static final String DERIVED_ID_PREFIX = "key:";
-
-    private static final int ID_DIGITS = 8;
 
     /** Verifies a signature over the content. */
     @FunctionalInterface
@@ -38,29 +33,18 @@ record KeyVerifier(HeldKey key, String secret, Check check) {
         return (_, signature, content) -> verifier.verify(Template.joined(List.of(content)), signature);
     }
 
-    /** A short digest: tells two configured secrets apart, and is too short to check guesses against. */
-    static String idOf(String secret) {
-        return DERIVED_ID_PREFIX
-                + HashAlgorithm.SHA256
-                        .hex(secret.getBytes(StandardCharsets.UTF_8))
-                        .substring(0, ID_DIGITS);
-    }
-
-    /** Whether the key is valid at that time; always true if no time is given. */
-    boolean isValidAt(Optional<Instant> at) {
-        if (at.isEmpty()) {
-            return true;
-        }
-        boolean isEarly =
-                key.notBefore().filter(from -> at.get().isBefore(from)).isPresent();
-        boolean isLate = key.notAfter().filter(end -> at.get().isAfter(end)).isPresent();
-        return !isEarly && !isLate;
+    /** Empty if the secret is not valid in this decoding. */
+    static Optional<KeyVerifier> hmac(HeldKey key, String secret, SecretDecoding decoding, Algorithm.Keyed algorithm) {
+        return decoding.decode(secret)
+                .filter(bytes -> bytes.length > 0)
+                .map(algorithm.hash()::keyed)
+                .map(hmac -> new KeyVerifier(key, secret, (_, signature, content) -> hmac.matches(signature, content)));
     }
 
     /** A copy that matches any key id. */
     KeyVerifier ignoringKeyId() {
         String id = key.id().startsWith(DERIVED_ID_PREFIX) ? key.id() : DERIVED_ID_PREFIX + key.slot();
-        return new KeyVerifier(new HeldKey(id, key.slot(), key.notBefore(), key.notAfter()), secret, check);
+        return new KeyVerifier(new HeldKey(id, key.slot()), secret, check);
     }
 
     @Override

@@ -31,7 +31,7 @@ final class ModeReader {
         }
         SignatureForm form = signature.map(this::form).orElseGet(ModeReader::noForm);
         SignatureText text = signature
-                .map(s -> s.word("encoding", SignatureText.class, SignatureText.HEX))
+                .map(s -> s.enumValue("encoding", SignatureText.class, SignatureText.HEX))
                 .orElse(SignatureText.HEX);
         List<Template> contents = contents();
         Optional<TimeRule> time = section.section("time").map(this::time);
@@ -84,7 +84,7 @@ final class ModeReader {
         List<String> slots = keys.get().texts("from");
         List<SecretDecoding> decodings = new ArrayList<>();
         for (String word : keys.get().texts("decode")) {
-            keys.get().compiled("decode", word, ModeReader::decoding).ifPresent(decodings::add);
+            keys.get().parsed("decode", word, ModeReader::decoding).ifPresent(decodings::add);
         }
         KeyRule rule = new KeyRule(
                 slots.isEmpty() ? List.of("secrets") : slots,
@@ -98,7 +98,7 @@ final class ModeReader {
 
     private static SecretDecoding decoding(String word) {
         for (SecretDecoding decoding : SecretDecoding.values()) {
-            if (Section.wordOf(decoding).equals(word)) {
+            if (Section.yamlName(decoding).equals(word)) {
                 return decoding;
             }
         }
@@ -108,8 +108,8 @@ final class ModeReader {
     private List<Mode.Agreement> agreements() {
         List<Mode.Agreement> agreements = new ArrayList<>();
         section.textMap("agree")
-                .forEach((unsigned, signed) -> section.compiled("agree", unsigned, Template::parse)
-                        .ifPresent(left -> section.compiled("agree", signed, Template::parse)
+                .forEach((unsigned, signed) -> section.parsed("agree", unsigned, Template::parse)
+                        .ifPresent(left -> section.parsed("agree", signed, Template::parse)
                                 .ifPresent(right -> agreements.add(new Mode.Agreement(left, right)))));
         return agreements;
     }
@@ -125,7 +125,7 @@ final class ModeReader {
         }
         List<Source> values = new ArrayList<>();
         for (String word : from) {
-            signature.compiled("from", word, Sources::parse).ifPresent(values::add);
+            signature.parsed("from", word, Sources::parse).ifPresent(values::add);
         }
         boolean mayRepeat = signature.flag("repeated-header");
         String repeated = mayRepeat && from.size() == 1
@@ -142,7 +142,7 @@ final class ModeReader {
                 List<Source> keys = new ArrayList<>();
                 for (String key : signature.texts("key")) {
                     String word = key.contains("{") ? key.substring(1, key.length() - 1) : "text:" + key;
-                    signature.compiled("key", word, Sources::parse).ifPresent(keys::add);
+                    signature.parsed("key", word, Sources::parse).ifPresent(keys::add);
                 }
                 yield new SignatureForm.Shape.Pairs(
                         signature.text("pair-separator", ","), signature.text("separator", "="), keys);
@@ -162,8 +162,7 @@ final class ModeReader {
 
     private static Pattern pattern(Section signature) {
         String text = signature.required("pattern");
-        Optional<Pattern> pattern =
-                signature.compiled("pattern", text, regex -> Pattern.compile(regex, Pattern.DOTALL));
+        Optional<Pattern> pattern = signature.parsed("pattern", text, regex -> Pattern.compile(regex, Pattern.DOTALL));
         if (pattern.isPresent() && !pattern.get().namedGroups().containsKey("sig")) {
             signature.addError("pattern", "needs a group (?<sig>…)");
         }
@@ -172,7 +171,7 @@ final class ModeReader {
 
     private TimeRule time(Section time) {
         String from = time.required("from");
-        Source source = time.compiled("from", from, Sources::parse).orElse(_ -> "");
+        Source source = time.parsed("from", from, Sources::parse).orElse(_ -> "");
         TimeRule rule = new TimeRule(
                 source,
                 from.startsWith("sig:"),
@@ -185,30 +184,30 @@ final class ModeReader {
 
     /** {@code unit:} of a time, with {@code pattern:} and {@code zone:} for local ones. */
     static TimeUnit unit(Section time) {
-        TimeUnit.Kind kind = time.word("unit", TimeUnit.Kind.class, TimeUnit.Kind.S);
+        TimeUnit.Kind kind = time.enumValue("unit", TimeUnit.Kind.class, TimeUnit.Kind.S);
         if (kind != TimeUnit.Kind.LOCAL) {
             return TimeUnit.of(kind);
         }
         String zone = time.text("zone", "+00:00");
-        return time.compiled("pattern", time.required("pattern"), pattern -> TimeUnit.local(pattern, zone))
+        return time.parsed("pattern", time.required("pattern"), pattern -> TimeUnit.local(pattern, zone))
                 .orElse(TimeUnit.of(TimeUnit.Kind.ISO));
     }
 
     private static Canonical canonical(Section canonical) {
         Canonical rule = new Canonical(
-                canonical.word("of", Canonical.Of.class, Canonical.Of.FIELDS),
+                canonical.enumValue("of", Canonical.Of.class, Canonical.Of.FIELDS),
                 new HashSet<>(canonical.texts("except")),
                 canonical.text("prefix", ""),
-                canonical.word("order", Canonical.Order.class, Canonical.Order.RECEIVED),
+                canonical.enumValue("order", Canonical.Order.class, Canonical.Order.RECEIVED),
                 canonical.flag("keep-empty"),
-                canonical.word("write", Canonical.Form.class, Canonical.Form.PAIR),
+                canonical.enumValue("write", Canonical.Form.class, Canonical.Form.PAIR),
                 canonical.text("join", "&"));
         canonical.rejectUnknownKeys();
         return rule;
     }
 
     private AlgorithmRule algorithm() {
-        Algorithm byDefault = section.compiled("algorithm", section.required("algorithm"), Algorithm::parse)
+        Algorithm byDefault = section.parsed("algorithm", section.required("algorithm"), Algorithm::parse)
                 .orElse(new Algorithm.Equal());
         Optional<Section> chosen = section.section("algorithm-from");
         if (chosen.isEmpty()) {
@@ -217,7 +216,7 @@ final class ModeReader {
         Map<String, Algorithm> allowed = new LinkedHashMap<>();
         Section from = chosen.get();
         from.textMap("allowed")
-                .forEach((word, algorithm) -> from.compiled("allowed", algorithm, Algorithm::parse)
+                .forEach((word, algorithm) -> from.parsed("allowed", algorithm, Algorithm::parse)
                         .ifPresent(parsed -> allowed.put(word, parsed)));
         AlgorithmRule rule = new AlgorithmRule(byDefault, Expressions.template(from, "value"), allowed);
         from.rejectUnknownKeys();
@@ -227,9 +226,9 @@ final class ModeReader {
     /** A mapping {@code {list, item}} of JSON pointers. */
     static Optional<Batch> batch(Section parent, String key) {
         return parent.section(key).map(section -> {
-            JsonPath list = section.compiled("list", section.required("list"), JsonPath::of)
+            JsonPath list = section.parsed("list", section.required("list"), JsonPath::of)
                     .orElse(JsonPath.of(""));
-            JsonPath item = section.compiled("item", section.text("item", ""), JsonPath::of)
+            JsonPath item = section.parsed("item", section.text("item", ""), JsonPath::of)
                     .orElse(JsonPath.of(""));
             section.rejectUnknownKeys();
             return new Batch(list, item);

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tallygate.callback.provider.read.Moments;
 
 /**
  * A provider's documentation: where to register the URL, its retry period and how the definition was validated.
@@ -57,16 +57,7 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
 
     /** The provider's retry period; zero if unknown. */
     public Duration retriesFor() {
-        Matcher duration = DURATION.matcher(page.getOrDefault(RETRIES_FOR, ""));
-        if (!duration.matches()) {
-            return Duration.ZERO;
-        }
-        long count = Long.parseLong(duration.group(1));
-        return switch (duration.group(2)) {
-            case "m" -> Duration.ofMinutes(count);
-            case "h" -> Duration.ofHours(count);
-            default -> Duration.ofDays(count);
-        };
+        return Moments.duration(page.getOrDefault(RETRIES_FOR, ""), DURATION).orElse(Duration.ZERO);
     }
 
     /**

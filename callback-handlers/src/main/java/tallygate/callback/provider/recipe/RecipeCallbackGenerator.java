@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,7 +30,7 @@ import tallygate.signature.RawRequest;
 /** Generates test callbacks from a recipe's sample: renders it with a dummy signature, signs that, then renders it again. */
 final class RecipeCallbackGenerator implements CallbackMaker {
     private static final Pattern PLACEHOLDER_PATTERN = Pattern.compile("\\$\\{([^}]+)}");
-    private static final String DUMMY_SIGNATURE = "0".repeat(64);
+    private static final int PLACEHOLDER_DIGITS = 64;
     private static final String LITERAL_BODY = "literal-body";
     private static final long DEFAULT_AMOUNT = 1099;
     private static final String DEFAULT_CURRENCY = "EUR";
@@ -68,18 +69,13 @@ final class RecipeCallbackGenerator implements CallbackMaker {
 
     @Override
     public boolean signsTime() {
-        return mode.time().map(TimeRule::isJudged).orElse(false);
+        return mode.time().map(TimeRule::isAlwaysChecked).orElse(false);
     }
 
     /** Alters the amount after signing, or the order if there is no amount. */
     @Override
     public Optional<RawRequest> spoiled(SampleEvent event, String url, Instant at, Spoil how) {
-        return switch (how) {
-            case BODY -> altered(event, url, at);
-            case KEY -> Optional.of(forged(event, url, at));
-            case TIME -> signsTime() ? Optional.of(genuine(event, url, at.plus(FAR))) : Optional.empty();
-            case REPLAY -> signsTime() ? Optional.of(genuine(event, url, at.minus(FAR))) : Optional.empty();
-        };
+        return how == Spoil.BODY ? altered(event, url, at) : CallbackMaker.super.spoiled(event, url, at, how);
     }
 
     private Optional<RawRequest> altered(SampleEvent event, String url, Instant at) {
@@ -102,15 +98,14 @@ final class RecipeCallbackGenerator implements CallbackMaker {
 
     private String signature(Map<String, String> values, String url, Signer signer) {
         Scope scope = new Scope(request(values, url, placeholder()), endpoint);
-        scope.canonicalBy(mode.canonical());
-        scope.timestampFrom(mode.time().map(TimeRule::source));
+        scope.useMode(mode);
         try {
             if (mode.perItem().isPresent()) {
                 List<JsonValue> items = mode.perItem().get().in(scope.json()).orElseGet(List::of);
                 scope.item(items.getFirst());
             }
             mode.form().in(scope).ifPresent(scope::parsedSignature);
-            return signer.text(mode, scope);
+            return mode.text().encode(signer.sign(mode, mode.contents().getFirst(), scope));
         } catch (UnreadableException e) {
             throw new IllegalStateException("the sample of " + mode.name() + " cannot be read: " + e.getMessage(), e);
         }
@@ -120,7 +115,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
     private String placeholder() {
         int digits = switch (mode.algorithm().byDefault()) {
             case Algorithm.Plain plain -> plain.hash().of().length * 2;
-            case Algorithm.Keyed _, Algorithm.Public _, Algorithm.Equal _ -> DUMMY_SIGNATURE.length();
+            case Algorithm.Keyed _, Algorithm.Public _, Algorithm.Equal _ -> PLACEHOLDER_DIGITS;
         };
         return "0".repeat(digits);
     }
@@ -131,7 +126,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
         putUnlessEmpty(values, "currency", event.currency());
         String currency = values.getOrDefault("currency", DEFAULT_CURRENCY);
         values.put("iso-currency", currency);
-        values.put("currency-lower", currency.toLowerCase(java.util.Locale.ROOT));
+        values.put("currency-lower", currency.toLowerCase(Locale.ROOT));
         values.put("event", event.eventId());
         values.put("order", event.orderId());
         values.put("transaction", event.transactionId());
@@ -211,8 +206,7 @@ final class RecipeCallbackGenerator implements CallbackMaker {
     }
 
     private static String jsonEscaped(String text) {
-        StringBuilder out = new StringBuilder();
-        JsonWriter.appendText(out, text);
-        return out.substring(1, out.length() - 1);
+        String quoted = JsonWriter.quoted(text);
+        return quoted.substring(1, quoted.length() - 1);
     }
 }

@@ -63,9 +63,10 @@ public final class RecipeDefinition implements ProviderDefinition {
         KeyBinder binder = new KeyBinder(credentials, problems);
         List<BoundMode> bound = new ArrayList<>();
         for (Mode mode : recipe.modes()) {
-            bound.add(new BoundMode(mode, binder.checks(mode)));
+            bound.add(new BoundMode(mode, binder.verifiers(mode)));
         }
-        if (problems.isEmpty() && bound.stream().allMatch(mode -> mode.checks().isEmpty())) {
+        if (problems.isEmpty()
+                && bound.stream().allMatch(mode -> mode.verifiers().isEmpty())) {
             problems.add(new Problem(
                     recipe.keys().getFirst().name(),
                     "the endpoint has no key: set at least one of "
@@ -97,7 +98,7 @@ public final class RecipeDefinition implements ProviderDefinition {
         for (Sample sample : recipe.samples()) {
             for (BoundMode mode : bound) {
                 boolean canSignSample = mode.mode().name().equals(sample.mode())
-                        && !mode.checks().isEmpty();
+                        && !mode.verifiers().isEmpty();
                 Optional<Signers> signers = canSignSample ? binder.signers(mode) : Optional.empty();
                 if (signers.isPresent()) {
                     return Optional.of(new RecipeCallbackGenerator(sample, mode.mode(), endpoint, signers.get()));

@@ -24,6 +24,8 @@ import tallygate.signature.Reason;
 final class RecipeProvider implements BoundProvider {
     private static final int UNREADABLE_STATUS = 400;
 
+    private static final RawRequest NO_REQUEST = new RawRequest("POST", "https", "", "/", List.of(), new byte[0], "");
+
     private final Recipe recipe;
     private final Endpoint endpoint;
     private final List<BoundMode> modes;
@@ -41,15 +43,18 @@ final class RecipeProvider implements BoundProvider {
     @Override
     public Judgement judge(RawRequest request, Optional<Instant> at) {
         Scope scope = new Scope(request, endpoint);
-        Optional<Answer> handshake = recipe.responses().handshake(scope);
+        Optional<Answer> handshake = ResponseRule.find(recipe.responses().handshakes(), scope);
         if (handshake.isPresent()) {
             return new Judgement.Handshake(handshake.get());
         }
         try {
-            return switch (new Verification(modes).of(scope, at)) {
+            return switch (new Verification(modes).of(scope)) {
                 case SignatureResult.Valid signed -> validateAndParse(scope, signed, at);
                 case SignatureResult.Invalid invalid ->
-                    reject(scope, probeOr(scope, invalid.reason()), invalid.detail());
+                    reject(
+                            scope,
+                            Condition.anyMatches(recipe.probe(), scope) ? Reason.PROBE : invalid.reason(),
+                            invalid.detail());
             };
         } catch (UnreadableException e) {
             return unreadable(scope, e);
@@ -84,15 +89,6 @@ final class RecipeProvider implements BoundProvider {
                 ResponseRule.first(recipe.responses().success(), scope));
     }
 
-    private Reason probeOr(Scope scope, Reason reason) throws UnreadableException {
-        for (Condition condition : recipe.probe()) {
-            if (condition.matches(scope)) {
-                return Reason.PROBE;
-            }
-        }
-        return reason;
-    }
-
     private Judgement reject(Scope scope, Reason reason, String detail) {
         return new Judgement.Refused(
                 reason, detail, ResponseRule.first(recipe.responses().refuse(), scope));
@@ -111,12 +107,10 @@ final class RecipeProvider implements BoundProvider {
         return ResponseRule.first(recipe.responses().tryAgain(), new Scope(NO_REQUEST, endpoint));
     }
 
-    private static final RawRequest NO_REQUEST = new RawRequest("POST", "https", "", "/", List.of(), new byte[0], "");
-
     @Override
     public boolean isSlow() {
         return modes.stream()
-                .anyMatch(bound -> !bound.checks().isEmpty() && bound.mode().isSlow());
+                .anyMatch(bound -> !bound.verifiers().isEmpty() && bound.mode().isSlow());
     }
 
     @Override
@@ -148,7 +142,7 @@ final class RecipeProvider implements BoundProvider {
     @Override
     public List<HeldKey> keys() {
         return modes.stream()
-                .flatMap(bound -> bound.checks().stream())
+                .flatMap(bound -> bound.verifiers().stream())
                 .map(KeyVerifier::key)
                 .distinct()
                 .toList();

@@ -17,17 +17,22 @@ public final class RecipeReader {
     private static final int STATUS_REFUSED = 401;
     private static final int STATUS_TRY_AGAIN = 503;
 
-    private final DefinitionErrors complaints;
+    private final DefinitionErrors errors;
 
-    private RecipeReader(DefinitionErrors complaints) {
-        this.complaints = complaints;
+    private RecipeReader(DefinitionErrors errors) {
+        this.errors = errors;
     }
 
     /** The result of parsing a definition file. */
     public sealed interface Reading {
+        /** The file is a valid definition. */
         record Usable(RecipeDefinition definition) implements Reading {}
 
-        /** @param complaints all errors, each with file, line and path */
+        /**
+         * The file is invalid.
+         *
+         * @param complaints all errors, each with file, line and path
+         */
         record Broken(List<String> complaints) implements Reading {
             public Broken {
                 complaints = List.copyOf(complaints);
@@ -37,16 +42,16 @@ public final class RecipeReader {
 
     /** @param file the name to use in error messages */
     public static Reading read(String file, String yaml) {
-        DefinitionErrors complaints = new DefinitionErrors(file);
+        DefinitionErrors errors = new DefinitionErrors(file);
         try {
-            Recipe recipe = new RecipeReader(complaints).recipe(new Section("", YamlReader.read(yaml), complaints));
-            if (complaints.all().isEmpty()) {
+            Recipe recipe = new RecipeReader(errors).recipe(new Section("", YamlReader.read(yaml), errors));
+            if (errors.all().isEmpty()) {
                 return new Reading.Usable(new RecipeDefinition(recipe));
             }
         } catch (RecipeException e) {
-            complaints.add(e.line(), "", String.valueOf(e.getMessage()));
+            errors.add(e.line(), "", String.valueOf(e.getMessage()));
         }
-        return new Reading.Broken(complaints.all());
+        return new Reading.Broken(errors.all());
     }
 
     private Recipe recipe(Section root) {
@@ -65,10 +70,10 @@ public final class RecipeReader {
                         .map(section -> new EventRuleReader(section).read())
                         .orElseGet(() -> {
                             root.addError("events", "is missing: specify how events are read");
-                            return new EventRuleReader(new Section("", emptyBlock(), complaints)).read();
+                            return new EventRuleReader(new Section("", emptyBlock(), errors)).read();
                         }),
                 responses(root),
-                root.word("currency-spelling", Recipe.Spelling.class, Recipe.Spelling.UPPER),
+                root.enumValue("currency-spelling", Recipe.Spelling.class, Recipe.Spelling.UPPER),
                 samples(root, modes),
                 root.textMap("page"),
                 root.texts("sources"));
@@ -105,7 +110,10 @@ public final class RecipeReader {
         for (String name : section.get().names()) {
             section.get().section(name).ifPresent(key -> {
                 keys.add(new CredentialKey(
-                        name, key.word("kind", Kind.class, Kind.PLAIN), key.flag("required"), key.required("meaning")));
+                        name,
+                        key.enumValue("kind", Kind.class, Kind.PLAIN),
+                        key.flag("required"),
+                        key.required("meaning")));
                 key.rejectUnknownKeys();
             });
         }

@@ -37,12 +37,12 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
             for (BoundMode bound : modes) {
                 Mode mode = bound.mode();
                 Scope scope = scope(request, mode);
-                if (!bound.checks().isEmpty()
+                if (!bound.verifiers().isEmpty()
                         && mode.time().isPresent()
                         && mode.when().matches(scope)
                         && !scope.parsedSignature().candidates().isEmpty()) {
                     TimeRule time = mode.time().get();
-                    Optional<Duration> window = time.isJudged()
+                    Optional<Duration> window = time.isAlwaysChecked()
                             ? Optional.of(time.window().past())
                             : endpoint.options().tolerance();
                     return time.unit().read(scope.timestamp()).map(at -> new SignedTime(at, window, isPublicKey(mode)));
@@ -57,11 +57,10 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
     @Override
     public Optional<RawRequest> resign(RawRequest request, Instant now, Keys keys) {
         List<BoundMode> trusted = modes.stream()
-                .map(bound -> new BoundMode(bound.mode(), restrictTo(bound.checks(), keys.trusted())))
+                .map(bound -> new BoundMode(bound.mode(), restrictTo(bound.verifiers(), keys.trusted())))
                 .toList();
         try {
-            return new Verification(trusted).of(new Scope(request, endpoint), Optional.empty())
-                            instanceof SignatureResult.Valid valid
+            return new Verification(trusted).of(new Scope(request, endpoint)) instanceof SignatureResult.Valid valid
                     ? resign(request, valid, now, keys)
                     : Optional.empty();
         } catch (UnreadableException _) {
@@ -93,7 +92,7 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
                 header.get().name(), header.get().with(valid.parsedSignature().candidates(), parameters));
         List<String> signatures = new ArrayList<>();
         for (Signer signer : signers(valid, variant.get(), keys, header.get().holdsSeveral())) {
-            signatures.add(mode.text().encode(sign(mode, variant.get().content(), signer, scope(withTimestamp, mode))));
+            signatures.add(mode.text().encode(signer.sign(mode, variant.get().content(), scope(withTimestamp, mode))));
         }
         return signatures.isEmpty()
                 ? Optional.empty()
@@ -101,6 +100,7 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
                         header.get().name(), header.get().with(signatures, parameters)));
     }
 
+    /** Writes the current time with the precision of the received timestamp. */
     private static String timestamp(TimeUnit unit, String received, Instant now) {
         boolean isSeconds = unit.kind() == TimeUnit.Kind.AUTO && received.length() <= SECONDS_DIGITS_MAX;
         if (isSeconds) {
@@ -124,18 +124,18 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
 
     private boolean wasUsed(SignatureResult.Valid valid, Variant variant, Scope received) throws UnreadableException {
         Mode mode = valid.mode();
-        List<byte[]> parsedSignature = valid.parsedSignature().candidates().stream()
+        List<byte[]> signatures = valid.parsedSignature().candidates().stream()
                 .flatMap(text -> mode.text().decode(text).stream())
                 .toList();
         if (isPublicKey(mode)) {
             byte[][] content = variant.content().render(received);
-            return checksOf(mode).stream()
-                    .anyMatch(key -> parsedSignature.stream()
+            return verifiersOf(mode).stream()
+                    .anyMatch(key -> signatures.stream()
                             .anyMatch(signature ->
                                     key.check().matches(mode.algorithm().byDefault(), signature, content)));
         }
-        byte[] expected = sign(mode, variant.content(), Signer.symmetric(valid.secret(), variant.decoding()), received);
-        return parsedSignature.stream().anyMatch(signature -> MessageDigest.isEqual(signature, expected));
+        byte[] expected = Signer.symmetric(valid.secret(), variant.decoding()).sign(mode, variant.content(), received);
+        return signatures.stream().anyMatch(signature -> MessageDigest.isEqual(signature, expected));
     }
 
     /** The key that signed the request comes last, because some libraries read only the last signature. */
@@ -146,7 +146,7 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
                     .toList();
         }
         boolean namesItsKey = mode.keys().id().isPresent();
-        return restrictTo(checksOf(mode), keys.current()).stream()
+        return restrictTo(verifiersOf(mode), keys.current()).stream()
                 .map(KeyVerifier::secret)
                 .filter(secret -> !namesItsKey || secret.equals(valid.secret()))
                 .distinct()
@@ -157,16 +157,11 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
                 .reversed();
     }
 
-    private static byte[] sign(Mode mode, Template content, Signer signer, Scope scope) throws UnreadableException {
-        scope.secret(signer.secret());
-        return signer.sign(mode.algorithm().of(scope).orElse(mode.algorithm().byDefault()), content.render(scope));
-    }
-
     @Override
     public Optional<RawRequest> webhookOf(byte[] body, Instant now) {
         Optional<String> url = endpoint.options().publicUrl();
         boolean lacksKeyOrUrl = modes.stream()
-                .filter(bound -> !bound.checks().isEmpty())
+                .filter(bound -> !bound.verifiers().isEmpty())
                 .map(BoundMode::mode)
                 .anyMatch(mode -> isPublicKey(mode)
                         || (url.isEmpty() && mode.contents().getFirst().uses("url")));
@@ -182,21 +177,22 @@ record RecipeResigner(Endpoint endpoint, List<BoundMode> modes, Optional<Callbac
 
     private Scope scope(RawRequest request, Mode mode) throws UnreadableException {
         Scope scope = new Scope(request, endpoint);
-        scope.canonicalBy(mode.canonical());
-        scope.timestampFrom(mode.time().map(TimeRule::source));
+        scope.useMode(mode);
         mode.form().in(scope).ifPresent(scope::parsedSignature);
         return scope;
     }
 
-    private List<KeyVerifier> checksOf(Mode mode) {
+    private List<KeyVerifier> verifiersOf(Mode mode) {
         return modes.stream()
                 .filter(bound -> bound.mode().equals(mode))
-                .flatMap(bound -> bound.checks().stream())
+                .flatMap(bound -> bound.verifiers().stream())
                 .toList();
     }
 
-    private static List<KeyVerifier> restrictTo(List<KeyVerifier> checks, Set<String> ids) {
-        return checks.stream().filter(check -> ids.contains(check.key().id())).toList();
+    private static List<KeyVerifier> restrictTo(List<KeyVerifier> verifiers, Set<String> ids) {
+        return verifiers.stream()
+                .filter(check -> ids.contains(check.key().id()))
+                .toList();
     }
 
     private static boolean isPublicKey(Mode mode) {

@@ -25,9 +25,9 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
     List<Finding> of(RawRequest request, Optional<Instant> at) {
         try {
             Scope scope = new Scope(request, endpoint);
-            return switch (new Verification(modes).of(scope, at)) {
+            return switch (new Verification(modes).of(scope)) {
                 case SignatureResult.Valid signed -> diagnoseTimestamp(scope, signed, at);
-                case SignatureResult.Invalid invalid -> diagnose(request, invalid, at);
+                case SignatureResult.Invalid invalid -> diagnose(request, invalid);
             };
         } catch (UnreadableException e) {
             return List.of(); // The rejection already describes the parse error.
@@ -50,24 +50,15 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
                 .orElseGet(List::of);
     }
 
-    private List<Finding> diagnose(RawRequest request, SignatureResult.Invalid invalid, Optional<Instant> at) {
+    private List<Finding> diagnose(RawRequest request, SignatureResult.Invalid invalid) {
         return switch (invalid.reason()) {
             case SIGNATURE_MISSING, TIMESTAMP_MISSING, SIGNATURE_MALFORMED -> diagnoseHeaders(request, invalid);
             case KEY_UNKNOWN ->
                 List.of(underAnotherId(request)
                         .orElseGet(() -> new Finding(
                                 diagnoseKey(invalid), invalid.detail() + "; configured keys: " + describeKeys())));
-            case SIGNATURE_MISMATCH -> diagnoseMismatch(request, at);
-            case TIMESTAMP_EXPIRED,
-                    TIMESTAMP_IN_FUTURE,
-                    ALGORITHM_NOT_ALLOWED,
-                    CERTIFICATE_UNTRUSTED,
-                    DECRYPT_FAILED,
-                    PROBE,
-                    BODY_MALFORMED,
-                    MERCHANT_MISMATCH,
-                    NEEDS_CONFIRMATION,
-                    CONFIG -> List.of();
+            case SIGNATURE_MISMATCH -> diagnoseMismatch(request);
+            default -> List.of();
         };
     }
 
@@ -77,7 +68,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
 
     private String describeKeys() {
         return modes.stream()
-                .flatMap(bound -> bound.checks().stream())
+                .flatMap(bound -> bound.verifiers().stream())
                 .map(check -> check.key().slot() + " (" + check.key().id() + ")")
                 .distinct()
                 .collect(Collectors.joining(", "));
@@ -115,9 +106,8 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
-    private List<Finding> diagnoseMismatch(RawRequest request, Optional<Instant> at) {
+    private List<Finding> diagnoseMismatch(RawRequest request) {
         Optional<Finding> found = underAnotherId(request)
-                .or(() -> retiredKey(request, at))
                 .or(() -> otherDecoding(request))
                 .or(() -> alteredBody(request))
                 .or(() -> rewrittenUrl(request));
@@ -139,15 +129,6 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
                                 + ", but the request names another or none"));
     }
 
-    private Optional<Finding> retiredKey(RawRequest request, Optional<Instant> at) {
-        if (at.isEmpty()) {
-            return Optional.empty();
-        }
-        return verify(request, endpoint, modes)
-                .map(signed -> new Finding(
-                        Cause.WRONG_KEY, "signed with key " + signed.keyId() + ", which is not valid at " + at.get()));
-    }
-
     /** Tries the secret with other decodings. */
     private Optional<Finding> otherDecoding(RawRequest request) {
         for (BoundMode bound : modes) {
@@ -158,7 +139,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
                         return Optional.of(new Finding(
                                 Cause.WRONG_KEY,
                                 "the signature matches when the secret is decoded as "
-                                        + Section.wordOf(decoding) + ": the sender's scheme differs from "
+                                        + Section.yamlName(decoding) + ": the sender's scheme differs from "
                                         + recipe.title()));
                     }
                 }
@@ -169,15 +150,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
 
     private Optional<Finding> alteredBody(RawRequest request) {
         for (BodyForms.Form form : BodyForms.of(request.body())) {
-            RawRequest changed = new RawRequest(
-                    request.method(),
-                    request.scheme(),
-                    request.authority(),
-                    request.target(),
-                    request.headers(),
-                    form.body(),
-                    request.remoteAddress());
-            Optional<SignatureResult.Valid> signed = verify(changed, endpoint, modes);
+            Optional<SignatureResult.Valid> signed = verify(request.withBody(form.body()), endpoint, modes);
             if (signed.isPresent()) {
                 return Optional.of(new Finding(
                         Cause.BODY_ALTERED,
@@ -212,7 +185,7 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
     private static Optional<SignatureResult.Valid> verify(
             RawRequest request, Endpoint endpoint, List<BoundMode> modes) {
         try {
-            SignatureResult result = new Verification(modes).of(new Scope(request, endpoint), Optional.empty());
+            SignatureResult result = new Verification(modes).of(new Scope(request, endpoint));
             return result instanceof SignatureResult.Valid signed ? Optional.of(signed) : Optional.empty();
         } catch (UnreadableException e) {
             return Optional.empty();

@@ -15,15 +15,19 @@ record ResponseRule(Condition when, int status, String contentType, Template bod
         return new ResponseRule(Condition.ALWAYS, status, "", Template.parse(""));
     }
 
-    /** The first response that applies; the last one always does. */
+    /** The response of the first rule that applies, or else the last rule's status without a body. */
     static Answer first(List<ResponseRule> rules, Scope scope) {
+        return find(rules, scope).orElseGet(() -> Answer.empty(rules.getLast().status()));
+    }
+
+    static Optional<Answer> find(List<ResponseRule> rules, Scope scope) {
         for (ResponseRule rule : rules) {
             Optional<Answer> answer = rule.ifApplies(scope);
             if (answer.isPresent()) {
-                return answer.get();
+                return answer;
             }
         }
-        return Answer.empty(rules.getLast().status());
+        return Optional.empty();
     }
 
     /** The response if the rule applies. A rule about absent content does not apply. */

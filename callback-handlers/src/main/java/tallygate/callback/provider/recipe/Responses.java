@@ -1,8 +1,6 @@
 package tallygate.callback.provider.recipe;
 
 import java.util.List;
-import java.util.Optional;
-import tallygate.callback.Answer;
 
 /**
  * A provider's responses. Each list ends with an unconditional one.
@@ -19,16 +17,5 @@ record Responses(
         refuse = List.copyOf(refuse);
         tryAgain = List.copyOf(tryAgain);
         handshakes = List.copyOf(handshakes);
-    }
-
-    /** The response to a handshake; empty for any other request. */
-    Optional<Answer> handshake(Scope scope) {
-        for (ResponseRule rule : handshakes) {
-            Optional<Answer> answer = rule.ifApplies(scope);
-            if (answer.isPresent()) {
-                return answer;
-            }
-        }
-        return Optional.empty();
     }
 }

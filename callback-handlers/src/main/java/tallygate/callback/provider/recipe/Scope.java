@@ -145,6 +145,7 @@ final class Scope {
         return endpoint.settings().getOrDefault(name, "");
     }
 
+    /** The secret that is being tried, for schemes whose signed content includes it. */
     String secret() {
         return secret;
     }
@@ -165,18 +166,17 @@ final class Scope {
         return timestamp.isPresent() ? timestamp.get().text(this) : "";
     }
 
-    void timestampFrom(Optional<Source> source) {
-        timestamp = source;
+    /** Takes the rules for the template values {@code ts} and {@code canonical} from this signing mode. */
+    void useMode(Mode mode) {
+        timestamp = mode.time().map(TimeRule::source);
+        canonical = mode.canonical();
     }
 
     String canonical() throws UnreadableException {
         return canonical.isPresent() ? canonical.get().text(this) : "";
     }
 
-    void canonicalBy(Optional<Canonical> rule) {
-        canonical = rule;
-    }
-
+    /** A field of the event that is being read, for {@code event:NAME}. */
     String event(String name) {
         return event.getOrDefault(name, "");
     }

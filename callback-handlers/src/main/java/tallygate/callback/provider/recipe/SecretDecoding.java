@@ -46,10 +46,9 @@ enum SecretDecoding {
 
     /** A wrong secret in the same encoding, derived deterministically from the real one. */
     String other(String secret) {
-        byte[] hash = HashAlgorithm.SHA256.of(("another key than " + secret).getBytes(StandardCharsets.UTF_8));
+        byte[] hash = HashAlgorithm.SHA256.of("another key than " + secret);
         return switch (this) {
-            case UTF8, SHA1 -> HexFormat.of().formatHex(hash);
-            case HEX -> HexFormat.of().formatHex(hash);
+            case UTF8, SHA1, HEX -> HexFormat.of().formatHex(hash);
             case BASE64 -> WireText.BASE64.encode(hash);
             case WHSEC -> WHSEC_PREFIX + WireText.BASE64.encode(hash);
         };

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tallygate.callback.provider.read.Moments;
 
 /** Reads one mapping of a definition file. Unread keys are errors, and every error has a path and line. */
 final class Section {
@@ -26,10 +27,6 @@ final class Section {
         this.path = path;
         this.block = block;
         this.errors = errors;
-    }
-
-    int line() {
-        return block.line();
     }
 
     void addError(String key, String message) {
@@ -182,47 +179,36 @@ final class Section {
 
     Duration duration(String key, Duration fallback) {
         Optional<String> text = text(key);
-        if (text.isEmpty()) {
-            return fallback;
-        }
-        Matcher matcher = DURATION.matcher(text.get());
-        if (!matcher.matches()) {
+        Optional<Duration> duration = text.flatMap(value -> Moments.duration(value, DURATION));
+        if (text.isPresent() && duration.isEmpty()) {
             addError(key, "must be a duration such as 300s, was '" + text.get() + "'");
-            return fallback;
         }
-        long count = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "ms" -> Duration.ofMillis(count);
-            case "s" -> Duration.ofSeconds(count);
-            case "m" -> Duration.ofMinutes(count);
-            case "h" -> Duration.ofHours(count);
-            default -> Duration.ofDays(count);
-        };
+        return duration.orElse(fallback);
     }
 
     /** Reads an enum constant, written in lower case with hyphens. */
-    <E extends Enum<E>> E word(String key, Class<E> type, E fallback) {
-        return text(key).map(text -> word(key, type, fallback, text)).orElse(fallback);
+    <E extends Enum<E>> E enumValue(String key, Class<E> type, E fallback) {
+        return text(key).map(text -> enumValue(key, type, fallback, text)).orElse(fallback);
     }
 
-    private <E extends Enum<E>> E word(String key, Class<E> type, E fallback, String text) {
+    private <E extends Enum<E>> E enumValue(String key, Class<E> type, E fallback, String text) {
         for (E constant : type.getEnumConstants()) {
-            if (wordOf(constant).equals(text)) {
+            if (yamlName(constant).equals(text)) {
                 return constant;
             }
         }
         List<String> words =
-                List.of(type.getEnumConstants()).stream().map(Section::wordOf).toList();
+                Stream.of(type.getEnumConstants()).map(Section::yamlName).toList();
         addError(key, "must be one of " + String.join(", ", words) + ", was '" + text + "'");
         return fallback;
     }
 
-    static String wordOf(Enum<?> constant) {
+    static String yamlName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Parses a value and records a failure as an error. */
-    <T> Optional<T> compiled(String key, String text, Function<String, T> compiler) {
+    <T> Optional<T> parsed(String key, String text, Function<String, T> compiler) {
         try {
             return Optional.of(compiler.apply(text));
         } catch (IllegalArgumentException e) {

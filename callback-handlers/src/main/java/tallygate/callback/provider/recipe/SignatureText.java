@@ -17,16 +17,12 @@ enum SignatureText {
     /** The text itself: a token. */
     TEXT;
 
-    private static final int BASE64_GROUP = 4;
-
     Optional<byte[]> decode(String text) {
         return switch (this) {
-            case HEX -> isAscii(text) ? WireText.HEX.decode(text) : Optional.empty();
+            case HEX -> WireText.HEX.decode(text);
             case HEX_LOWER ->
-                isAscii(text) && text.chars().noneMatch(c -> c >= 'A' && c <= 'F')
-                        ? WireText.HEX.decode(text)
-                        : Optional.empty();
-            case BASE64 -> text.length() % BASE64_GROUP == 0 ? WireText.BASE64.decode(text) : Optional.empty();
+                text.chars().noneMatch(c -> c >= 'A' && c <= 'F') ? WireText.HEX.decode(text) : Optional.empty();
+            case BASE64 -> WireText.BASE64.decode(text);
             case BASE64_OF_HEX ->
                 WireText.BASE64
                         .decode(text.replace('-', '+').replace('_', '/'))
@@ -44,14 +40,5 @@ enum SignatureText {
                 WireText.BASE64.encode(WireText.HEX.encode(signature).getBytes(StandardCharsets.US_ASCII));
             case TEXT -> new String(signature, StandardCharsets.UTF_8);
         };
-    }
-
-    private static boolean isAscii(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) >= 128) {
-                return false;
-            }
-        }
-        return true;
     }
 }

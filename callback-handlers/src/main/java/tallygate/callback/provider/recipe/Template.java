@@ -9,8 +9,11 @@ import java.util.Set;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * A compiled template. A placeholder is {@code source|filter} or a parenthesised group, in braces. A segment in double
- * square brackets is dropped if a value in it is empty. Two opening braces escape one.
+ * A compiled template that builds signed content or an event field from a request.
+ *
+ * <code>{body|sha256|hex}</code> is a source with filters. <code>{({ts}.{body})|md5}</code> filters a whole group.
+ * <code>[[&amp;id={query:id}]]</code> is a segment, which is dropped if a value in it is empty. <code>{{</code> is a
+ * literal brace.
  *
  * @param expressions the source expressions that it reads, such as {@code header:X}
  * @param written the template's source text, for the manual; empty for a nested template

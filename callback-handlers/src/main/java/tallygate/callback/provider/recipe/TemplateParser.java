@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Parses template text. */
+/** Parses the text of a {@link Template}, whose documentation has the syntax. */
 final class TemplateParser {
     private final String text;
     private final Set<String> expressions = new HashSet<>();

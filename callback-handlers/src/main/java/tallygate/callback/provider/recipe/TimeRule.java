@@ -9,10 +9,10 @@ import tallygate.signature.Reason;
 /**
  * The signed timestamp of a request and its replay window. Both limits are inclusive.
  *
- * @param isJudged false if the provider documents no window and may resend old timestamps; then only a configured
+ * @param isAlwaysChecked false if the provider documents no window and may resend old timestamps; then only a configured
  *     tolerance applies
  */
-record TimeRule(Source source, boolean isInSignature, TimeUnit unit, Window window, boolean isJudged) {
+record TimeRule(Source source, boolean isInSignature, TimeUnit unit, Window window, boolean isAlwaysChecked) {
     /** The allowed skew into the past and the future. */
     record Window(Duration past, Duration future) {}
 
@@ -33,7 +33,7 @@ record TimeRule(Source source, boolean isInSignature, TimeUnit unit, Window wind
     /** Checks a verified timestamp against the window. */
     Optional<Fault> checkWindow(Scope scope, Instant now) throws UnreadableException {
         Optional<Duration> tolerance = scope.endpoint().options().tolerance();
-        if (!isJudged && tolerance.isEmpty()) {
+        if (!isAlwaysChecked && tolerance.isEmpty()) {
             return Optional.empty();
         }
         Optional<Instant> signed = unit.read(source.text(scope));

@@ -1,5 +1,6 @@
 package tallygate.callback.provider.recipe;
 
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -29,7 +30,7 @@ record TimeUnit(Kind kind, Optional<DateTimeFormatter> pattern, ZoneOffset zone)
         try {
             return new TimeUnit(
                     Kind.LOCAL, Optional.of(DateTimeFormatter.ofPattern(pattern, Locale.ROOT)), ZoneOffset.of(zone));
-        } catch (java.time.DateTimeException e) {
+        } catch (DateTimeException e) {
             throw new IllegalArgumentException("zone must be an offset such as +08:00, was '" + zone + "'", e);
         }
     }

@@ -1,17 +1,15 @@
 package tallygate.callback.provider.recipe;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.signature.Reason;
 
 /** Tries each applicable signing mode. One success is enough; otherwise the failure that got furthest is reported. */
 record Verification(List<BoundMode> modes) {
-    SignatureResult of(Scope scope, Optional<Instant> at) throws UnreadableException {
+    SignatureResult of(Scope scope) throws UnreadableException {
         try {
-            return tryModes(scope, at);
+            return tryModes(scope);
         } catch (UnreadableException e) {
             // Choosing the mode may need the body, but a missing signature header is the more useful reason.
             if (isUnsigned(scope)) {
@@ -40,18 +38,18 @@ record Verification(List<BoundMode> modes) {
         }
     }
 
-    private SignatureResult tryModes(Scope scope, Optional<Instant> at) throws UnreadableException {
+    private SignatureResult tryModes(Scope scope) throws UnreadableException {
         SignatureResult.@Nullable Invalid mostSpecific = null;
         @Nullable Mode keyless = null;
         for (BoundMode bound : modes) {
             if (!bound.mode().when().matches(scope)) {
                 continue;
             }
-            if (bound.checks().isEmpty()) {
+            if (bound.verifiers().isEmpty()) {
                 keyless = keyless == null ? bound.mode() : keyless;
                 continue;
             }
-            switch (bound.check(scope, at)) {
+            switch (bound.check(scope)) {
                 case SignatureResult.Valid signed -> {
                     return signed;
                 }
@@ -92,15 +90,7 @@ record Verification(List<BoundMode> modes) {
             case ALGORITHM_NOT_ALLOWED -> 3;
             case TIMESTAMP_MISSING -> 4;
             case SIGNATURE_MISMATCH -> 5;
-            case TIMESTAMP_EXPIRED,
-                    TIMESTAMP_IN_FUTURE,
-                    CERTIFICATE_UNTRUSTED,
-                    DECRYPT_FAILED,
-                    PROBE,
-                    BODY_MALFORMED,
-                    MERCHANT_MISMATCH,
-                    NEEDS_CONFIRMATION,
-                    CONFIG -> 6;
+            default -> 6;
         };
     }
 }

@@ -54,7 +54,7 @@ final class AlipayForms {
     static RawRequest signed(Map<String, String> fields, Charset charset) {
         Map<String, String> all = new LinkedHashMap<>(fields);
         all.put("sign", signature(fields, charset, PublicKeyAlgorithm.RSA_SHA256));
-        return TestRequests.form(URL, all, charset);
+        return EncodedForms.request(URL, all, charset);
     }
 
     static RawRequest form(String body) {

@@ -73,8 +73,8 @@ class AlipaySchemeTest {
         String sign = signature(fields, StandardCharsets.UTF_8, PublicKeyAlgorithm.RSA_SHA256);
         fields.remove("total_amount");
         fields.put("sign", sign);
-        RawRequest request = form(
-                "total_amount=0.01&" + TestRequests.formText(fields, StandardCharsets.UTF_8) + "&total_amount=100.00");
+        RawRequest request =
+                form("total_amount=0.01&" + EncodedForms.text(fields, StandardCharsets.UTF_8) + "&total_amount=100.00");
         assertThat(ALIPAY.refusal(request)).isEqualTo(Reason.BODY_MALFORMED);
     }
 
@@ -110,11 +110,9 @@ class AlipaySchemeTest {
         Map<String, String> fields = fields();
         fields.put("sign_type", "RSA");
         fields.put("sign", signature(fields, StandardCharsets.UTF_8, PublicKeyAlgorithm.RSA_SHA1));
-        assertThat(ALIPAY.refusal(TestRequests.form(URL, fields)))
-                .isEqualTo(Reason.ALGORITHM_NOT_ALLOWED);
+        assertThat(ALIPAY.refusal(TestRequests.form(URL, fields))).isEqualTo(Reason.ALGORITHM_NOT_ALLOWED);
         fields.put("sign_type", "RSA2");
-        assertThat(ALIPAY.refusal(TestRequests.form(URL, fields)))
-                .isEqualTo(Reason.SIGNATURE_MISMATCH);
+        assertThat(ALIPAY.refusal(TestRequests.form(URL, fields))).isEqualTo(Reason.SIGNATURE_MISMATCH);
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Judgement;
 import tallygate.signature.BlockCipher;
 import tallygate.signature.HashAlgorithm;
@@ -30,8 +31,13 @@ import tallygate.signature.WireText;
 
 /** ECPay, NewebPay, JD Pay and Paytm. */
 class EncryptedFormsTest {
-    private static final Ecpay.Keys ECPAY_KEYS =
-            new Ecpay.Keys("", "pwFHCqoQZGmho4w6", "EkRm7iFT261dpevs", HashAlgorithm.SHA256);
+    private static final Secret ECPAY_KEY = Secret.of("pwFHCqoQZGmho4w6");
+    private static final Ecpay ECPAY_SCHEME = new Ecpay(
+            ECPAY_KEY,
+            Secret.of("EkRm7iFT261dpevs"),
+            HashAlgorithm.SHA256,
+            BlockCipher.aesEcb(ECPAY_KEY.bytes()),
+            EndpointOptions.named("ecpay"));
 
     private static String text(RawRequest request) {
         return new String(request.body(), StandardCharsets.UTF_8);
@@ -41,7 +47,7 @@ class EncryptedFormsTest {
         Map<String, String> all = new LinkedHashMap<>(fields);
         all.put(
                 "CheckMacValue",
-                WireText.HEX.encode(Ecpay.mac(fields, ECPAY_KEYS)).toUpperCase(Locale.ROOT));
+                WireText.HEX.encode(ECPAY_SCHEME.mac(fields, ECPAY_KEY)).toUpperCase(Locale.ROOT));
         return TestRequests.form(URL, all);
     }
 
@@ -53,7 +59,7 @@ class EncryptedFormsTest {
     })
     void matchesEcpayCheckMacValueExamples(String item, String amount, String mac) {
         Map<String, String> fields = Map.of("MerchantID", "3002607", "ItemName", item, "TotalAmount", amount);
-        assertThat(WireText.HEX.encode(Ecpay.mac(fields, ECPAY_KEYS))).isEqualToIgnoringCase(mac);
+        assertThat(WireText.HEX.encode(ECPAY_SCHEME.mac(fields, ECPAY_KEY))).isEqualToIgnoringCase(mac);
     }
 
     @Test
@@ -137,8 +143,7 @@ class EncryptedFormsTest {
                 ("HashKey=12345678901234567890123456789012&" + info + "&HashIV=1234567890123456")
                         .getBytes(StandardCharsets.US_ASCII));
         for (String written : List.of(sha, sha.toUpperCase(Locale.ROOT))) {
-            PaymentEvent event = NEWEBPAY.event(
-                    TestRequests.form(URL, Map.of("TradeInfo", info, "TradeSha", written)));
+            PaymentEvent event = NEWEBPAY.event(TestRequests.form(URL, Map.of("TradeInfo", info, "TradeSha", written)));
             assertThat(event.bizId()).isEqualTo("O-9");
             assertThat(event.amountMinor()).hasValue(4_000);
         }

@@ -154,7 +154,7 @@ class FieldSignaturesTest {
         byte[] signature = Hmac.Hash.SHA512
                 .keyed("RWt3/IPTzYRMXsQtkiGRKg==".getBytes(StandardCharsets.UTF_8))
                 .of(parameters.getBytes(StandardCharsets.UTF_8));
-        RawRequest request = TestRequests.form(
+        RawRequest request = EncodedForms.request(
                 URL,
                 Map.of(
                         "Ds_SignatureVersion",

@@ -64,7 +64,7 @@ class UnionPayTest {
                 .sign(UnionPay.message(bytes(fields, charset), false));
         Map<String, String> all = new LinkedHashMap<>(fields);
         all.put("signature", WireText.BASE64.encode(signature));
-        return TestRequests.form(URL, all, charset);
+        return EncodedForms.request(URL, all, charset);
     }
 
     private static RawRequest signed(Map<String, String> fields) {
@@ -129,8 +129,7 @@ class UnionPayTest {
                 .maker(new SigningKey(RSA.getPrivate().getEncoded()))
                 .sign(text);
         fields.put("signature", WireText.BASE64.encode(signature));
-        assertThat(UNIONPAY.refusal(TestRequests.form(URL, fields)))
-                .isEqualTo(Reason.SIGNATURE_MISMATCH);
+        assertThat(UNIONPAY.refusal(TestRequests.form(URL, fields))).isEqualTo(Reason.SIGNATURE_MISMATCH);
     }
 
     @Test
@@ -151,12 +150,10 @@ class UnionPayTest {
         Map<String, String> fields = fields("");
         fields.remove("signPubKeyCert");
         fields.put("signMethod", method);
-        byte[] signature =
-                UnionPay.keyed(bytes(fields, StandardCharsets.UTF_8), false, hash, "ABCDEFGHIJKLMNOPQRSTUVWXYZ123456");
+        byte[] signature = UnionPay.secureKeyDigest(
+                bytes(fields, StandardCharsets.UTF_8), false, hash, Secret.of("ABCDEFGHIJKLMNOPQRSTUVWXYZ123456"));
         fields.put("signature", WireText.HEX.encode(signature));
-        assertThat(UNIONPAY_SECURE_KEY
-                        .event(TestRequests.form(URL, fields))
-                        .eventId())
+        assertThat(UNIONPAY_SECURE_KEY.event(TestRequests.form(URL, fields)).eventId())
                 .isEqualTo("Q-1");
     }
 

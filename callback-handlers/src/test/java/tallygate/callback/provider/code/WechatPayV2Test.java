@@ -41,7 +41,7 @@ class WechatPayV2Test {
     private static RawRequest signed(Map<String, String> fields, String signType) {
         Map<String, String> signed = new LinkedHashMap<>(fields);
         signed.values().removeIf(String::isEmpty);
-        String sign = WechatPayV2.sign(signed, signType, KEY);
+        String sign = WechatPayV2.sign(signed, signType, Secret.of(KEY));
         return xml(plain(fields) + "<sign>" + sign + "</sign>");
     }
 
@@ -63,8 +63,8 @@ class WechatPayV2Test {
                 "device_info", "1000",
                 "body", "test",
                 "nonce_str", "ibuaiVcKdpRxkhJA");
-        assertThat(WechatPayV2.sign(example, "MD5", KEY)).isEqualTo("9A0A8659F005D6984697E2CA0A9CF3B7");
-        assertThat(WechatPayV2.sign(example, "HMAC-SHA256", KEY))
+        assertThat(WechatPayV2.sign(example, "MD5", Secret.of(KEY))).isEqualTo("9A0A8659F005D6984697E2CA0A9CF3B7");
+        assertThat(WechatPayV2.sign(example, "HMAC-SHA256", Secret.of(KEY)))
                 .isEqualTo("6A9AE1657590FD6257D693A078E1C3E4BB6BA4DC30B23E0EE2496E54170DACD6");
     }
 
@@ -121,7 +121,7 @@ class WechatPayV2Test {
     @Test
     void rejectsDuplicateField() {
         RawRequest twice = xml(plain(fields()) + "<total_fee>1</total_fee><sign>"
-                + WechatPayV2.sign(fields(), "MD5", KEY) + "</sign>");
+                + WechatPayV2.sign(fields(), "MD5", Secret.of(KEY)) + "</sign>");
         assertThat(WECHAT_V2.refusal(twice)).isEqualTo(Reason.BODY_MALFORMED);
     }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Judgement;
+import tallygate.callback.provider.read.WechatSigning;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -156,7 +157,7 @@ class WechatPayV3SchemeTest {
         byte[] signature = WechatPayV3Variant.WECHAT_RSA
                 .algorithm()
                 .maker(new SigningKey(RSA.getPrivate().getEncoded()))
-                .sign(WechatPayV3Variant.WECHAT_RSA.signedText(timestamp, nonce, genuine.body()));
+                .sign(WechatSigning.signedText(timestamp, nonce, genuine.body()));
         RawRequest request = withHeader(
                 withHeader(genuine, "Wechatpay-Timestamp", timestamp),
                 "Wechatpay-Signature",

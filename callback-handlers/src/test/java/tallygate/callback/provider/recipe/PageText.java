@@ -181,17 +181,15 @@ record PageText(Language language, ProviderNotes notes) {
                 + field(source)
                 + say(" is ", " 为 ")
                 + test.anyOf().stream()
-                        .map(matcher -> (matcher.isNegated() ? say("not ", "非 ") : "") + pattern(matcher.shape()))
+                        .map(matcher -> (matcher.isNegated() ? say("not ", "非 ") : "") + pattern(matcher.pattern()))
                         .collect(Collectors.joining(say(" or ", " 或 ")));
     }
 
-    private String pattern(Condition.Shape shape) {
-        return switch (shape) {
-            case Condition.Shape.NonEmpty _ -> say("present", "非空");
-            case Condition.Shape.Setting setting -> code("{key:" + setting.key() + "}");
-            case Condition.Shape.Literal(String word) -> word.isEmpty() ? say("absent", "空") : code(word);
-            case Condition.Shape.Prefix(String prefix) -> code(prefix + "*");
-            case Condition.Shape.Wildcard wild -> code(wild.pattern().pattern().replaceAll("\\\\E\\.?|\\\\Q", ""));
+    private String pattern(String written) {
+        return switch (written) {
+            case "*" -> say("present", "非空");
+            case "" -> say("absent", "空");
+            default -> code(written);
         };
     }
 
@@ -284,7 +282,7 @@ record PageText(Language language, ProviderNotes notes) {
     }
 
     private String window(TimeRule time) {
-        if (!time.isJudged()) {
+        if (!time.isAlwaysChecked()) {
             return say("; the timestamp is checked only when `tolerance` is set", "；仅在设置 `tolerance` 时判断签名时间");
         }
         return say("; the timestamp may be ", "；签名时间最多早 ")
