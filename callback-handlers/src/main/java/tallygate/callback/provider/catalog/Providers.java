@@ -188,7 +188,11 @@ public final class Providers {
     /** Binds the provider without the keys in these slots; empty if the remaining keys do not suffice. */
     private static Optional<BoundProvider> bindWithout(
             ProviderDefinition definition, Credentials credentials, EndpointOptions options, Set<String> slots) {
-        return definition.bind(credentials.without(slots), options) instanceof Binding.Bound bound
+        Credentials remaining = credentials.without(slots);
+        boolean hasRequiredKeys = definition.keys().stream()
+                .filter(CredentialKey::isRequired)
+                .allMatch(key -> remaining.names().contains(key.name()));
+        return hasRequiredKeys && definition.bind(remaining, options) instanceof Binding.Bound bound
                 ? Optional.of(bound.provider())
                 : Optional.empty();
     }

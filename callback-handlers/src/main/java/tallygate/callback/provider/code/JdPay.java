@@ -159,7 +159,7 @@ record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) i
     private RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker key) {
         String merchant = options.merchantId().orElse("110000000001");
         String content = "<jdpay><version>V2.0</version><merchant>" + merchant + "</merchant><tradeNum>"
-                + event.orderId() + "</tradeNum><tradeType>" + (event.typeOr("0"))
+                + event.orderId() + "</tradeNum><tradeType>" + event.typeOr("0")
                 + "</tradeType><amount>" + event.amountMinor().orElse(0)
                 + "</amount><status>" + (event.type().equals("1") ? "1" : "2")
                 + "</status><payList><pay><currency>CNY</currency><tradeTime>"

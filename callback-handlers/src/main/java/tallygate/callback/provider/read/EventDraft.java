@@ -16,6 +16,7 @@ import tallygate.callback.PaymentFacts;
  * The event's digest tells a redelivery from a different event under the same id. It covers the fields given to
  * {@link #digestField} and the standard fields as of {@link #freezeDigest}.
  */
+@SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
 public final class EventDraft {
     private static final char REPLACEMENT = '\uFFFD';
 
@@ -257,19 +258,19 @@ public final class EventDraft {
     }
 
     /** @deprecated use {@link #digestField(String, String)} */
-    @Deprecated
+    @Deprecated(since = "0.3.0")
     public EventDraft counting(String name, String value) {
         return digestField(name, value);
     }
 
     /** @deprecated use {@link #digestField(String, JsonValue)} */
-    @Deprecated
+    @Deprecated(since = "0.3.0")
     public EventDraft counting(String name, JsonValue value) {
         return digestField(name, value);
     }
 
     /** @deprecated use {@link #freezeDigest} */
-    @Deprecated
+    @Deprecated(since = "0.3.0")
     public EventDraft fixDigest() {
         return freezeDigest();
     }

@@ -6,7 +6,9 @@ import static tallygate.callback.provider.code.TestEndpoint.URL;
 import static tallygate.callback.provider.code.TestEndpoint.sample;
 import static tallygate.callback.provider.code.TestEndpoint.withBody;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -15,9 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.Credentials.Value;
 import tallygate.callback.provider.Judgement;
 import tallygate.signature.RawRequest;
+import tallygate.signature.Reason;
 
 /** What holds for every provider of this package. */
 class EveryCodedProviderTest {
@@ -45,6 +49,18 @@ class EveryCodedProviderTest {
                     .as("seed=%d", seed)
                     .isNotNull();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("own")
+    void rejectsCallbackOnceAllKeysAreRevoked(TestEndpoint endpoint) {
+        Map<String, String> revoked = new HashMap<>();
+        endpoint.bound()
+                .keys()
+                .forEach(key -> revoked.put(key.slot(), NOW.minusSeconds(1).toString()));
+        TestEndpoint withoutKeys = endpoint.with("revoke-from", new Credentials.Value.TextMap(revoked));
+
+        assertThat(withoutKeys.refusal(endpoint.genuineRequest(), NOW)).isEqualTo(Reason.KEY_UNKNOWN);
     }
 
     @ParameterizedTest
