@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.jdbc;
 
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
@@ -62,7 +61,7 @@ public final class MultiRowSql {
         return text;
     }
 
-    /** Rounds down to a power of two. */
+    /** Rounds down to a size that has a statement. */
     public int fit(int rows) {
         int size = Math.min(rows, MAX);
         while (texts[size].isEmpty()) {
@@ -83,13 +82,5 @@ public final class MultiRowSql {
     /** Rounds down to a power of two. */
     public static int roundDown(int rows) {
         return Math.min(MAX, Integer.highestOneBit(rows));
-    }
-
-    /** Sorted and padded up to a size by repeating the last. */
-    public static long[] padded(long[] ids) {
-        long[] padded = Arrays.copyOf(ids, roundUp(ids.length));
-        Arrays.sort(padded, 0, ids.length);
-        Arrays.fill(padded, ids.length, padded.length, padded[ids.length - 1]);
-        return padded;
     }
 }
