@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import tallygate.defences.SourcePatch;
 
-/** A safeguard that the chaos tests remove: its source is patched, compile and loaded into a packaged gateway by {@link PatchAgent}. */
+/** A safeguard that the chaos tests remove: its source is patched, compiled and loaded into a packaged gateway by {@link PatchAgent}. */
 public enum Defence {
     ACKNOWLEDGE_ONLY_AFTER_COMMIT(
             "I1",

@@ -294,7 +294,7 @@ enum Safeguard {
             "gateway:gateway/mysql/audit/MySqlAuditChainStore",
             "boolean isIntact = Arrays.equals(link.own(), link.digest(last, expected));",
             "boolean isIntact = link.own().length > 0;",
-            "gateway.admin.AuditChainTest#locatesEachKindOfTampering");
+            "gateway.mysql.audit.AuditChainTest#locatesEachKindOfTampering");
 
     @SuppressWarnings("ImmutableEnumChecker") // A patch is immutable.
     private final SourcePatch patch;

@@ -1,5 +1,7 @@
 package tallygate.gateway.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +20,6 @@ import tallygate.callback.handler.ResultTokens;
 import tallygate.callback.handler.ToldResults;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.Problem;
-import tallygate.gateway.admin.account.AccountService;
 import tallygate.gateway.admin.console.view.Trend;
 import tallygate.gateway.admin.web.AdminDispatcher;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -28,6 +29,7 @@ import tallygate.gateway.bootstrap.AdminModule;
 import tallygate.gateway.bootstrap.RefusingEndpoint;
 import tallygate.gateway.bootstrap.factory.RigEndpoints;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.mysql.MySqlStores;
@@ -47,6 +49,8 @@ import tallygate.signature.RawRequest;
 /** The management side without a socket, on a real database and with an adjustable clock. */
 public final class AdminRig implements AutoCloseable {
     static final String TOKEN = "the-management-token";
+    /** Argon2id at its lowest cost. At the production cost, hashing would take most of these tests' time. */
+    private static final String CHEAP_PASSWORD_HASH = "$argon2id$v=19$m=8,t=1,p=1$dGVzdHNhbHQ$aPc886159Br7wvvO3VFotw";
 
     private final TestDatabases.TestDatabase database;
     private final MySqlStores stores;
@@ -212,7 +216,7 @@ public final class AdminRig implements AutoCloseable {
         };
     }
 
-    HttpReply api(String method, String target, String body, Header... more) {
+    public HttpReply api(String method, String target, String body, Header... more) {
         List<Header> headers = new ArrayList<>(List.of(more));
         headers.add(bearer(TOKEN));
         headers.add(new Header("Content-Type", "application/json"));
@@ -236,13 +240,14 @@ public final class AdminRig implements AutoCloseable {
         return api("GET", target, "");
     }
 
-    /** A person with that role, signed in. */
+    /** Adds a user with the password "correct horse battery" and signs in. */
     public Browser signIn(String name, Role role) {
-        AccountService accounts = admin.accounts();
-        String first = accounts.add(name, role, new Actor("test", "test"));
+        var user = new IdentityStore.NewUser(name, role, CHEAP_PASSWORD_HASH, false);
+        assertThat(stores.identity().add(user, new Actor("test", "test")))
+                .as("%s is a new user", name)
+                .isTrue();
         Browser browser = new Browser(this);
-        browser.signIn(name, first);
-        browser.post("/password", Map.of("old", first, "fresh", "correct horse battery"));
+        browser.signIn(name, "correct horse battery");
         return browser;
     }
 

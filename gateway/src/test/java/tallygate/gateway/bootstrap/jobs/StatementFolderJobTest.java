@@ -33,6 +33,7 @@ import tallygate.gateway.task.TaskIds;
 
 /** The watched folder, on a real database. */
 @Tag("integration")
+@Tag("mysql")
 class StatementFolderJobTest {
     private static final String STRIPE = """
         balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id

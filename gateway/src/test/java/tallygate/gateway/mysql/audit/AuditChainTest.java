@@ -1,4 +1,4 @@
-package tallygate.gateway.admin;
+package tallygate.gateway.mysql.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditAnchorWriter;
@@ -21,7 +22,7 @@ import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
-/** The audit log's hash chain, and states that nothing explains. */
+/** The audit log's hash chain, and the detection of status changes that have no audit entry. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
 class AuditChainTest {
