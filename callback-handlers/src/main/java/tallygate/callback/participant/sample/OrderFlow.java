@@ -19,7 +19,7 @@ enum OrderFlow implements Business {
         """) {
         @Override
         public String run(Connection connection, String order, JsonValue input) throws SQLException {
-            update(
+            change(
                     connection,
                     "INSERT INTO orders VALUES (?, 'confirming') ON DUPLICATE KEY UPDATE status = 'confirming'",
                     order);
@@ -28,14 +28,13 @@ enum OrderFlow implements Business {
 
         @Override
         public void undo(Connection connection, String order, JsonValue input) throws SQLException {
-            update(connection, "UPDATE orders SET status = 'cancelled' WHERE id = ?", order);
+            change(connection, "UPDATE orders SET status = 'cancelled' WHERE id = ?", order);
         }
 
         @Override
         public String books(Connection connection) throws SQLException {
-            return "{\"open\":" + queryLong(connection, "SELECT COUNT(*) FROM orders WHERE status = 'confirming'")
-                    + ",\"cancelled\":"
-                    + queryLong(connection, "SELECT COUNT(*) FROM orders WHERE status = 'cancelled'")
+            return "{\"open\":" + number(connection, "SELECT COUNT(*) FROM orders WHERE status = 'confirming'")
+                    + ",\"cancelled\":" + number(connection, "SELECT COUNT(*) FROM orders WHERE status = 'cancelled'")
                     + "}";
         }
     },
@@ -47,11 +46,9 @@ enum OrderFlow implements Business {
         @Override
         public String run(Connection connection, String order, JsonValue input) throws SQLException, RefusedException {
             int quantity = quantity(input);
-            int changed = update(
+            int changed = count(
                     connection,
                     "UPDATE stock SET available = available - ?, frozen = frozen + ? WHERE id = 1 AND available >= ?",
-                    quantity,
-                    quantity,
                     quantity);
             if (changed == 0) {
                 throw new RefusedException("sold out");
@@ -61,19 +58,16 @@ enum OrderFlow implements Business {
 
         @Override
         public void undo(Connection connection, String order, JsonValue input) throws SQLException {
-            int quantity = quantity(input);
-            update(
+            count(
                     connection,
                     "UPDATE stock SET available = available + ?, frozen = frozen - ? WHERE id = 1 AND frozen >= ?",
-                    quantity,
-                    quantity,
-                    quantity);
+                    quantity(input));
         }
 
         @Override
         public String books(Connection connection) throws SQLException {
-            return "{\"available\":" + queryLong(connection, "SELECT available FROM stock WHERE id = 1")
-                    + ",\"frozen\":" + queryLong(connection, "SELECT frozen FROM stock WHERE id = 1") + "}";
+            return "{\"available\":" + number(connection, "SELECT available FROM stock WHERE id = 1") + ",\"frozen\":"
+                    + number(connection, "SELECT frozen FROM stock WHERE id = 1") + "}";
         }
     },
     COUPON("/redeem", "/restore", """
@@ -84,18 +78,18 @@ enum OrderFlow implements Business {
         """) {
         @Override
         public String run(Connection connection, String order, JsonValue input) throws SQLException {
-            update(connection, "INSERT INTO coupons VALUES (?, 'used') ON DUPLICATE KEY UPDATE status = 'used'", order);
+            change(connection, "INSERT INTO coupons VALUES (?, 'used') ON DUPLICATE KEY UPDATE status = 'used'", order);
             return "{\"coupon\":\"used\"}";
         }
 
         @Override
         public void undo(Connection connection, String order, JsonValue input) throws SQLException {
-            update(connection, "UPDATE coupons SET status = 'unused' WHERE order_id = ?", order);
+            change(connection, "UPDATE coupons SET status = 'unused' WHERE order_id = ?", order);
         }
 
         @Override
         public String books(Connection connection) throws SQLException {
-            return "{\"used\":" + queryLong(connection, "SELECT COUNT(*) FROM coupons WHERE status = 'used'") + "}";
+            return "{\"used\":" + number(connection, "SELECT COUNT(*) FROM coupons WHERE status = 'used'") + "}";
         }
     },
     PAYMENT("/charge", "/refund", """
@@ -105,18 +99,18 @@ enum OrderFlow implements Business {
         """) {
         @Override
         public String run(Connection connection, String order, JsonValue input) throws SQLException {
-            update(connection, "INSERT INTO payments (order_id, amount) VALUES (?, 100)", order);
+            change(connection, "INSERT INTO payments (order_id, amount) VALUES (?, 100)", order);
             return "{\"charged\":100}";
         }
 
         @Override
         public void undo(Connection connection, String order, JsonValue input) throws SQLException {
-            update(connection, "INSERT INTO payments (order_id, amount) VALUES (?, -100)", order);
+            change(connection, "INSERT INTO payments (order_id, amount) VALUES (?, -100)", order);
         }
 
         @Override
         public String books(Connection connection) throws SQLException {
-            return "{\"charged\":" + queryLong(connection, "SELECT COALESCE(SUM(amount), 0) FROM payments") + "}";
+            return "{\"charged\":" + number(connection, "SELECT COALESCE(SUM(amount), 0) FROM payments") + "}";
         }
     };
 
@@ -160,16 +154,23 @@ enum OrderFlow implements Business {
         return text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : 1;
     }
 
-    private static int update(Connection connection, String sql, Object... values) throws SQLException {
+    private static void change(Connection connection, String sql, String order) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setObject(i + 1, values[i]);
-            }
+            statement.setString(1, order);
+            statement.executeUpdate();
+        }
+    }
+
+    private static int count(Connection connection, String sql, int quantity) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.setInt(1, quantity);
+            statement.setInt(2, quantity);
+            statement.setInt(3, quantity);
             return statement.executeUpdate();
         }
     }
 
-    private static long queryLong(Connection connection, String sql) throws SQLException {
+    private static long number(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             rows.next();
