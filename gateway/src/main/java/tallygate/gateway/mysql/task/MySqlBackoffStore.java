@@ -18,7 +18,6 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.node.NodeSql;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.WaitReason;
@@ -109,7 +108,9 @@ public final class MySqlBackoffStore implements BackoffStore {
 
     @Override
     public int retryNow(String route, Actor actor, String reason) {
-        Instant began = transactor.read("database time", NodeSql::now);
+        Instant began = transactor.read(
+                "database time",
+                session -> session.prepare("SELECT UTC_TIMESTAMP(3) AS now").one(row -> row.instant("now")));
         int total = 0;
         for (boolean hasMore = true; hasMore; ) {
             List<Long> ids =
