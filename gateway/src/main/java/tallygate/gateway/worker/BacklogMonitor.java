@@ -3,15 +3,16 @@ package tallygate.gateway.worker;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.runtime.GaugeSet;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskCounts;
@@ -24,9 +25,9 @@ final class BacklogMonitor {
     private final Supplier<TaskCounts> counts;
     private final InFlightTasks inFlightTasks;
     private final WorkerMetrics metrics;
-    private final MultiGauge depth;
-    private final MultiGauge oldest;
-    private final MultiGauge unknown;
+    private final GaugeSet<Number> depth;
+    private final GaugeSet<Number> oldest;
+    private final GaugeSet<Number> unknown;
     private final Set<String> warned = new HashSet<>();
 
     BacklogMonitor(Supplier<TaskCounts> counts, InFlightTasks inFlightTasks, WorkerMetrics metrics) {
@@ -34,16 +35,22 @@ final class BacklogMonitor {
         this.inFlightTasks = inFlightTasks;
         this.metrics = metrics;
         var registry = metrics.registry();
-        this.depth = MultiGauge.builder("tallygate.queue.depth")
-                .description("Rows by route and status; counting stops at " + TaskCounts.COUNT_MAX)
-                .register(registry);
-        this.oldest = MultiGauge.builder("tallygate.queue.oldest")
-                .description("Age of the route's oldest due task")
-                .baseUnit("seconds")
-                .register(registry);
-        this.unknown = MultiGauge.builder("tallygate.queue.unknown.route")
-                .description("Unfinished tasks that this node skips because their route is not configured")
-                .register(registry);
+        this.depth = new GaugeSet<>(
+                MultiGauge.builder("tallygate.queue.depth")
+                        .description("Rows by route and status; counting stops at " + TaskCounts.COUNT_MAX)
+                        .register(registry),
+                Number::doubleValue);
+        this.oldest = new GaugeSet<>(
+                MultiGauge.builder("tallygate.queue.oldest")
+                        .description("Age of the route's oldest due task")
+                        .baseUnit("seconds")
+                        .register(registry),
+                Number::doubleValue);
+        this.unknown = new GaugeSet<>(
+                MultiGauge.builder("tallygate.queue.unknown.route")
+                        .description("Unfinished tasks that this node skips because their route is not configured")
+                        .register(registry),
+                Number::doubleValue);
     }
 
     NextRun runOnce() {
@@ -58,21 +65,19 @@ final class BacklogMonitor {
 
     private void export(TaskCounts now) {
         Set<String> known = inFlightTasks.routeNames();
-        depth.register(rows(now.counts()), true);
+        depth.set(rows(now.counts()));
         // Export 0 for idle routes: an autoscaler treats a missing metric as an error.
-        Map<String, Double> waiting = new TreeMap<>();
-        known.forEach(route -> waiting.put(route, 0.0));
-        now.oldestDue().forEach(age -> waiting.put(age.route(), age.due().toMillis() / 1000.0));
-        oldest.register(
-                waiting.entrySet().stream()
-                        .map(age -> MultiGauge.Row.of(Tags.of("route", age.getKey()), age.getValue()))
-                        .toList(),
-                true);
+        Map<Tags, Number> waiting = new HashMap<>();
+        known.forEach(route -> waiting.put(Tags.of("route", route), 0));
+        now.oldestDue()
+                .forEach(age ->
+                        waiting.put(Tags.of("route", age.route()), age.due().toMillis() / 1000.0));
+        oldest.set(waiting);
         var unknownRoutes = now.counts().stream()
                 .filter(count ->
                         !known.contains(count.route()) && !count.route().equals(TaskCounts.BOOKING))
                 .toList();
-        unknown.register(rows(unknownRoutes), true);
+        unknown.set(rows(unknownRoutes));
         for (TaskCounts.Count unknownRoute : unknownRoutes) {
             if (warned.add(unknownRoute.route())) {
                 log.warn(
@@ -85,15 +90,17 @@ final class BacklogMonitor {
         warned.retainAll(unknownRoutes.stream().map(TaskCounts.Count::route).toList());
     }
 
-    private static List<MultiGauge.Row<Number>> rows(List<TaskCounts.Count> counts) {
-        return counts.stream()
-                .map(count -> MultiGauge.Row.of(
-                        Tags.of(
-                                "route",
-                                count.route(),
-                                "status",
-                                count.status().name().toLowerCase(Locale.ROOT)),
-                        count.rows()))
-                .toList();
+    private static Map<Tags, Number> rows(List<TaskCounts.Count> counts) {
+        Map<Tags, Number> rows = new HashMap<>();
+        for (TaskCounts.Count count : counts) {
+            rows.put(
+                    Tags.of(
+                            "route",
+                            count.route(),
+                            "status",
+                            count.status().name().toLowerCase(Locale.ROOT)),
+                    count.rows());
+        }
+        return rows;
     }
 }

@@ -7,6 +7,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import tallygate.gateway.alert.Alert.Severity;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
+import tallygate.gateway.runtime.GaugeSet;
 
 /**
  * Exports the time until each key expires, and alerts with rising severity. A key with a configured successor only gets
@@ -32,7 +34,7 @@ public final class KeyExpiryMonitor {
 
     private final Clock clock;
     private final Alerts alerts;
-    private final MultiGauge gauge;
+    private final GaugeSet<Instant> gauge;
     private Set<String> raised = Set.of();
 
     private record Expiry(Endpoint endpoint, HeldKey key, Instant end) {
@@ -48,19 +50,19 @@ public final class KeyExpiryMonitor {
     public KeyExpiryMonitor(Clock clock, Alerts alerts, MeterRegistry registry) {
         this.clock = clock;
         this.alerts = alerts;
-        this.gauge = MultiGauge.builder("tallygate.key.expires.seconds")
-                .description("Time until a key expires; negative once it has expired.")
-                .register(registry);
+        this.gauge = new GaugeSet<>(
+                MultiGauge.builder("tallygate.key.expires.seconds")
+                        .description("Time until a key expires; negative once it has expired.")
+                        .register(registry),
+                this::secondsUntil);
     }
 
     /** Call at startup, after every reload and periodically. */
     public synchronized void check(EndpointTable table) {
         List<Expiry> expiries = expiries(table);
-        gauge.register(
-                expiries.stream()
-                        .map(expiry -> MultiGauge.Row.of(expiry.tags(), expiry.end(), this::secondsUntil))
-                        .toList(),
-                true);
+        Map<Tags, Instant> ends = new HashMap<>();
+        expiries.forEach(expiry -> ends.put(expiry.tags(), expiry.end()));
+        gauge.set(ends);
         Set<String> open = new HashSet<>();
         for (Expiry expiry : expiries) {
             Optional<Severity> severity = severity(expiry);
