@@ -76,7 +76,7 @@ class RunbooksTest {
                 }
             }
         }
-
+        kinds.remove("test");
         return kinds;
     }
 
@@ -96,7 +96,7 @@ class RunbooksTest {
 
     @Test
     void everyAlertLinksToASectionInBothLanguages() {
-        Set<String> links = new TreeSet<>();
+        Set<String> links = new TreeSet<>(Set.of(Runbooks.link("test")));
         documentedAlerts("en").forEach(kind -> links.add(Runbooks.link(kind)));
         AlertFile.rules().values().forEach(rule -> links.add(runbook(rule, "runbook_url", "en")));
         for (String language : LANGUAGES) {
