@@ -262,7 +262,7 @@ enum Safeguard {
             "gateway.ingest.BoundsTest#fullQueueShedsNewRequestsAndKeepsQueuedOnes"),
     CVV_REDACTION(
             "gateway:gateway/ingest/EventSubmitter",
-            "RawRequest kept = CvvRedactor.dropped(request);",
+            "RawRequest kept = CvvRedactor.redacted(request);",
             "RawRequest kept = request;",
             "gateway.ingest.CardValuesTest#redactsCvvFromRowAndDelivery"),
     JOB_ERROR_RECOVERY(

@@ -15,13 +15,18 @@ final class UrlGuard {
 
     private static final Pattern DOTTED_DECIMAL = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
 
+    /** The internal hosts that the operator allows for URLs from outside the configuration. */
     private final InsideHosts inside;
 
     UrlGuard(InsideHosts inside) {
         this.inside = inside;
     }
 
-    /** @throws IllegalArgumentException if the URL is invalid */
+    /**
+     * Checks what can be checked before the DNS lookup. {@link Destination} has the rule for each origin of a URL.
+     *
+     * @throws IllegalArgumentException if the URL is invalid
+     */
     HttpTarget target(Destination to) throws ForbiddenException {
         HttpTarget target = HttpTarget.of(to.url());
         String host = target.host().toLowerCase(Locale.ROOT);

@@ -87,7 +87,7 @@ public final class ConfirmedEventWriter {
         BlockingSubmission waiting = new BlockingSubmission(events.size());
         submitter.submit(
                 activeEndpoint,
-                CvvRedactor.dropped(request),
+                CvvRedactor.redacted(request),
                 events,
                 new CallbackExchange.Arrival(now, nanos.getAsLong()),
                 waiting);

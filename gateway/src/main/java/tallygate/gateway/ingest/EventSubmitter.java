@@ -68,7 +68,7 @@ final class EventSubmitter {
 
     @SuppressWarnings("ReferenceEquality") // the same instance means that nothing was redacted
     private static RawRequest redactCvv(ActiveEndpoint endpoint, RawRequest request) {
-        RawRequest kept = CvvRedactor.dropped(request);
+        RawRequest kept = CvvRedactor.redacted(request);
         if (kept != request) {
             endpoint.meters().cvvRedactions.increment();
         }

@@ -136,7 +136,7 @@ final class RejectionRecorder {
     /** Redacts here to keep the work off the event loop. */
     private static List<Rejection> redactCvv(List<Rejection> batch) {
         return batch.stream()
-                .map(rejection -> rejection.withRequest(CvvRedactor.dropped(rejection.request())))
+                .map(rejection -> rejection.withRequest(CvvRedactor.redacted(rejection.request())))
                 .toList();
     }
 

@@ -52,7 +52,7 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
         for (PaymentEvent received : events) {
             PaymentEvent event = sharesContent && !rows.isEmpty()
                     ? received.withContent(rows.getFirst().event().content())
-                    : CvvRedactor.dropped(received, request);
+                    : CvvRedactor.redacted(received, request);
             int bytes = request.body().length / (sharesRequest ? count : 1)
                     + event.content().length / (sharesContent ? count : 1);
             for (EventRouting.Routed routed : endpoint.routing().route(endpoint.account(), event, origin)) {

@@ -93,7 +93,7 @@ public final class UnsignedNotifications {
             inquiry.notStored(ShedReason.DATABASE);
             return;
         }
-        RawRequest kept = CvvRedactor.dropped(exchange.request());
+        RawRequest kept = CvvRedactor.redacted(exchange.request());
         PaymentEvent event = event(kept.body(), hint, node.get());
         submitter.enqueue(
                 exchange.activeEndpoint(),

@@ -41,9 +41,9 @@ public final class CvvRedactor {
     private CvvRedactor() {}
 
     /** @return the same request if it has no CVV */
-    public static RawRequest dropped(RawRequest request) {
-        byte[] body = dropped(request.body());
-        String target = request.target().indexOf('?') < 0 ? request.target() : dropped(request.target());
+    public static RawRequest redacted(RawRequest request) {
+        byte[] body = redacted(request.body());
+        String target = request.target().indexOf('?') < 0 ? request.target() : redacted(request.target());
         if (body == request.body() && target.equals(request.target())) {
             return request;
         }
@@ -60,11 +60,11 @@ public final class CvvRedactor {
     }
 
     /** @param kept the event's redacted request; a payload that is its body is not scanned again */
-    public static PaymentEvent dropped(PaymentEvent event, RawRequest kept) {
+    public static PaymentEvent redacted(PaymentEvent event, RawRequest kept) {
         if (event.content() == kept.body()) {
             return event;
         }
-        byte[] content = dropped(event.content());
+        byte[] content = redacted(event.content());
         return content == event.content() ? event : event.withContent(content);
     }
 
@@ -73,14 +73,14 @@ public final class CvvRedactor {
         return request.headerValues(MARK).contains(MARKED);
     }
 
-    private static String dropped(String target) {
+    private static String redacted(String target) {
         byte[] before = target.getBytes(StandardCharsets.UTF_8);
-        byte[] after = dropped(before);
+        byte[] after = redacted(before);
         return after == before ? target : new String(after, StandardCharsets.UTF_8);
     }
 
     /** @return the same array if it has no CVV */
-    public static byte[] dropped(byte[] content) {
+    public static byte[] redacted(byte[] content) {
         byte[] kept = content;
         int eights = content.length - content.length % Long.BYTES;
         for (int i = 0; i < eights; i += Long.BYTES) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.Sentence;
-import tallygate.gateway.reconcile.StatementStore.Pooled;
+import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -26,13 +26,19 @@ final class Findings {
         this.day = day;
     }
 
-    /** A movement's callback and statement row have the same reference. */
+    /** Identifies the discrepancy: by the row's effect key if it has one, so that a late callback can resolve it. */
     static String reference(StatementRow row) {
         return row.ids().effects().isEmpty()
                 ? row.kind() + ":" + row.ids().transaction()
                 : row.ids().effects().getFirst();
     }
 
+    /**
+     * The finding about a row that does not match the ledger.
+     *
+     * @param why a second sentence that explains the first
+     * @param isDeliverable whether an operator may deliver the row as a missing payment
+     */
     DiscrepancyFinding of(StatementRow row, MatchResult result, Optional<Sentence> why, boolean isDeliverable) {
         OptionalLong ours = MatchResults.localMinor(result);
         Sentence sentence = about(row.ids().order(), row.ids().transaction(), describe(row, result));
@@ -86,7 +92,8 @@ final class Findings {
         };
     }
 
-    DiscrepancyFinding gap(Payout payout) {
+    /** A payout whose amount differs from the sum of its rows. */
+    DiscrepancyFinding payoutGap(Payout payout) {
         long rowsMinor = Amounts.minor(payout.expected(), payout.currency());
         return finding(
                 PAYOUT_GAP,
@@ -134,35 +141,38 @@ final class Findings {
     }
 
     /**
-     * A finding of the fund check.
+     * A difference found in the fund statement, which lists the changes of its balance.
      *
      * @param name the order or transaction that it concerns
+     * @param booked the expected amount: from the trade statement, or the balance that the previous row leads to
+     * @param movedMinor according to the fund statement
      */
     record Fund(String reference, long line, String name, OptionalLong booked, long movedMinor, String currency) {}
 
-    DiscrepancyFinding fund(FundResult result, Fund seen) {
-        String moved = Amounts.text(seen.movedMinor(), seen.currency());
-        String booked = Amounts.text(seen.booked().orElse(0), seen.currency());
+    DiscrepancyFinding fund(FundResult result, Fund difference) {
+        String moved = Amounts.text(difference.movedMinor(), difference.currency());
+        String booked = Amounts.text(difference.booked().orElse(0), difference.currency());
         return finding(
                 result.code(),
-                seen.reference(),
-                "statements of " + day + ", " + StatementRow.location(seen.line()),
+                difference.reference(),
+                "statements of " + day + ", " + StatementRow.location(difference.line()),
                 OptionalLong.empty(),
-                seen.name(),
-                seen.booked(),
-                OptionalLong.of(seen.movedMinor()),
-                seen.currency(),
-                about("", seen.name(), Sentence.of("finding." + result.code(), moved, booked)));
+                difference.name(),
+                difference.booked(),
+                OptionalLong.of(difference.movedMinor()),
+                difference.currency(),
+                about("", difference.name(), Sentence.of("finding." + result.code(), moved, booked)));
     }
 
-    DiscrepancyFinding missed(Pooled pooled, MatchResult miss) {
-        LocalPayment local = pooled.local();
+    /** A payment in the ledger that no statement has listed. */
+    DiscrepancyFinding unlisted(UnlistedPayment payment, MatchResult miss) {
+        LocalPayment local = payment.local();
         String amount = Amounts.text(local.amountMinor().orElse(0), local.currency());
-        Sentence detail = Sentence.of("finding." + miss.code(), amount, pooled.statementCount());
+        Sentence detail = Sentence.of("finding." + miss.code(), amount, payment.statementCount());
         return finding(
                 miss.code(),
                 local.effect(),
-                "statements since " + pooled.day(),
+                "statements since " + payment.day(),
                 OptionalLong.of(local.id().value()),
                 local.bizId(),
                 local.amountMinor(),

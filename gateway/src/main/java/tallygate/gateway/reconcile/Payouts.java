@@ -168,7 +168,7 @@ public final class Payouts {
         Set<String> found = new HashSet<>();
         for (Payout payout : payouts) {
             if (payout.status() == Payout.Status.DIFFERS) {
-                DiscrepancyFinding gap = new Findings(account.source(), payout.day()).gap(payout);
+                DiscrepancyFinding gap = new Findings(account.source(), payout.day()).payoutGap(payout);
                 found.add(gap.reference());
                 tracker.open(gap);
             }

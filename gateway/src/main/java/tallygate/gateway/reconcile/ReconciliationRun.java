@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Money;
-import tallygate.gateway.reconcile.StatementStore.Pooled;
 import tallygate.gateway.reconcile.StatementStore.RowResult;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
+import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
@@ -31,6 +31,9 @@ import tallygate.gateway.task.TaskId;
 /**
  * One run over a period. Every day's rows are matched before anything is recovered or reported missing, because a movement can be
  * listed on another day than its callback's, or under another id.
+ *
+ * <p>A booking that no statement lists waits in the <em>pool</em> for later statements. It is reported as missing once the
+ * account's {@code pool-bills} statements have passed without it.
  */
 final class ReconciliationRun {
     private static final int CHUNK = 256;
@@ -62,6 +65,7 @@ final class ReconciliationRun {
     private final Map<LocalDate, List<DayTotals.Booked>> unlistedSums = new HashMap<>();
     private final Map<LocalDate, Long> pooled = new HashMap<>();
     private @Nullable UnlistedAmounts unlistedAmounts;
+    /** Whether any row has matched by its effect key, which shows that statements and webhooks use the same ids. */
     private boolean idsAgree;
 
     ReconciliationRun(
@@ -89,25 +93,7 @@ final class ReconciliationRun {
         if (!dryRun) {
             progress.update(Progress.Phase.CERTIFYING, 0, 0);
             recoverMissing();
-            fullyRead.forEach(tracker::settleVanished);
-            SortedSet<LocalDate> days = unpoolCorrected();
-            for (LocalDate day : period.days()) {
-                checkInterrupt();
-                var findings = new Findings(account.source(), day);
-                new FundCheck(store, stores.funds(), account, day, tracker, findings, code -> count(day, code)).run();
-                pool(day);
-            }
-            // Earlier days are certified again if this run has changed them.
-            days.addAll(store.removeMatchedFromPool(account.source()));
-            reportMisses();
-            new Payouts(store, stores.reports(), account).check(period, tracker);
-            days.addAll(tracker.changedDays());
-            days.removeIf(day -> store.certificates(day).stream()
-                    .noneMatch(certificate -> certificate.source().equals(account.source())));
-            days.stream().filter(day -> !period.contains(day)).forEach(this::pool);
-            days.addAll(period.days());
-            stores.reports().dateDiscrepancies(account.source(), account::dayOf);
-            for (LocalDate day : days) {
+            for (LocalDate day : reportDifferences()) {
                 checkInterrupt();
                 certificates.put(day, certify(day));
             }
@@ -116,6 +102,28 @@ final class ReconciliationRun {
         return period.days().stream()
                 .map(day -> report(day, dryRun, certificates.getOrDefault(day, List.of())))
                 .toList();
+    }
+
+    /** Returns the days to certify: those of the period, and the certified days outside it that this run has changed. */
+    private SortedSet<LocalDate> reportDifferences() throws InterruptedException {
+        fullyRead.forEach(tracker::settleVanished);
+        SortedSet<LocalDate> days = unpoolCorrected();
+        for (LocalDate day : period.days()) {
+            checkInterrupt();
+            var findings = new Findings(account.source(), day);
+            new FundCheck(store, stores.funds(), account, day, tracker, findings, code -> count(day, code)).run();
+            pool(day);
+        }
+        days.addAll(store.removeMatchedFromPool(account.source()));
+        reportMisses();
+        new Payouts(store, stores.reports(), account).check(period, tracker);
+        days.addAll(tracker.changedDays());
+        days.removeIf(day -> store.certificates(day).stream()
+                .noneMatch(certificate -> certificate.source().equals(account.source())));
+        days.stream().filter(day -> !period.contains(day)).forEach(this::pool);
+        days.addAll(period.days());
+        stores.reports().dateDiscrepancies(account.source(), account::dayOf);
+        return days;
     }
 
     /** Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds it. */
@@ -335,7 +343,7 @@ final class ReconciliationRun {
     }
 
     private void reportMisses() {
-        for (Pooled one : store.pooled(account.source(), POOL_MAX)) {
+        for (UnlistedPayment one : store.pooled(account.source(), POOL_MAX)) {
             LocalDate reportDay = period.contains(one.day()) ? one.day() : period.last();
             pooled.merge(reportDay, 1L, Long::sum);
             if (one.statementCount() < account.rules().poolBills()) {
@@ -346,7 +354,7 @@ final class ReconciliationRun {
                     ? new MatchResult.BankMiss(one.statementCount())
                     : new MatchResult.RefundMiss(one.statementCount());
             count(reportDay, miss.code());
-            tracker.open(new Findings(account.source(), one.day()).missed(one, miss));
+            tracker.open(new Findings(account.source(), one.day()).unlisted(one, miss));
             boolean hasEndpoint = !one.local().endpoint().isEmpty();
             if (hasEndpoint && (one.local().collects() || one.local().is(EffectKind.REFUNDED))) {
                 listener.scheduleInquiry(Inquiry.notBooked(account.source(), one.local()));

@@ -148,7 +148,7 @@ public record StatementPreview(
                     notUnderstood,
                     coverage.period().first().toString(),
                     coverage.period().last().toString(),
-                    coverage.shown().stated().isPresent());
+                    coverage.fileDays().stated().isPresent());
         }
 
         private String day(Instant time) {

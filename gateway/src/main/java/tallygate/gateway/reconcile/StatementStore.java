@@ -56,8 +56,12 @@ public interface StatementStore {
         }
     }
 
-    /** @param statementCount how many statement days have been imported since its day */
-    record Pooled(LocalPayment local, LocalDate day, int statementCount) {}
+    /**
+     * A payment in the ledger that no statement has listed yet.
+     *
+     * @param statementCount how many statement days have been imported since its day
+     */
+    record UnlistedPayment(LocalPayment local, LocalDate day, int statementCount) {}
 
     /**
      * The stored result of one row.
@@ -137,7 +141,7 @@ public interface StatementStore {
     Map<String, LocalDate> removeCorrectedFromPool(String source, int limit);
 
     /** Oldest first. */
-    List<Pooled> pooled(String source, int limit);
+    List<UnlistedPayment> pooled(String source, int limit);
 
     DayTotals dayTotals(String source, LocalDate date, StatementFormat.Day day);
 

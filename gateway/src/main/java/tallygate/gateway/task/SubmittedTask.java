@@ -29,7 +29,7 @@ public record SubmittedTask(
     public static final String SHOP = "shop";
 
     public SubmittedTask {
-        payload = CvvRedactor.dropped(payload);
+        payload = CvvRedactor.redacted(payload);
     }
 
     private static final int ID_MAX = 1_000;

@@ -80,7 +80,7 @@ public class JudgementBenchmark {
     /** Looking for card verification values where there are none. */
     @Benchmark
     public byte[] drop() {
-        return CvvRedactor.dropped(next().body());
+        return CvvRedactor.redacted(next().body());
     }
 
     @Benchmark

@@ -19,7 +19,7 @@ import tallygate.signature.RawRequest;
 
 class CvvRedactorTest {
     private static String dropped(String content) {
-        return new String(CvvRedactor.dropped(content.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
+        return new String(CvvRedactor.redacted(content.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);
     }
 
     @ParameterizedTest
@@ -75,7 +75,7 @@ class CvvRedactorTest {
             })
     void returnsOtherContentUncopied(String content) {
         byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
-        assertThat(CvvRedactor.dropped(bytes)).isSameAs(bytes);
+        assertThat(CvvRedactor.redacted(bytes)).isSameAs(bytes);
     }
 
     @Test
@@ -86,7 +86,7 @@ class CvvRedactorTest {
         for (int i = 0; i < bytes.length; i += 3) {
             bytes[i] = signs[i % signs.length];
         }
-        assertThat(CvvRedactor.dropped(bytes)).hasSameSizeAs(bytes);
+        assertThat(CvvRedactor.redacted(bytes)).hasSameSizeAs(bytes);
     }
 
     @Test
@@ -96,7 +96,7 @@ class CvvRedactorTest {
             assertThat(samples).isNotEmpty();
             for (Path sample : samples) {
                 byte[] bytes = Files.readAllBytes(sample);
-                assertThat(CvvRedactor.dropped(bytes)).as(sample.toString()).isSameAs(bytes);
+                assertThat(CvvRedactor.redacted(bytes)).as(sample.toString()).isSameAs(bytes);
             }
         }
     }
@@ -104,15 +104,15 @@ class CvvRedactorTest {
     @Test
     void marksOnlyRedactedRequests() {
         RawRequest plain = request("/callbacks/shop?order=1234", "{\"amount\":1234}");
-        assertThat(CvvRedactor.dropped(plain)).isSameAs(plain);
+        assertThat(CvvRedactor.redacted(plain)).isSameAs(plain);
         assertThat(CvvRedactor.isMarked(plain)).isFalse();
-        RawRequest body = CvvRedactor.dropped(request("/callbacks/shop", "cvv=123"));
+        RawRequest body = CvvRedactor.redacted(request("/callbacks/shop", "cvv=123"));
         assertThat(new String(body.body(), StandardCharsets.UTF_8)).isEqualTo("cvv=***");
         assertThat(CvvRedactor.isMarked(body)).isTrue();
-        RawRequest query = CvvRedactor.dropped(request("/callbacks/shop?order=1&cvc=123", ""));
+        RawRequest query = CvvRedactor.redacted(request("/callbacks/shop?order=1&cvc=123", ""));
         assertThat(query.target()).isEqualTo("/callbacks/shop?order=1&cvc=***");
         assertThat(CvvRedactor.isMarked(query)).isTrue();
-        assertThat(CvvRedactor.dropped(query)).isSameAs(query);
+        assertThat(CvvRedactor.redacted(query)).isSameAs(query);
     }
 
     private static RawRequest request(String target, String body) {
@@ -132,10 +132,10 @@ class CvvRedactorTest {
                 .repeat(24)
                 .getBytes(StandardCharsets.UTF_8);
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        CvvRedactor.dropped(body);
+        CvvRedactor.redacted(body);
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < 1000; i++) {
-            CvvRedactor.dropped(body);
+            CvvRedactor.redacted(body);
         }
         assertThat((threads.getCurrentThreadAllocatedBytes() - before) / 1000)
                 .as("bytes allocated for a body")

@@ -73,7 +73,10 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
         }
     }
 
-    /** Returns the events of the orders, then the notification, which is reported if it moved money and has no order. */
+    /**
+     * Returns the events of the purchase's orders, followed by the notification itself. If the notification says that money
+     * moved and Google does not know its order, it is marked as unbooked, which opens a discrepancy.
+     */
     private Found complete(PaymentEvent event, QueryTools tools)
             throws InterruptedException, QueryFailure, UnreadableException {
         JsonValue notification = JsonReader.read(event.content());
@@ -100,6 +103,7 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
             }
             events.addAll(order.events());
         }
+        // A paid order yields one event, and each of its refunds another.
         Standing standing = events.isEmpty()
                 ? Standing.IN_PROGRESS
                 : events.size() == orderIds.size() ? Standing.PAID : Standing.PAID_THEN_REFUNDED;
@@ -147,6 +151,7 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
         };
     }
 
+    /** Only a not-found response with Google's own reason proves that the object is unknown; any other error fails the query. */
     private static JsonValue requireUnknownObject(ApiResult.Response response) throws QueryFailure {
         String reason;
         try {

@@ -51,7 +51,7 @@ public record EndpointBindings(
                 case Binding.Refused(var refused) ->
                     problems.put(
                             endpoint.name(),
-                            refused.stream().map(p -> placed(endpoint, p)).toList());
+                            refused.stream().map(p -> withPosition(endpoint, p)).toList());
             }
         }
         return new EndpointBindings(bound, problems, providers);
@@ -65,13 +65,13 @@ public record EndpointBindings(
     public EndpointBindings with(Collection<EndpointConfig> endpoints, Function<String, List<String>> fetched) {
         Map<String, BoundProvider> all = new LinkedHashMap<>(bound);
         for (EndpointConfig endpoint : endpoints) {
-            BoundProvider plain = bound.get(endpoint.name());
-            if (plain == null || plain.certificateSource().isEmpty()) {
+            BoundProvider configured = bound.get(endpoint.name());
+            if (configured == null || configured.certificateSource().isEmpty()) {
                 continue;
             }
             List<String> pems = fetched.apply(endpoint.name());
-            String slot = plain.certificateSource().get().slot();
-            Credentials credentials = credentials(endpoint).adding(slot, isById(endpoint.provider(), slot), pems);
+            String slot = configured.certificateSource().get().slot();
+            Credentials credentials = credentials(endpoint).adding(slot, isMapById(endpoint.provider(), slot), pems);
             switch (providers.bind(endpoint.provider(), endpoint.name(), credentials)) {
                 case Binding.Bound(var provider) -> all.put(endpoint.name(), provider);
                 case Binding.Refused(var refused) ->
@@ -90,7 +90,8 @@ public record EndpointBindings(
                 endpoint.provider(), credentials(endpoint), EndpointOptions.named(endpoint.name()), new ArrayList<>());
     }
 
-    private boolean isById(String provider, String slot) {
+    /** Whether the provider takes this credential as a map from key id to key. */
+    private boolean isMapById(String provider, String slot) {
         return providers.named(provider).stream()
                 .flatMap(definition -> definition.keys().stream())
                 .anyMatch(key -> key.name().equals(slot) && key.kind().isById());
@@ -102,7 +103,8 @@ public record EndpointBindings(
         return all;
     }
 
-    private static Problem placed(EndpointConfig endpoint, tallygate.callback.provider.Problem problem) {
+    /** Adds the key's position in the file. A list index or map key, as in {@code secrets[1]}, stays in the path. */
+    private static Problem withPosition(EndpointConfig endpoint, tallygate.callback.provider.Problem problem) {
         int bracket = problem.key().indexOf('[');
         String key = bracket < 0 ? problem.key() : problem.key().substring(0, bracket);
         Problem placed = endpoint.credentials().problem(key, problem.message());

@@ -54,7 +54,7 @@ public final class AttemptResponses {
         String text = call.url() + "\n" + call.status() + "\n" + call.durationMillis() + "\n" + call.isTruncated()
                 + "\n" + body;
         PayloadCipher.Ciphertext ciphertext =
-                cipher.encrypt(CvvRedactor.dropped(text.getBytes(StandardCharsets.UTF_8)), aad(attempt));
+                cipher.encrypt(CvvRedactor.redacted(text.getBytes(StandardCharsets.UTF_8)), aad(attempt));
         params.addAll(ciphertext.bytes(), ciphertext.key());
     }
 

@@ -94,7 +94,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     @Override
     public long requestEdit(TaskId task, byte[] wanted, Actor actor, String reason) {
-        byte[] content = CvvRedactor.dropped(wanted);
+        byte[] content = CvvRedactor.redacted(wanted);
         return transactor.transaction("request edit", session -> {
             ApprovedActionExecutor.LockedTask locked = lockTask(session, task);
             if (!locked.needsOperator()) {

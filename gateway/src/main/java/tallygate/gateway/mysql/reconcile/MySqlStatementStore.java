@@ -287,13 +287,16 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public List<Pooled> pooled(String source, int limit) {
+    public List<UnlistedPayment> pooled(String source, int limit) {
         List<PoolRow> rows = poolRows(source, limit);
         Map<String, LocalPayment> booked =
                 byEffects(source, rows.stream().map(PoolRow::effect).toList());
         return rows.stream()
                 .flatMap(row ->
-                        row.booking(booked).map(local -> new Pooled(local, row.day(), row.statements())).stream())
+                        row
+                                .booking(booked)
+                                .map(local -> new UnlistedPayment(local, row.day(), row.statements()))
+                                .stream())
                 .toList();
     }
 
