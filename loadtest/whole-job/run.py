@@ -156,7 +156,7 @@ def slow_receiver(servers: Servers, options: argparse.Namespace) -> None:
     tools = [java(), '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmn400m', '-cp', f'{servers.home}/lib/loadtest/*', 'tallygate.loadtest.Main']
     port = unused_port()
     servers.receiver = servers.start(Service('downstream', port, [*tools, 'downstream', '--port', port]))
-    os.environ['TALLYGATE_JAVA_OPTS'] = '-XX:MaxRAM=512m -XX:MaxRAMPercentage=60'
+    os.environ['TALLYGATE_JAVA_OPTS'] = '-XX:MaxRAM=512m -XX:MaxRAMPercentage=60 ' + os.environ.get('TALLYGATE_JAVA_OPTS', '')
     servers.empty_schema('tallygate')
     gateway = servers.gateway('tallygate', webhooks.STRIPE_ENDPOINT, servers.default_route('tallygate', concurrency=2000))
     p99s: dict[str, list[float]] = {}
