@@ -31,8 +31,8 @@ public final class Main {
                     [--warmup 2s] [--duration 5s] [--database-pid PID]   database baseline: inserts only
         raw-saga    --url JDBC --user U --password P [--connections 16] [--warmup 2s] [--duration 5s]
                     database baseline: the writes of a four-step saga
-        model       [--nodes 4] [--node-cores 2] [--gateway-micros 60] [--database-cores 4] [--row-micros 28] [--commit-micros 135]
-                    [--work-micros 45] [--sync-micros 500] [--round-trip-micros 300] [--batch 256]
+        model       [--nodes 4] [--node-cores 2] [--gateway-micros 240] [--database-cores 4] [--row-micros 95] [--commit-micros 135]
+                    [--work-micros 150] [--sync-micros 500] [--round-trip-micros 300] [--batch 256]
                     predicts throughput and bottleneck for 1, 2, 4 ... gateways on one database
         Results are one line of JSON. Servers print {"port":…}, and exit when standard input closes.
             Any option can be set as TALLYGATE_LOADTEST_NAME in the environment. Use that for passwords and secrets.

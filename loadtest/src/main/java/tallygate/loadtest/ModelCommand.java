@@ -14,11 +14,11 @@ final class ModelCommand {
         var installation = new Installation(
                 options.number("nodes", 4),
                 options.number("node-cores", 2),
-                options.real("gateway-micros", 60),
+                options.real("gateway-micros", 240),
                 options.number("database-cores", 4),
-                options.real("row-micros", 28),
+                options.real("row-micros", 95),
                 options.real("commit-micros", 135),
-                options.real("work-micros", 45),
+                options.real("work-micros", 150),
                 micros(options, "sync-micros", 500),
                 micros(options, "round-trip-micros", 300),
                 options.number("batch", 256));

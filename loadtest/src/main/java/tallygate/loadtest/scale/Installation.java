@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param gatewayMicros gateway cost per webhook, including delivery
  * @param rowMicros database cost per inserted row
  * @param commitMicros database cost per commit
- * @param workMicros database cost of claiming and completing a task
+ * @param workMicros database cost of booking, claiming and completing a task
  * @param sync the duration of a log sync, shared by all waiting commits
  * @param roundTrip between gateway and database
  * @param batchRows the maximum rows per commit
