@@ -93,10 +93,34 @@ class ScaleOutIT {
         }
     }
 
-    /** Each payment goes to one gateway. The lock waits are logged, not asserted, because they depend on the machine's load. */
+    /** Each payment is one event, so any wait would be for a lock of another payment. */
+    @Test
+    void aSecondGatewayAddsNoLockWaitsBetweenPayments() throws Exception {
+        TestDatabase database = TestDatabases.embedded();
+        try (var receiver = new Receiver();
+                var load = new ProviderLoad()) {
+            gateways.add(startGateway("a", database, receiver));
+            gateways.add(startGateway("b", database, receiver));
+            gateways.forEach(RunningGateway::awaitReady);
+            long before = lockWaits(database);
+            for (int sender = 0; sender < 8; sender++) {
+                load.begin(urls(gateways).get(sender % 2), Duration.ofMillis(2));
+            }
+            GaleraScene.grow(load, 4_000);
+            load.end();
+
+            await().atMost(GaleraScene.PATIENCE)
+                    .untilAsserted(() -> assertThat(ledger(database::connect))
+                            .hasSize(load.sent())
+                            .isEqualTo(receiver.orders()));
+            assertThat(lockWaits(database) - before).isZero();
+        }
+    }
+
+    /** The steps of one payment can wait for each other, depending on the machine's load, so these waits are only logged. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void booksUnrelatedPaymentsAndCountsLockWaits(int nodes) throws Exception {
+    void booksCheckoutsAndCountsLockWaits(int nodes) throws Exception {
         TestDatabase database = TestDatabases.embedded();
         try (var receiver = new Receiver();
                 var load = new ProviderLoad()) {
