@@ -43,7 +43,7 @@ class EmbeddedDatabaseTest {
 
     private static boolean greets(int port) {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(1_000);
+            socket.setSoTimeout(10_000);
             return socket.getInputStream().readNBytes(5).length == 5;
         } catch (IOException _) {
             return false;

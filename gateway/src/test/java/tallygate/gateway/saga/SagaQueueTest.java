@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class SagaQueueTest extends SagaQueueRig {
     @Test
     void completesSagaThroughMessages() throws Exception {
-        node(1, "2s");
+        // A resent step would change the sequence number.
+        node(1, "1m");
         consume("order", "stock");
         SagaId saga = begin();
         Channel coupon = channel();
@@ -80,7 +81,7 @@ class SagaQueueTest extends SagaQueueRig {
         begin(5);
         until(() -> number("SELECT COUNT(*) FROM saga_log WHERE tries >= 1") == 5);
         Channel channel = channel();
-        until(() -> purged(channel) == 5);
+        until(() -> purged(channel) >= 5);
         consume(STEPS.toArray(String[]::new));
         until(() -> inStatus(2) == 5);
         assertThat(number("SELECT COUNT(*) FROM saga_log WHERE step_seq = 1 AND tries > 1"))

@@ -221,13 +221,21 @@ public interface SagaStoreContract {
 
     @Test
     default void delayUsesDatabaseClock() {
-        SagaExecutionState executionState = executionState(start("pause", ""));
+        // A real database's clock keeps running during the test, so the delay is long.
+        var delays = new RetryDelays(List.of(Duration.ofSeconds(40)));
+        var rules = new Step.Rules(delays, delays, TimeoutRule.STANDARD);
+        List<Step> steps = ORDER.steps().stream()
+                .map(step -> new Step(
+                        step.seq(), step.name(), step.stage(), false, step.operations(), rules, step.mapping()))
+                .toList();
+        var slow = new SagaDefinition(ORDER.name(), ORDER.version(), Duration.ofMinutes(10), ORDER.lock(), steps);
+        var executionState = new SagaExecutionState(slow, start("pause", ""), Sagas.LEASE, Sagas.CRASHES_MAX);
         Plan plan = begin(executionState);
         executionState.onReply(plan.calls().getFirst(), new Reply.Unknown("timed out"), Duration.ZERO);
         assertThat(begin(executionState).transition().leaseAction()).isInstanceOf(Transition.LeaseAction.Release.class);
-        rig().advance(Duration.ofMillis(1_500));
+        rig().advance(Duration.ofSeconds(30));
         assertThat(claim()).isEmpty();
-        rig().advance(Duration.ofMillis(600));
+        rig().advance(Duration.ofSeconds(12));
         SagaSnapshot due = claim().getFirst();
         assertThat(due.entries().get(due.id().request(Direction.FORWARD, 1)).isDue())
                 .isTrue();

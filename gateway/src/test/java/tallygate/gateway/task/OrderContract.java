@@ -78,13 +78,15 @@ interface OrderContract extends StoreContract {
 
     @Test
     default void waitsForSettleTimeBeforeClaiming() {
+        // A real database's clock keeps running during the test, so the steps are long.
+        var slow = new Ordering(Duration.ofSeconds(40), true);
         TaskId payment = store("payment", "order-1");
-        assertThat(claimInOrder(STRICT)).isEmpty();
+        assertThat(claimInOrder(slow)).isEmpty();
         assertThat(rig().row(payment).waitReason()).isEqualTo(WaitReason.ORDER);
-        rig().advance(STRICT.settle().minusSeconds(1));
-        assertThat(claimInOrder(STRICT)).isEmpty();
-        rig().advance(Duration.ofSeconds(1));
-        assertThat(claimInOrder(STRICT)).hasSize(1);
+        rig().advance(slow.settle().minusSeconds(10));
+        assertThat(claimInOrder(slow)).isEmpty();
+        rig().advance(Duration.ofSeconds(10));
+        assertThat(claimInOrder(slow)).hasSize(1);
     }
 
     @Test

@@ -57,12 +57,23 @@ class OtlpSpansTest {
                 true);
     }
 
+    /** Closing waits only two seconds for the export, which goes on in the background. */
+    private void awaitSent(double count) {
+        await().atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(meters.get("tallygate.trace.spans")
+                                .tag("result", "sent")
+                                .counter()
+                                .count())
+                        .isEqualTo(count));
+    }
+
     @Test
     void exportsThePropagatedIds() {
         TraceContext trace = TraceContext.ofTask(4711);
         try (OtlpSpans spans = spans(1)) {
             spans.record(attempt(trace, OUTSIDE));
         }
+        awaitSent(1);
         assertThat(receiver.spans()).singleElement().satisfies(span -> {
             assertThat(span.trace()).isEqualTo(trace.traceId());
             assertThat(trace.header(span.id(), true).value())
@@ -75,11 +86,6 @@ class OtlpSpansTest {
             assertThat(span.end() - span.start()).isEqualTo(500_000_000L);
         });
         assertThat(receiver.authorizations()).containsOnly("Bearer c0llector");
-        assertThat(meters.get("tallygate.trace.spans")
-                        .tag("result", "sent")
-                        .counter()
-                        .count())
-                .isEqualTo(1);
     }
 
     @Test
@@ -92,6 +98,7 @@ class OtlpSpansTest {
                         new Span(trace, trace.root(), "", Span.Kind.SERVER, "callback", 0, 1, Map.of(), link, false));
             }
         }
+        awaitSent(4);
         assertThat(receiver.spans()).hasSize(4).allSatisfy(span -> {
             assertThat(span.trace()).isEqualTo(trace.traceId());
             assertThat(span.id()).isEqualTo(trace.root());

@@ -1,7 +1,6 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.OptionalInt;
@@ -16,7 +15,7 @@ class LateResultMetricsTest {
             Worker worker = rig.start(WorkerRig.route(
                     "orders", new StubHandler(_ -> new Outcome.Unknown("no result yet", Duration.ofMinutes(10)))));
             rig.insertDue("orders", 1, 2);
-            await().atMost(WorkerRig.SOON).until(() -> rig.counted("orders", "retried") == 2);
+            rig.awaitCounted("orders", "retried", 2);
 
             worker.results().settle(1, OptionalInt.empty(), new Outcome.Permanent("sold out"));
             worker.results().settle(2, OptionalInt.empty(), new Outcome.Done("ok"));

@@ -60,6 +60,14 @@ class ProbeTest {
         return new ProbeRule(probe, Duration.ofMillis(50), 100, 3, isReopening);
     }
 
+    /** The probe is settled after its discrepancy is opened. */
+    private void awaitNotApplied() {
+        await().atMost(WorkerRig.SOON)
+                .untilAsserted(() -> assertThat(rig.store.probes().find(new TaskId(1)))
+                        .hasValueSatisfying(
+                                known -> assertThat(known.answer()).isEqualTo(ProbeStore.Answer.NOT_APPLIED)));
+    }
+
     @Test
     void reopensFalseSuccessWithAuditEntry() {
         var lazyOnce = new StubHandler(delivery -> {
@@ -91,8 +99,7 @@ class ProbeTest {
         assertThat(rig.discrepancies.opened().getFirst().kind()).isEqualTo("effect-missing");
         assertThat(lazy.calls()).hasSize(2);
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.SUCCESS);
-        assertThat(rig.store.probes().find(new TaskId(1)))
-                .hasValueSatisfying(known -> assertThat(known.answer()).isEqualTo(ProbeStore.Answer.NOT_APPLIED));
+        awaitNotApplied();
     }
 
     @Test
@@ -106,8 +113,7 @@ class ProbeTest {
         await().atMost(WorkerRig.SOON).until(() -> rig.discrepancies.opened().size() == 1);
         assertThat(rig.discrepancies.opened().getFirst().detail()).contains("retention has removed its payload");
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.SUCCESS);
-        assertThat(rig.store.probes().find(new TaskId(1)))
-                .hasValueSatisfying(known -> assertThat(known.answer()).isEqualTo(ProbeStore.Answer.NOT_APPLIED));
+        awaitNotApplied();
     }
 
     @Test

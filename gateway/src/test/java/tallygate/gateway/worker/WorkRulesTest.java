@@ -190,7 +190,8 @@ class WorkRulesTest {
                 .until(() -> rig.row(1).status() == TaskStatus.PENDING);
         rig.store.order("orders", false, ANNA, "given up");
         rig.awaitRows(TaskStatus.SUCCESS, 5);
-        assertThat(resolved).contains("lane-order-unknown orders");
+        await().atMost(WorkerRig.SOON)
+                .untilAsserted(() -> assertThat(resolved).contains("lane-order-unknown orders"));
     }
 
     @Test
@@ -211,12 +212,14 @@ class WorkRulesTest {
         await().during(Duration.ofMillis(500))
                 .atMost(WorkerRig.SOON)
                 .until(() -> bad.calls().size() < 450);
+        rig.awaitRows(TaskStatus.PROCESSING, 0);
         long failed = rig.rows(TaskStatus.FAILED);
         assertThat(failed).as("a bad release fails a few, not all").isBetween(5L, 450L);
         worker.routes(List.of(route("orders", StubHandler.done(), QUICK, rules), mails));
         rig.store.resume("orders", ANNA, "rolled back");
         rig.awaitRows(TaskStatus.SUCCESS, 560 - failed);
-        assertThat(resolved).contains("lane-paused orders");
+        await().atMost(WorkerRig.SOON)
+                .untilAsserted(() -> assertThat(resolved).contains("lane-paused orders"));
     }
 
     /** Two nodes of one store: one was given a bad release. */
@@ -230,6 +233,7 @@ class WorkRulesTest {
         await().atMost(WorkerRig.SOON)
                 .until(() -> rig.store.lanes().stream()
                         .anyMatch(lane -> lane.versions().containsKey("new")));
+        awaitAlert("lane-paused", "orders");
         await().atMost(WorkerRig.SOON).until(() -> rig.rows(TaskStatus.PROCESSING) == 0);
         long failed = rig.rows(TaskStatus.FAILED);
         var good = StubHandler.done();

@@ -97,7 +97,14 @@ class WorkerFailureTest {
                 Thread.currentThread().interrupt();
             }
         });
-        await().atMost(WorkerRig.SOON).until(() -> !handOver.reserve("orders"));
+        await().atMost(WorkerRig.SOON).until(() -> {
+            boolean isAccepting = handOver.reserve("orders");
+            if (isAccepting) {
+                // The drain would wait for this reservation.
+                handOver.release("orders");
+            }
+            return !isAccepting;
+        });
         handOver.give(List.of(LeasedTask.handedOver(task, stored.task(), Instant.EPOCH)), Duration.ZERO);
         drain.join();
         assertThat(drained).hasValue(0);
@@ -109,12 +116,14 @@ class WorkerFailureTest {
     void renewsLeaseDuringLongCall() {
         var handler = waiting();
         rig.insertDue("orders", 1, 1);
-        startWith(handler, SHORT_LEASE);
-        startWith(handler, SHORT_LEASE);
+        // Long enough to survive a renewal that is late on a busy machine.
+        Duration lease = Duration.ofSeconds(3);
+        startWith(handler, lease);
+        startWith(handler, lease);
         await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 1);
         Instant end = rig.row(1).nextRetryTime();
         await().atMost(WorkerRig.SOON)
-                .until(() -> rig.row(1).nextRetryTime().isAfter(end.plus(SHORT_LEASE.multipliedBy(3))));
+                .until(() -> rig.row(1).nextRetryTime().isAfter(end.plus(lease.multipliedBy(3))));
         assertThat(rig.row(1).leaseEpoch()).isEqualTo(1);
         assertThat(handler.calls()).hasSize(1);
         this.end.countDown();
@@ -133,16 +142,16 @@ class WorkerFailureTest {
         startWith(handler, SHORT_LEASE);
         await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 1);
         // What another node does once the lease has ended, here without waiting for it.
-        for (int renewals = 0; renewals < 30; renewals++) {
+        for (int renewals = 0; renewals < 60; renewals++) {
             rig.store.failNext(InMemoryStore.Call.RENEW, StoreException.Kind.UNAVAILABLE, false);
         }
-        startWith(handler, SHORT_LEASE);
+        startWith(handler, WorkConfig.LEASE_DEFAULT);
         rig.awaitRows(TaskStatus.SUCCESS, 1);
         await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 0);
         assertThat(rig.row(1).attempts()).isEqualTo(2);
         assertThat(handler.calls()).hasSize(2);
         await().atMost(WorkerRig.SOON).until(() -> rig.counted("orders", "lease-lost") == 1);
-        assertThat(rig.counted("orders", "done")).isEqualTo(1);
+        rig.awaitCounted("orders", "done", 1);
         assertThat(rig.meters.counter("tallygate.leases.taken.over").count()).isEqualTo(1);
     }
 
@@ -161,7 +170,7 @@ class WorkerFailureTest {
         startWith(handler, WorkConfig.LEASE_DEFAULT);
         rig.awaitRows(TaskStatus.SUCCESS, 50);
         assertThat(handler.calls()).hasSize(100);
-        assertThat(rig.counted("orders", "done")).isEqualTo(50);
+        rig.awaitCounted("orders", "done", 50);
         assertThat(rig.counted("orders", "retried") + rig.counted("orders", "unresolved"))
                 .isEqualTo(50);
     }
@@ -175,7 +184,7 @@ class WorkerFailureTest {
         rig.insertDue("orders", 1, 20);
         startWith(handler, SHORT_LEASE);
         rig.awaitRows(TaskStatus.SUCCESS, 20);
-        assertThat(rig.counted("orders", "done")).isEqualTo(20);
+        rig.awaitCounted("orders", "done", 20);
     }
 
     @Test
@@ -191,7 +200,7 @@ class WorkerFailureTest {
         rig.awaitRows(TaskStatus.SUCCESS, 150);
         rig.awaitRows(TaskStatus.FAILED, 50);
         await().atMost(WorkerRig.SOON).until(() -> rig.counted("orders", "done") == 150);
-        assertThat(rig.counted("orders", "failed")).isEqualTo(50);
+        rig.awaitCounted("orders", "failed", 50);
         assertThat(rig.counted("orders", "retried"))
                 .isEqualTo(rig.store.rows().stream()
                         .mapToInt(row -> row.retryCount())

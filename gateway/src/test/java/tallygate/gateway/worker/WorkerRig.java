@@ -1,7 +1,9 @@
 package tallygate.gateway.worker;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.micrometer.core.instrument.search.MeterNotFoundException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -122,6 +124,13 @@ final class WorkerRig {
                 .tags("route", route, "outcome", outcome)
                 .counter()
                 .count();
+    }
+
+    /** An outcome is counted after its row is written. A route has no counters before its first call ends. */
+    void awaitCounted(String route, String outcome, double count) {
+        await().atMost(SOON)
+                .ignoreException(MeterNotFoundException.class)
+                .untilAsserted(() -> assertThat(counted(route, outcome)).isEqualTo(count));
     }
 
     void close() throws InterruptedException {

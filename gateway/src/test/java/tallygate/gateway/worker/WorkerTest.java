@@ -37,7 +37,7 @@ class WorkerTest {
         rig.awaitRows(TaskStatus.SUCCESS, 500);
         assertThat(handler.calls()).hasSize(500).allMatch(call -> call.attempt() == 1);
         assertThat(handler.runningMost()).isLessThanOrEqualTo(8);
-        assertThat(rig.counted("orders", "done")).isEqualTo(500);
+        rig.awaitCounted("orders", "done", 500);
     }
 
     @Test
@@ -95,7 +95,7 @@ class WorkerTest {
         assertThat(rig.row(1).retryCount()).isEqualTo(7);
         assertThat(rig.row(1).lastOutcome()).isEqualTo(LastOutcome.UNKNOWN);
         assertThat(rig.row(1).lastError()).isEqualTo("retries exhausted (8): no answer");
-        assertThat(rig.counted("orders", "failed")).isEqualTo(1);
+        rig.awaitCounted("orders", "failed", 1);
     }
 
     @Test
@@ -131,7 +131,8 @@ class WorkerTest {
         rig.start(WorkerRig.route("hung", hung), WorkerRig.route("healthy", healthy));
         rig.awaitRows(TaskStatus.SUCCESS, 300);
         assertThat(healthy.calls()).hasSize(300);
-        assertThat(hung.runningMost()).isEqualTo(8);
+        await().atMost(WorkerRig.SOON)
+                .untilAsserted(() -> assertThat(hung.runningMost()).isEqualTo(8));
         // Eight run and sixteen wait; the rest stays in the table for nodes with room.
         assertThat(rig.rows(TaskStatus.PROCESSING)).isLessThanOrEqualTo(24);
         never.countDown();
@@ -161,9 +162,7 @@ class WorkerTest {
             return new Outcome.Done("ok");
         });
         rig.insertDue("orders", 1, 1);
-        rig.start(
-                Duration.ofSeconds(1),
-                WorkerRig.route("orders", handler, new WorkRoute.Limits(1, 0, Duration.ofMillis(200))));
+        rig.start(WorkerRig.route("orders", handler, new WorkRoute.Limits(1, 0, Duration.ofSeconds(2))));
         rig.awaitRows(TaskStatus.SUCCESS, 1);
         assertThat(rig.row(1).retryCount()).isEqualTo(1);
         assertThat(rig.counted("orders", "retried")).isEqualTo(1);

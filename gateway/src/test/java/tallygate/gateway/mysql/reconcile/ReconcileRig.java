@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -141,7 +143,8 @@ abstract class ReconcileRig {
                 rig().stores().intake(writer, ids::next),
                 ids::next,
                 Duration.ofDays(400),
-                Clock.systemUTC(),
+                // The samples are dated May 2026. By the system clock they would outlive the dedup memory.
+                InstantSource.fixed(Instant.parse("2026-06-01T00:00:00Z")),
                 rig().stores().importedTasks());
     }
 
