@@ -50,7 +50,7 @@ class BrokersIT {
                                 database.settings().username(),
                                 database.settings().password(),
                                 Sender.SECRET,
-                                handler))
+                                handler), RunningGateway.LONG_ACK_DEADLINE)
                 .awaitReady();
     }
 

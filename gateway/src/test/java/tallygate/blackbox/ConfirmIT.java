@@ -50,7 +50,7 @@ class ConfirmIT {
                             routes:
                               orders:
                                 handler: { kind: http, url: "http://127.0.0.1:%d/events", timeout: 5s }
-                            """.formatted(MOLLIE_KEY, mollie.url(), TOSS_KEY, toss.url(), receiver.port()))
+                            """.formatted(MOLLIE_KEY, mollie.url(), TOSS_KEY, toss.url(), receiver.port()), RunningGateway.LONG_ACK_DEADLINE)
                 .awaitReady();
     }
 

@@ -58,7 +58,7 @@ class CountersIT {
                 handler: { kind: http, url: "http://127.0.0.1:%d/events", timeout: 5s }
                 retry: { schedule: [50ms, 50ms, 50ms], jitter: 0%% }
                 early: { first: 100ms, most: 200ms, deadline: 1h }
-            """.formatted(Sender.SECRET, receiver.port())).awaitReady();
+            """.formatted(Sender.SECRET, receiver.port()), RunningGateway.LONG_ACK_DEADLINE).awaitReady();
     }
 
     @AfterAll
@@ -110,9 +110,10 @@ class CountersIT {
             assertThat(rows("status IN (0, 1) AND wait_reason <> 5")).isZero();
             assertThat(counted("tallygate_work_total", "outcome=\"done\""))
                     .isEqualTo(rows("status = 2 AND attempts > 0"));
+            // Some counters are updated only after the response or the commit that they count.
+            intakeAgrees();
+            workAgrees();
         });
-        intakeAgrees();
-        workAgrees();
     }
 
     private void load() throws Exception {
@@ -169,10 +170,9 @@ class CountersIT {
                 + counted("tallygate_dedup_database_duplicates_total", "")
                 + counted("tallygate_dedup_batch_duplicates_total", "");
         assertThat(duplicates).isEqualTo(2 * COPIED + 3 * RACED);
-        await().atMost(DONE_MAX)
-                .untilAsserted(() -> assertThat(number("SELECT COALESCE(SUM(copies), 0) FROM callback_copy"))
-                        .as("copies on the tasks' pages")
-                        .isEqualTo(duplicates));
+        assertThat(number("SELECT COALESCE(SUM(copies), 0) FROM callback_copy"))
+                .as("copies on the tasks' pages")
+                .isEqualTo(duplicates);
         assertThat(number("SELECT MIN(copies) FROM callback_copy")).isEqualTo(2);
         assertThat(counted("tallygate_conflicts_total", ""))
                 .isEqualTo(count("callback_conflict"))
@@ -187,8 +187,7 @@ class CountersIT {
                 .isEqualTo(counted("tallygate_ack_time_seconds_count", ""))
                 .isEqualTo(stored + duplicates + count("callback_conflict"))
                 .isEqualTo(taken.get());
-        await().atMost(DONE_MAX)
-                .untilAsserted(() -> assertThat(count("rejected_callback")).isEqualTo(FORGED));
+        assertThat(count("rejected_callback")).isEqualTo(FORGED);
         assertThat(counted("tallygate_callbacks_total", "answer=\"refused\"")).isEqualTo(FORGED);
         assertThat(counted("tallygate_verify_failures_total", "reason=\"signature-mismatch\""))
                 .isEqualTo(FORGED);
@@ -229,9 +228,7 @@ class CountersIT {
         assertThat(counted("tallygate_completion_tasks_sum", ""))
                 .as("outcomes written")
                 .isEqualTo(counted("tallygate_work_total", ""));
-        await().atMost(DONE_MAX)
-                .untilAsserted(() -> assertThat(counted("tallygate_queue_depth", "status=\"pending\""))
-                        .isEqualTo(rows("status = 0")));
+        assertThat(counted("tallygate_queue_depth", "status=\"pending\"")).isEqualTo(rows("status = 0"));
     }
 
     private static long counted(String name, String label) throws Exception {

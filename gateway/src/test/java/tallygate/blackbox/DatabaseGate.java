@@ -96,6 +96,10 @@ public final class DatabaseGate implements AutoCloseable {
             Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
             sockets.add(client);
             sockets.add(server);
+            // The gate may have closed while this connection was not yet in the set.
+            if (state == State.CLOSED) {
+                close(client);
+            }
             Thread.ofVirtual().start(() -> pump(client, server));
             Thread.ofVirtual().start(() -> pump(server, client));
         } catch (IOException e) {

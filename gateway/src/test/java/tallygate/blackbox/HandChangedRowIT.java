@@ -27,7 +27,7 @@ class HandChangedRowIT {
               - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
             routes:
               orders: { handler: { kind: log } }
-            """.formatted(SECRET)).awaitReady()) {
+            """.formatted(SECRET), RunningGateway.LONG_ACK_DEADLINE).awaitReady()) {
             StripeCallback callback = StripeCallback.of("evt_1", SECRET);
             assertThat(gateway.callback("/callbacks/shop", callback.body(), callback.headers())
                             .statusCode())

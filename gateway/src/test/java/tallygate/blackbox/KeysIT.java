@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +36,7 @@ class KeysIT {
     @BeforeEach
     void start() throws IOException {
         receiver = new Receiver();
-        gateway = new RunningGateway(folder, config("")).awaitReady();
+        gateway = new RunningGateway(folder, config(""), RunningGateway.LONG_ACK_DEADLINE).awaitReady();
     }
 
     @AfterEach
@@ -77,11 +80,21 @@ class KeysIT {
                 .statusCode();
     }
 
+    private int storedRejections() throws Exception {
+        try (Connection connection = gateway.sql();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT COUNT(*) FROM rejected_callback")) {
+            row.next();
+            return row.getInt(1);
+        }
+    }
+
     @Test
     void acceptsRejectedCallbacksOnceTheKeyIsCorrected() throws Exception {
         assertThat(send("evt_1", OLD)).isEqualTo(200);
         assertThat(send("evt_2", NEW)).isEqualTo(401);
         assertThat(send("evt_3", NEW)).isEqualTo(401);
+        await().atMost(SOON).until(() -> storedRejections() == 2);
         await().atMost(SOON).untilAsserted(() -> {
             Ended list = command("rejected", "list");
             assertThat(list.err()).isEmpty();

@@ -2,6 +2,7 @@ package tallygate.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
@@ -35,6 +38,10 @@ class MutualTlsIT {
     private final TestDatabase database = TestDatabases.embedded();
 
     private RunningGateway gateway(BalancerTls server, Path authority) throws IOException {
+        Map<String, String> environment = new HashMap<>(RunningGateway.LONG_ACK_DEADLINE);
+        environment.put("TALLYGATE__SERVER__CALLBACKS__TLS__CERTIFICATE", server.certificate().toString());
+        environment.put("TALLYGATE__SERVER__CALLBACKS__TLS__KEY", server.key().toString());
+        environment.put("TALLYGATE__SERVER__CALLBACKS__TLS__CLIENT_CA", authority.toString());
         return new RunningGateway(
                 folder,
                 """
@@ -52,13 +59,7 @@ class MutualTlsIT {
                                 Sender.SECRET,
                                 Sender.SECRET,
                                 PROVIDER),
-                Map.of(
-                        "TALLYGATE__SERVER__CALLBACKS__TLS__CERTIFICATE",
-                        server.certificate().toString(),
-                        "TALLYGATE__SERVER__CALLBACKS__TLS__KEY",
-                        server.key().toString(),
-                        "TALLYGATE__SERVER__CALLBACKS__TLS__CLIENT_CA",
-                        authority.toString()));
+                environment);
     }
 
     private static int status(RunningGateway gateway, String endpoint, Optional<KeyManagerFactory> identity)
@@ -76,7 +77,9 @@ class MutualTlsIT {
             throws Exception {
         double before = gateway.metric("tallygate_http_handshakes_failed_total");
         assertThatThrownBy(() -> status(gateway, "shop", identity)).isInstanceOf(IOException.class);
-        assertThat(gateway.metric("tallygate_http_handshakes_failed_total")).isGreaterThan(before);
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(() -> assertThat(gateway.metric("tallygate_http_handshakes_failed_total"))
+                        .isGreaterThan(before));
     }
 
     /** Renegotiation: each costs the server far more than the client. */

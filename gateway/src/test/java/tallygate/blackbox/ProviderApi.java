@@ -53,10 +53,11 @@ public final class ProviderApi implements AutoCloseable {
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
             String authorization = exchange.getRequestHeaders().getFirst("Authorization");
-            questions.add(
-                    new Question(exchange.getRequestURI().toString(), authorization == null ? "" : authorization));
             String known = answers.get(exchange.getRequestURI().getPath());
             int status = isAway ? 503 : known == null ? 404 : 200;
+            // Recorded after the status is chosen, because a test may change the stub once it sees the request.
+            questions.add(
+                    new Question(exchange.getRequestURI().toString(), authorization == null ? "" : authorization));
             // Each provider's own "no such id": Mollie's API is under /v2, Toss's under /v1.
             String unknown = exchange.getRequestURI().getPath().startsWith("/v2/")
                     ? "{\"status\":404,\"title\":\"Not Found\",\"detail\":\"No payment exists with token tr_forged.\"}"

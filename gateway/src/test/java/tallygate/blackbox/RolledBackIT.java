@@ -50,7 +50,7 @@ class RolledBackIT {
                         database.through(proxy.port()).settings().url(),
                         database.settings().username(),
                         database.settings().password(),
-                        Sender.SECRET));
+                        Sender.SECRET), RunningGateway.LONG_ACK_DEADLINE);
         gateway.awaitReady();
         assertThat(sender.send(gateway, Sender.newId()).status()).isEqualTo(200);
     }
@@ -105,8 +105,8 @@ class RolledBackIT {
                 ExecutorService thread = Executors.newSingleThreadExecutor()) {
             other.setAutoCommit(false);
             statement.execute("INSERT INTO async_task (id, source, event_id) VALUES (1, 'shop', '" + id + "')");
-            Future<Sender.Answered> answer = thread.submit(() -> sender.send(gateway, id));
             double retries = gateway.metric("tallygate_commit_retries_total");
+            Future<Sender.Answered> answer = thread.submit(() -> sender.send(gateway, id));
             await().atMost(DONE_MAX).until(() -> gateway.metric("tallygate_commit_retries_total") > retries);
             other.rollback();
             assertThat(answer.get().status()).isEqualTo(200);

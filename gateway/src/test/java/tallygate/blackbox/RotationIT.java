@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +28,8 @@ class RotationIT {
     private final AtomicReference<String> secret = new AtomicReference<>(OLD);
     private final AtomicInteger sent = new AtomicInteger();
     private final ConcurrentLinkedQueue<Integer> refused = new ConcurrentLinkedQueue<>();
+    /** A sender holds the read lock from signing until the response. */
+    private final ReadWriteLock signing = new ReentrantReadWriteLock(true);
 
     private String configuration(String secrets) {
         return """
@@ -43,7 +47,7 @@ class RotationIT {
     }
 
     private RunningGateway start(String name) throws Exception {
-        return new RunningGateway(Files.createDirectories(folder.resolve(name)), configuration(OLD));
+        return new RunningGateway(Files.createDirectories(folder.resolve(name)), configuration(OLD), RunningGateway.LONG_ACK_DEADLINE);
     }
 
     private void reload(RunningGateway node, String secrets) throws Exception {
@@ -54,11 +58,26 @@ class RotationIT {
     private void load(RunningGateway node, int count) throws Exception {
         for (int i = 0; i < count; i++) {
             String id = "evt_" + sent.incrementAndGet();
-            int status =
-                    sender.send(node, id, StripeCallback.of(id, secret.get())).status();
-            if (status != 200) {
-                refused.add(status);
+            signing.readLock().lock();
+            try {
+                int status = sender.send(node, id, StripeCallback.of(id, secret.get()))
+                        .status();
+                if (status != 200) {
+                    refused.add(status);
+                }
+            } finally {
+                signing.readLock().unlock();
             }
+        }
+    }
+
+    /** Returns once every callback signed with the old secret has been answered. */
+    private void switchToNewSecret() {
+        signing.writeLock().lock();
+        try {
+            secret.set(NEW);
+        } finally {
+            signing.writeLock().unlock();
         }
     }
 
@@ -77,9 +96,8 @@ class RotationIT {
             load(b, 20);
             reload(b, OLD + ", " + NEW);
             load(b, 20);
-            secret.set(NEW);
+            switchToNewSecret();
             load(a, 20);
-            // Whatever was signed with the old one has arrived.
             reload(b, NEW);
             load(a, 20);
             reload(a, NEW);

@@ -261,6 +261,8 @@ class SecretsIT {
             provoke(gateway);
             await().atMost(SOON)
                     .until(() -> !robots.calls().isEmpty() && !collector.spans().isEmpty());
+            // The first user is created after the gateway reports ready.
+            await().atMost(SOON).until(() -> gateway.wholeLog().contains("(shown only now)"));
             Matcher oneTime = Pattern.compile("one-time password (\\S+)").matcher(gateway.wholeLog());
             assertThat(oneTime.find()).isTrue();
             canaries.add("first-password", oneTime.group(1));

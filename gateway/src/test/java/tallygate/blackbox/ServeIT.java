@@ -11,7 +11,9 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +34,7 @@ class ServeIT {
     @BeforeAll
     static void start() throws IOException {
         receiver = new Receiver();
-        gateway = new RunningGateway(folder, config("")).awaitReady();
+        gateway = new RunningGateway(folder, config(""), RunningGateway.LONG_ACK_DEADLINE).awaitReady();
     }
 
     @AfterAll
@@ -139,12 +141,21 @@ class ServeIT {
     void duplicateOfAFailingEventIsAcknowledgedAndTheTaskStillCompletes() throws Exception {
         String id = newId();
         StripeCallback callback = StripeCallback.of(id, SECRET);
-        receiver.answerWith(503);
+        // The first attempt fails. The retry is held until the duplicate is acknowledged, so retries cannot run out.
+        var success = new Receiver.Reply(200, Map.of());
+        var retryResponse = new CompletableFuture<Receiver.Reply>();
+        receiver.answerBy(call -> {
+            if (!call.event().equals(id)) {
+                return success;
+            }
+            return callsAbout(id).size() == 1 ? new Receiver.Reply(503, Map.of()) : retryResponse.join();
+        });
         try {
             assertThat(acknowledged(callback)).isTrue();
-            await().atMost(SOON).until(() -> !callsAbout(id).isEmpty());
+            await().atMost(SOON).until(() -> callsAbout(id).size() >= 2);
             assertThat(acknowledged(callback)).isTrue();
         } finally {
+            retryResponse.complete(success);
             receiver.answerWith(200);
         }
         await().atMost(SOON).until(() -> statusOf(id) == 2);

@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ class SmugglingIT {
     private static final int PASSED_MIN = 20;
     private static final int AT_ONCE = 12;
     private static final int PATIENCE_MILLIS = 300;
+    private static final int HANDSHAKE_MILLIS = 20_000;
     private static final Duration LOGGED_MAX = Duration.ofSeconds(30);
 
     /** One upstream connection for everybody, whoever came before: the worst that can be configured. */
@@ -109,8 +111,11 @@ class SmugglingIT {
                     .filter(attack -> attack.name().equals("CL.0 GET"))
                     .findFirst()
                     .orElseThrow();
-            send(front, hidden);
-            await().atMost(LOGGED_MAX).until(() -> blind.taken().size() >= 2);
+            // nginx drops a request whose client has already left.
+            try (Socket socket = connect(front)) {
+                socket.getOutputStream().write(hidden.bytes().getBytes(StandardCharsets.ISO_8859_1));
+                await().atMost(LOGGED_MAX).until(() -> blind.taken().size() >= 2);
+            }
             assertThat(smuggled(blind, front)).extracting(Taken::target).containsExactly("/callbacks/hidden");
         }
     }
@@ -152,11 +157,19 @@ class SmugglingIT {
         }
     }
 
+    /** Completes the TLS handshake, so that a short read timeout set later does not apply to it. */
+    private static Socket connect(Balancer front) throws GeneralSecurityException, IOException {
+        SSLContext tls = ProviderLoad.trustingEveryone();
+        var socket = (SSLSocket) tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), front.port());
+        socket.setSoTimeout(HANDSHAKE_MILLIS);
+        socket.startHandshake();
+        return socket;
+    }
+
     /** What comes back before the proxy closes or waits for more. */
     private static String send(Balancer front, Attack attack) throws GeneralSecurityException {
-        SSLContext tls = ProviderLoad.trustingEveryone();
         var answers = new StringBuilder();
-        try (Socket socket = tls.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), front.port())) {
+        try (Socket socket = connect(front)) {
             socket.setSoTimeout(PATIENCE_MILLIS);
             socket.getOutputStream().write(attack.bytes().getBytes(StandardCharsets.ISO_8859_1));
             for (int b = socket.getInputStream().read();
@@ -181,10 +194,10 @@ class SmugglingIT {
         await().atMost(LOGGED_MAX)
                 .pollInterval(Duration.ofMillis(100))
                 .until(() -> inLog(front, marked).size() >= marked.size() * 9 / 10);
+        // The log may still grow, so the lines are read after the marks.
+        List<Taken> seen = inLog(front, marked);
         Set<String> logged = logged(front);
-        assertThat(inLog(front, marked))
-                .filteredOn(one -> !logged.contains(inLog(one)))
-                .isEmpty();
+        assertThat(seen).filteredOn(one -> !logged.contains(inLog(one))).isEmpty();
         return taken.stream().filter(one -> one.marks().size() != 1).toList();
     }
 

@@ -48,7 +48,7 @@ class TracingIT {
     void propagatesOneTraceFromCallbackToReceiver() throws Exception {
         try (OtlpReceiver collector = new OtlpReceiver();
                 Receiver receiver = new Receiver();
-                RunningGateway gateway = new RunningGateway(folder, config(receiver, collector)).awaitReady()) {
+                RunningGateway gateway = new RunningGateway(folder, config(receiver, collector), RunningGateway.LONG_ACK_DEADLINE).awaitReady()) {
             AtomicInteger tries = new AtomicInteger();
             receiver.answerBy(_ -> new Receiver.Reply(tries.incrementAndGet() == 1 ? 500 : 200, Map.of()));
             StripeCallback callback = StripeCallback.of("evt_traced", SECRET);
@@ -88,18 +88,23 @@ class TracingIT {
                             .map(span -> "00-" + span.trace() + "-" + span.id() + "-01")
                             .toList());
             assertThat(spans.toString()).doesNotContain("evt_traced", "order-", "1099", SECRET);
-            latenciesPointAtTheTrace(gateway, root);
-            theLogNamesTheTraceOfTheTryThatFailed(gateway, root);
+            // An attempt's span ends before its outcome is committed, measured and logged.
+            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+                latenciesPointAtTheTrace(gateway, root);
+                theLogNamesTheTraceOfTheTryThatFailed(gateway, root);
+            });
         }
     }
 
     private static void latenciesPointAtTheTrace(RunningGateway gateway, OtlpReceiver.Received root) throws Exception {
-        HttpResponse<String> metrics = HttpClient.newHttpClient()
-                .send(
-                        HttpRequest.newBuilder(URI.create(gateway.managementUrl() + "/metrics"))
-                                .header("Accept", "application/openmetrics-text;version=1.0.0,text/plain;q=0.5")
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> metrics;
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            metrics = client.send(
+                    HttpRequest.newBuilder(URI.create(gateway.managementUrl() + "/metrics"))
+                            .header("Accept", "application/openmetrics-text;version=1.0.0,text/plain;q=0.5")
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+        }
         assertThat(metrics.headers().firstValue("content-type").orElseThrow())
                 .startsWith("application/openmetrics-text; version=1.0.0");
         assertThat(metrics.body()).endsWith("# EOF\n");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ class UnhappyDatabaseIT {
     private static final Duration ANSWER_MAX = Duration.ofMillis(3_500);
 
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
+    private static final int ER_NO_SUCH_THREAD = 1094;
 
     @TempDir
     private static Path folder;
@@ -183,7 +185,7 @@ class UnhappyDatabaseIT {
                     var found = list.executeQuery("SELECT id FROM information_schema.processlist WHERE user = '"
                             + database.settings().username() + "'")) {
                 while (found.next()) {
-                    kill.execute("KILL CONNECTION " + found.getLong(1));
+                    killIfOpen(kill, found.getLong(1));
                 }
             }
             sendUntilAcknowledged();
@@ -191,12 +193,23 @@ class UnhappyDatabaseIT {
         assertThat(rows.byEvent()).isNotEmpty();
     }
 
+    /** A listed connection may have been closed since. */
+    private static void killIfOpen(Statement statement, long id) throws SQLException {
+        try {
+            statement.execute("KILL CONNECTION " + id);
+        } catch (SQLException e) {
+            if (e.getErrorCode() != ER_NO_SUCH_THREAD) {
+                throw e;
+            }
+        }
+    }
+
     /** True when the server has no connection left for another user of it. */
     private boolean isRefused(List<Connection> taken) {
         try {
             taken.add(database.connect());
             return false;
-        } catch (java.sql.SQLException e) {
+        } catch (SQLException e) {
             return true;
         }
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,9 @@ class WarmUpIT {
                         database.settings().password(),
                         Sender.SECRET,
                         receiver.port());
-        return new RunningGateway(folder, config, Map.of("TALLYGATE__SERVER__WARM_UP", warmUp));
+        Map<String, String> environment = new HashMap<>(RunningGateway.LONG_ACK_DEADLINE);
+        environment.put("TALLYGATE__SERVER__WARM_UP", warmUp);
+        return new RunningGateway(folder, config, environment);
     }
 
     @Test

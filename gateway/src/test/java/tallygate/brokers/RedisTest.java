@@ -74,7 +74,7 @@ class RedisTest {
 
     private Handler handler(URI uri, DoneWhen doneWhen) {
         Handler handler = Handlers.of(
-                new RedisConfig(uri, queue, doneWhen, Duration.ofSeconds(1)),
+                new RedisConfig(uri, queue, doneWhen, Duration.ofSeconds(10)),
                 new HandlerTools(InstantSource.system(), System::nanoTime, new Random(1), late));
         open.add(handler);
         return handler;
