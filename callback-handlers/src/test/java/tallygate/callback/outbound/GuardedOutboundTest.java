@@ -22,14 +22,19 @@ import tallygate.callback.outbound.OutboundAnswer.Unknown;
 /** Permitted calls against misbehaving servers. */
 @Timeout(60)
 class GuardedOutboundTest {
-    private static final OutboundLimits SHORT = new OutboundLimits(Duration.ofSeconds(1), Duration.ofSeconds(1), 1000);
+    private static final OutboundLimits LIMITS =
+            new OutboundLimits(Duration.ofSeconds(20), Duration.ofSeconds(20), 1000);
 
     private static GuardedOutbound outbound(InsideHosts inside, NameService names) {
         return new GuardedOutbound(new UrlGuard(inside), names, ClientOptions.DEFAULT, System::nanoTime);
     }
 
     private static OutboundAnswer send(Destination to, NameService names) throws InterruptedException {
-        return outbound(InsideHosts.NONE, names).send(OutboundRequest.get(to).within(SHORT));
+        return send(to, names, LIMITS.total());
+    }
+
+    private static OutboundAnswer send(Destination to, NameService names, Duration total) throws InterruptedException {
+        return outbound(InsideHosts.NONE, names).send(OutboundRequest.get(to).within(LIMITS.withTotal(total)));
     }
 
     /** Nobody listens there. */
@@ -69,7 +74,7 @@ class GuardedOutboundTest {
     @Test
     void slowResponseHitsTotalTimeout() throws Exception {
         try (var canary = new Canary(GuardedOutboundTest::trickle)) {
-            assertThat(send(new Destination.Configured(canary.url("/")), NameService.SYSTEM))
+            assertThat(send(new Destination.Configured(canary.url("/")), NameService.SYSTEM, Duration.ofSeconds(3)))
                     .isInstanceOf(Unknown.class);
         }
     }
@@ -94,7 +99,7 @@ class GuardedOutboundTest {
     void reportsDnsFailureAsNotSent() throws Exception {
         Destination to = new Destination.Configured(URI.create("http://shop.example/"));
         var never = new CompletableFuture<List<InetAddress>>();
-        assertThat(send(to, _ -> never.join()))
+        assertThat(send(to, _ -> never.join(), Duration.ofSeconds(1)))
                 .isEqualTo(new NotSent("host shop.example could not be looked up", false));
         assertThat(send(to, host -> {
                     throw new UnknownHostException(host);
@@ -133,11 +138,11 @@ class GuardedOutboundTest {
             String rest = ":" + server.port() + "/";
             assertThat(outbound.send(
                             OutboundRequest.get(new Destination.Configured(URI.create("https://shop.example" + rest)))
-                                    .within(SHORT)))
+                                    .within(LIMITS)))
                     .isInstanceOf(NotSent.class);
             assertThat(outbound.send(
                             OutboundRequest.get(new Destination.Configured(URI.create("https://other.example" + rest)))
-                                    .within(SHORT)))
+                                    .within(LIMITS)))
                     .isInstanceOf(Answered.class);
             assertThat(server.requests()).isOne();
         }

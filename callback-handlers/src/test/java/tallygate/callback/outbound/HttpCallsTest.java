@@ -38,11 +38,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HttpCallsTest {
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
     private static final Duration TOTAL = Duration.ofSeconds(2);
+    /** For tests that do not expect a timeout. */
+    private static final Duration LONG_TOTAL = Duration.ofSeconds(20);
     private final AtomicInteger connections = new AtomicInteger();
     private final CountDownLatch end = new CountDownLatch(1);
     private ServerSocket server = open();
-    private Behaviour behaviour = (_, _) -> {};
-    private HttpCalls calls = calls(TOTAL);
+    private volatile Behaviour behaviour = (_, _) -> {};
+    private HttpCalls calls = calls(LONG_TOTAL);
 
     @FunctionalInterface
     interface Behaviour {
@@ -59,7 +61,7 @@ class HttpCallsTest {
 
     private static HttpCalls calls(Duration total) {
         return new HttpCalls(
-                new HttpCalls.Limits(Duration.ofSeconds(1), total, total, 1000),
+                new HttpCalls.Limits(total, total, total, 1000),
                 ClientOptions.DEFAULT,
                 System::nanoTime);
     }
@@ -124,7 +126,7 @@ class HttpCallsTest {
             write(socket, answer);
         };
         calls.close();
-        calls = calls(Duration.ofSeconds(20));
+        calls = calls(LONG_TOTAL);
         return post();
     }
 
@@ -197,6 +199,8 @@ class HttpCallsTest {
     @Tag("T-42")
     @Tag("F-37")
     void aReceiverThatSendsAByteNowAndThenIsLeftAfterTheTotalTime() throws InterruptedException {
+        calls.close();
+        calls = calls(TOTAL);
         behaviour = (socket, _) -> {
             readRequest(socket);
             for (char c : "HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\nx".toCharArray()) {
@@ -211,6 +215,8 @@ class HttpCallsTest {
 
     @Test
     void aReceiverThatDoesNotReadIsLeftAfterTheTotalTime() throws InterruptedException {
+        calls.close();
+        calls = calls(TOTAL);
         behaviour = (_, _) -> end.await();
         HttpTarget target = HttpTarget.of(URI.create("http://127.0.0.1:" + server.getLocalPort() + "/x"));
         assertThat(calls.call(new HttpCall("POST", target, List.of(), new byte[64 * 1024 * 1024])))

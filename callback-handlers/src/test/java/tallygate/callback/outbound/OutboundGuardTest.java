@@ -26,7 +26,8 @@ import tallygate.callback.outbound.OutboundAnswer.NotSent;
 class OutboundGuardTest {
     private static final InetAddress PUBLIC = InetAddress.ofLiteral("93.184.215.14");
     private static final Set<String> PAYPAL = Set.of("api.paypal.com", "api.sandbox.paypal.com");
-    private static final OutboundLimits SHORT = new OutboundLimits(Duration.ofSeconds(1), Duration.ofSeconds(1), 1000);
+    private static final OutboundLimits LIMITS =
+            new OutboundLimits(Duration.ofSeconds(20), Duration.ofSeconds(20), 1000);
 
     private Canary canary = null;
 
@@ -45,7 +46,7 @@ class OutboundGuardTest {
     }
 
     private static OutboundAnswer send(Destination to, NameService names) throws InterruptedException {
-        return outbound(InsideHosts.NONE, names).send(OutboundRequest.get(to).within(SHORT));
+        return outbound(InsideHosts.NONE, names).send(OutboundRequest.get(to).within(LIMITS));
     }
 
     /** Asks the policy alone, so that a broken guard cannot make this test connect anywhere. */
@@ -179,7 +180,7 @@ class OutboundGuardTest {
     @Test
     void allowsInternalHostOnlyIfListedWithPort() throws Exception {
         OutboundRequest request =
-                OutboundRequest.get(new Destination.Foreign(canary.url("/"))).within(SHORT);
+                OutboundRequest.get(new Destination.Foreign(canary.url("/"))).within(LIMITS);
         assertForbidden(outbound(InsideHosts.NONE, NameService.SYSTEM).send(request));
         assertForbidden(outbound(new InsideHosts(Set.of("127.0.0.1:1")), NameService.SYSTEM)
                 .send(request));
@@ -192,7 +193,7 @@ class OutboundGuardTest {
     void rejectsUntrustedNameWithInternalAddress() throws Exception {
         OutboundRequest request = OutboundRequest.get(
                         new Destination.Foreign(URI.create("https://shop.example:" + canary.port())))
-                .within(SHORT);
+                .within(LIMITS);
         assertForbidden(
                 outbound(InsideHosts.NONE, _ -> List.of(Canary.LOOPBACK)).send(request));
     }

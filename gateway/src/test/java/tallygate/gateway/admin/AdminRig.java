@@ -143,6 +143,11 @@ public final class AdminRig implements AutoCloseable {
         clock.pass(time);
     }
 
+    /** Runs the action while only {@link #advanceClock} changes the time of day. */
+    public void withClockStopped(Runnable action) {
+        clock.whileStopped(action);
+    }
+
     public TaskId task(String eventId) {
         TaskId id = ids.next();
         intake.insert(List.of(Samples.due(id, eventId).task()), 0, Duration.ofSeconds(30));

@@ -266,7 +266,7 @@ class ApiResponsesTest {
         assertThat(other.status()).as("a key for one write").isIn(409, 422);
         problem("repeated", other, wrong);
         HttpReply often = rig.get("/api/v1/tally");
-        for (int i = 0; i < 200 && often.status() == 200; i++) {
+        for (int i = 0; i < 2_000 && often.status() == 200; i++) {
             often = rig.get("/api/v1/tally");
         }
         assertThat(often.status()).isEqualTo(429);

@@ -160,6 +160,7 @@ class DeadlinesTest {
             client.send((POST + "\r\n").repeat(60));
             await().until(() -> fixture.requests.size() > 1);
             await().during(Duration.ofMillis(200)).until(() -> fixture.requests.size() < 60);
+            fixture.awaitLoops();
             fixture.advance(Duration.ofSeconds(10));
             await().until(() -> fixture.listener.openConnections() == 0);
             assertThat(fixture.count("connections.expired", "phase", "write")).isEqualTo(1);

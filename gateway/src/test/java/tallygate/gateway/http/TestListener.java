@@ -5,13 +5,18 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import tallygate.gateway.http.codec.HttpReply;
@@ -29,10 +34,20 @@ public final class TestListener implements AutoCloseable {
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     public final HttpListener listener;
     private final AtomicLong nanos = new AtomicLong();
+    private final Set<Executor> loops = ConcurrentHashMap.newKeySet();
 
     private TestListener(Settings settings, RequestHandler handler) {
         listener = HttpListener.start(
-                settings.config(), recording(handler), meters, Clock.fixed(NOW, ZoneOffset.UTC), nanos::get);
+                settings.config(), recording(handler), meters, Clock.fixed(NOW, ZoneOffset.UTC), this::readClock);
+    }
+
+    /** Also records the calling event loop. A loop reads the clock for every connection that it accepts. */
+    private long readClock() {
+        Executor loop = ThreadExecutorMap.currentExecutor();
+        if (loop != null) {
+            loops.add(loop);
+        }
+        return nanos.get();
     }
 
     static TestListener answering() {
@@ -80,11 +95,18 @@ public final class TestListener implements AutoCloseable {
         return client;
     }
 
-    /** Sends, and returns when the listener has read it. */
+    /** Sends, and returns when the listener has processed the bytes, so that any deadline they start is running. */
     public void send(RawClient client, String latin1) {
         double before = count("received.bytes");
         client.send(latin1);
         await().until(() -> count("received.bytes") >= before + latin1.length());
+        // Bytes are counted before they are parsed.
+        awaitLoops();
+    }
+
+    /** Returns when every event loop has finished the work that it had begun. */
+    void awaitLoops() {
+        loops.forEach(loop -> CompletableFuture.runAsync(() -> {}, loop).join());
     }
 
     RequestHandler.Reply waitFor(int index) {
@@ -105,6 +127,12 @@ public final class TestListener implements AutoCloseable {
     double gauge(String name) {
         Gauge gauge = meters.find("tallygate.http." + name).gauge();
         return gauge == null ? Double.NaN : gauge.value();
+    }
+
+    /** Reads a gauge on the listener's only event loop, so that it cannot be seen in the middle of an update. */
+    double gaugeOnLoop(String name) {
+        Executor loop = loops.iterator().next();
+        return CompletableFuture.supplyAsync(() -> gauge(name), loop).join();
     }
 
     String body(int index) {

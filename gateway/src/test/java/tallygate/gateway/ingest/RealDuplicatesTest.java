@@ -37,7 +37,10 @@ class RealDuplicatesTest {
             assertThat(rows()).isEqualTo(1_000);
             assertThat(one.total("tallygate.events.stored") + two.total("tallygate.events.stored"))
                     .isEqualTo(1_000);
-            assertThat(one.workers.given.size() + two.workers.given.size()).isEqualTo(1_000);
+            // Tasks are handed over after the acknowledgement.
+            await().untilAsserted(() -> assertThat(one.workers.givenSoFar().size()
+                            + two.workers.givenSoFar().size())
+                    .isEqualTo(1_000));
         }
     }
 

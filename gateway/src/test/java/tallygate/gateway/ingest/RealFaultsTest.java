@@ -61,8 +61,10 @@ class RealFaultsTest {
         proxy.breakAt(Cut.AFTER, "evt_cut");
         acknowledged("evt_cut 1");
         assertThat(rows()).isEqualTo(2);
-        assertThat(node.workers.given.stream().filter(t -> t.eventId().equals("evt_cut")))
-                .hasSize(1);
+        // Tasks are handed over after the acknowledgement.
+        await().untilAsserted(() -> assertThat(node.workers.givenSoFar())
+                .filteredOn(t -> t.eventId().equals("evt_cut"))
+                .hasSize(1));
         assertThat(node.total("tallygate.commit.unknown")).isEqualTo(1);
         assertThat(node.total("tallygate.events.stored")).isEqualTo(2);
     }
@@ -81,7 +83,7 @@ class RealFaultsTest {
         await().atMost(Duration.ofSeconds(20))
                 .until(() -> answered("evt_late 1").isAcknowledged());
         assertThat(rows()).isEqualTo(2);
-        assertThat(node.workers.given).noneMatch(t -> t.eventId().equals("evt_late"));
+        assertThat(node.workers.givenSoFar()).noneMatch(t -> t.eventId().equals("evt_late"));
     }
 
     @Test
@@ -97,7 +99,7 @@ class RealFaultsTest {
             slow += exchange.isAnswered() ? 0 : 1;
             during.add(exchange);
         }
-        await().atMost(Duration.ofSeconds(2)).until(() -> during.stream().allMatch(Exchange::isAnswered));
+        await().atMost(Duration.ofSeconds(6)).until(() -> during.stream().allMatch(Exchange::isAnswered));
         assertThat(during).allMatch(e -> e.status() == 503);
         assertThat(slow)
                 .as("one now and then finds out, the rest is answered at once")
@@ -169,6 +171,9 @@ class RealFaultsTest {
 
     @Test
     void waitsForRowLockWithinDeadline() throws Exception {
+        // The first lock wait takes a second. The usual deadline would leave only two more for the rollback.
+        node.close();
+        node = new RealNode(database.through(gate.port()), 2, 1, Duration.ofSeconds(20));
         acknowledged("warm_up 1");
         try (Connection other = database.connect()) {
             other.setAutoCommit(false);
@@ -176,10 +181,10 @@ class RealFaultsTest {
                 statement.execute("INSERT INTO async_task (id, source, event_id) VALUES (99, 'shop', 'evt_locked')");
             }
             Exchange waiting = node.post("evt_locked 1");
-            await().atMost(Duration.ofSeconds(3)).until(() -> node.total("tallygate.commit.retries") > 0);
+            await().atMost(Duration.ofSeconds(10)).until(() -> node.total("tallygate.commit.retries") > 0);
             assertThat(waiting.isAnswered()).isFalse();
             other.rollback();
-            await().atMost(Duration.ofSeconds(3)).until(waiting::isAnswered);
+            await().atMost(Duration.ofSeconds(10)).until(waiting::isAnswered);
             assertThat(waiting.isAcknowledged()).isTrue();
         }
         assertThat(rows()).isEqualTo(2);

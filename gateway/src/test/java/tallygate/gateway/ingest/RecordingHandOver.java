@@ -40,4 +40,9 @@ final class RecordingHandOver implements HandOver {
         given.addAll(tasks);
         heldFor.add(held);
     }
+
+    /** A copy of {@link #given} for tests in which a commit thread is running. */
+    synchronized List<LeasedTask> givenSoFar() {
+        return List.copyOf(given);
+    }
 }

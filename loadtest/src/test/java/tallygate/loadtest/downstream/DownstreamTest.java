@@ -66,7 +66,8 @@ class DownstreamTest {
     @Test
     void hangingReceiverAppliesNothing() {
         downstream.behave(new Behaviour.Hangs());
-        assertThatThrownBy(() -> deliver("k", "evt_1", Duration.ofMillis(150)))
+        // The request must be sent and recorded within the timeout.
+        assertThatThrownBy(() -> deliver("k", "evt_1", Duration.ofSeconds(3)))
                 .isInstanceOf(HttpTimeoutException.class);
         assertThat(downstream.book().sums().requests()).isEqualTo(1);
         assertThat(downstream.book().sums().keys()).isZero();

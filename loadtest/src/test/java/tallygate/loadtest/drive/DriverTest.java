@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,8 @@ import tallygate.loadtest.http.HttpServer;
 import tallygate.loadtest.measure.CpuWatch;
 
 class DriverTest {
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
+
     /** What the server does with one message. */
     private sealed interface Reaction {
         record Status(int status) implements Reaction {}
@@ -52,7 +55,7 @@ class DriverTest {
     @Test
     void sendsEachRequestOnceAndCountsItsResponse() throws Exception {
         serve(number -> new Reaction.Status(number % 10 == 0 ? 401 : number % 10 == 1 ? 503 : 200));
-        DriveResult result = drive(1_000, 16, 2);
+        DriveResult result = drive(1_000, 16, 2, LONG_TIMEOUT);
         assertThat(result.whole().books()).isEqualTo(new Books(1_000, 800, 100, 100, 0));
         assertThat(result.whole().statuses()).isEqualTo(Map.of(200, 800L, 401, 100L, 503, 100L));
         assertThat(seen)
@@ -69,7 +72,7 @@ class DriverTest {
         serve(number -> number % 5 == 0
                 ? new Reaction.Reset()
                 : number % 5 == 1 ? new Reaction.StatusAndClose(200) : new Reaction.Status(200));
-        DriveResult result = drive(200, 8, 1);
+        DriveResult result = drive(200, 8, 1, LONG_TIMEOUT);
         assertThat(result.whole().books()).isEqualTo(new Books(200, 160, 0, 0, 40));
         assertThat(result.whole().statuses()).isEqualTo(Map.of(0, 40L, 200, 160L));
     }
@@ -77,20 +80,30 @@ class DriverTest {
     @Test
     void unansweredRequestTimesOut() throws Exception {
         serve(number -> number == 3 ? new Reaction.Silence() : new Reaction.Status(200));
-        DriveResult result = drive(20, 4, 1);
+        DriveResult result = drive(20, 4, 1, Duration.ofSeconds(3));
         assertThat(result.whole().books()).isEqualTo(new Books(20, 19, 0, 0, 1));
         assertThat(result.accepted().get(3)).isFalse();
     }
 
     @Test
     void distributesRequestsAcrossTargets() throws Exception {
-        serve(_ -> new Reaction.Status(200));
-        var elsewhere = new AtomicInteger();
-        try (HttpServer other = listen(_ -> {
-            elsewhere.incrementAndGet();
+        // Each server waits for the other at its 40th request. Otherwise one takes all while the other is stalled.
+        var lagging = new AtomicInteger(2);
+        var caughtUp = new CompletableFuture<Boolean>().completeOnTimeout(false, 20, TimeUnit.SECONDS);
+        Function<AtomicInteger, Reaction> count = requests -> {
+            if (requests.incrementAndGet() == 40) {
+                if (lagging.decrementAndGet() == 0) {
+                    caughtUp.complete(true);
+                }
+                caughtUp.join();
+            }
             return new Reaction.Status(200);
-        })) {
-            var aim = new Aim(List.of(address(server), address(other)), 8, Duration.ofSeconds(5));
+        };
+        var here = new AtomicInteger();
+        serve(_ -> count.apply(here));
+        var elsewhere = new AtomicInteger();
+        try (HttpServer other = listen(_ -> count.apply(elsewhere))) {
+            var aim = new Aim(List.of(address(server), address(other)), 8, LONG_TIMEOUT);
             DriveResult result = driver(aim).run(counted(1), messages(400));
             assertThat(result.whole().books().accepted()).isEqualTo(400);
             assertThat(elsewhere.get()).isBetween(40, 360);
@@ -99,15 +112,15 @@ class DriverTest {
 
     @Test
     void onlyTheOpenModelAvoidsCoordinatedOmission() throws Exception {
-        serve(number -> number == 50 ? new Reaction.Late(Duration.ofMillis(400)) : new Reaction.Status(200));
+        serve(number -> number == 50 ? new Reaction.Late(Duration.ofSeconds(1)) : new Reaction.Status(200));
         var aim = new Aim(List.of(address(server)), 1, Duration.ofSeconds(5));
-        var open = new Driver.Plan(new Driver.Model.Open(500, 1), 1, Duration.ZERO, Duration.ofMillis(1_500));
-        DriveResult opened = driver(aim).run(open, messages(750));
+        var open = new Driver.Plan(new Driver.Model.Open(500, 1), 1, Duration.ZERO, Duration.ofSeconds(4));
+        DriveResult opened = driver(aim).run(open, messages(2_000));
         assertThat(opened.whole().unsent()).isZero();
         assertThat(opened.window().latencyMicros().p90()).as("p90 µs, open").isGreaterThan(50_000);
 
         DriveResult closed = driver(aim).run(counted(1), messages(750));
-        assertThat(closed.window().latencyMicros().max()).as("max µs, closed").isGreaterThan(390_000);
+        assertThat(closed.window().latencyMicros().max()).as("max µs, closed").isGreaterThan(990_000);
         assertThat(closed.window().latencyMicros().p99())
                 .as("p99 µs, closed")
                 .isLessThan(closed.window().latencyMicros().max());
@@ -135,8 +148,8 @@ class DriverTest {
         assertThat(result.window().accepted()).isEqualTo(50);
     }
 
-    private DriveResult drive(int count, int connections, int threads) throws Exception {
-        var aim = new Aim(List.of(address(server)), connections, Duration.ofMillis(700));
+    private DriveResult drive(int count, int connections, int threads, Duration timeout) throws Exception {
+        var aim = new Aim(List.of(address(server)), connections, timeout);
         return driver(aim).run(counted(threads), messages(count));
     }
 

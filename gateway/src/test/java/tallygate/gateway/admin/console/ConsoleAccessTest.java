@@ -85,15 +85,18 @@ class ConsoleAccessTest {
     void doesNotRevealWhetherAUserExists() {
         rig.signIn("lin", Role.VIEWER);
         Browser guesser = new Browser(rig);
-        for (int i = 0; i < 12; i++) {
-            HttpReply known = guesser.signIn("lin", "guess number " + i);
-            HttpReply unknown = guesser.signIn("nob", "guess number " + i);
-            assertThat(unknown.status()).as("try %d", i).isEqualTo(known.status());
-            assertThat(AdminRig.body(unknown).replace("nob", "lin"))
-                    .as("try %d", i)
-                    .isEqualTo(AdminRig.body(known));
-            rig.advanceClock(Duration.ofSeconds(i % 2 == 0 ? 40 : 1));
-        }
+        // The lockout page shows the remaining time to the second.
+        rig.withClockStopped(() -> {
+            for (int i = 0; i < 12; i++) {
+                HttpReply known = guesser.signIn("lin", "guess number " + i);
+                HttpReply unknown = guesser.signIn("nob", "guess number " + i);
+                assertThat(unknown.status()).as("try %d", i).isEqualTo(known.status());
+                assertThat(AdminRig.body(unknown).replace("nob", "lin"))
+                        .as("try %d", i)
+                        .isEqualTo(AdminRig.body(known));
+                rig.advanceClock(Duration.ofSeconds(i % 2 == 0 ? 40 : 1));
+            }
+        });
     }
 
     @Test
