@@ -64,7 +64,10 @@ final class MemoryProbes implements ProbeStore {
     @Override
     public synchronized void settle(TaskId task, Answer answer, String detail, boolean isReopened) {
         Entry entry = entries.get(task);
-        if (entry == null || entry.answer != Answer.OPEN) {
+        if (entry != null && isReopened) {
+            entry.reopened++;
+        }
+        if (entry == null || entry.answer != Answer.OPEN || entry.asked == 0) {
             return;
         }
         if (answer == Answer.APPLIED && entry.cause == Cause.DONE) {
@@ -73,7 +76,6 @@ final class MemoryProbes implements ProbeStore {
         }
         entry.answer = answer;
         entry.detail = detail;
-        entry.reopened += isReopened ? 1 : 0;
     }
 
     @Override

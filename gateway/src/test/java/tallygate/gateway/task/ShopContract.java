@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.audit.Actor;
 
 /** Task submission, order arrival and outcome probes. */
 interface ShopContract extends StoreContract {
@@ -104,6 +105,25 @@ interface ShopContract extends StoreContract {
                 .contains(new ProbeStore.Known(ProbeStore.Cause.DONE, ProbeStore.Answer.OPEN, 1, ""));
         rig().probes().settle(id, ProbeStore.Answer.APPLIED, "", false);
         assertThat(rig().probes().find(id)).isEmpty();
+    }
+
+    @Test
+    default void keepsTheNewProbeOfATaskThatEndedAgainBeforeTheResultWasRecorded() {
+        TaskId id = rig().ids().next();
+        rig().insert(Samples.leased(id, "evt_1").task());
+        rig().work().apply(List.of(new TaskTransition.Fail(new Lease(id, 1), LastOutcome.UNKNOWN, "timeout", true)));
+        assertThat(rig().probes().claim("orders", 10, Duration.ofHours(1))).hasSize(1);
+        rig().admin()
+                .change(new StateChange(
+                        id, TaskStatus.FAILED, TaskStatus.PENDING, new Actor("probe", "gateway"), "again"));
+        Lease second = rig().claim(WorkStore.Scan.DUE, "orders").getFirst().lease();
+        rig().work().apply(List.of(new TaskTransition.Fail(second, LastOutcome.UNKNOWN, "timeout", true)));
+
+        rig().probes().settle(id, ProbeStore.Answer.NOT_APPLIED, "reopened", true);
+
+        assertThat(rig().probes().claim("orders", 10, Duration.ofHours(1)))
+                .extracting(ProbeStore.Probe::reopened)
+                .containsExactly(1);
     }
 
     @Test

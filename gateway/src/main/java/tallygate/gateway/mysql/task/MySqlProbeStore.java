@@ -60,10 +60,11 @@ public final class MySqlProbeStore implements ProbeStore {
     @Override
     public void settle(TaskId task, Answer answer, String detail, boolean isReopened) {
         transactor.transaction("settle probe", session -> {
+            if (isReopened) {
+                session.update(ProbeSql.COUNT_REOPENING, task);
+            }
             boolean isForgotten = answer == Answer.APPLIED && session.update(ProbeSql.DELETE, task) == 1;
-            return isForgotten
-                    ? 1
-                    : session.update(ProbeSql.SETTLE, answer.code(), TextColumns.error(detail), isReopened, task);
+            return isForgotten ? 1 : session.update(ProbeSql.SETTLE, answer.code(), TextColumns.error(detail), task);
         });
     }
 

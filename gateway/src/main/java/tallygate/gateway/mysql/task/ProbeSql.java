@@ -36,14 +36,17 @@ public final class ProbeSql {
 
     static final String DELETE = """
         DELETE FROM task_probe
-         WHERE task_id = ? AND answer = {answer.open} AND cause = {cause.done}
+         WHERE task_id = ? AND answer = {answer.open} AND asked > 0 AND cause = {cause.done}
         """;
 
+    /** A probe that was not asked yet belongs to a later attempt than the result does. */
     static final String SETTLE = """
         UPDATE task_probe
-           SET answer = ?, detail = ?, reopened = reopened + ?, answered_at = UTC_TIMESTAMP(3)
-         WHERE task_id = ? AND answer = {answer.open}
+           SET answer = ?, detail = ?, answered_at = UTC_TIMESTAMP(3)
+         WHERE task_id = ? AND answer = {answer.open} AND asked > 0
         """;
+
+    static final String COUNT_REOPENING = "UPDATE task_probe SET reopened = reopened + 1 WHERE task_id = ?";
 
     static final String FIND = """
         SELECT cause, answer, asked, detail
