@@ -80,6 +80,14 @@ final class InFlightTasks {
         routeQueues.pause(routes);
     }
 
+    /** The same, but a handler whose pause is not stored yet stays paused without a gap. */
+    synchronized void pause(Set<String> routes, BadHandlerDetector detector) {
+        pause(routes);
+        for (BadHandlerDetector.Detection found : detector.toPause()) {
+            pauseHandlerVersion(found.handler().route(), found.handler().version());
+        }
+    }
+
     synchronized void pauseHandlerVersion(String route, String version) {
         routeQueues
                 .of(route)

@@ -84,12 +84,7 @@ final class PausedLaneMonitor {
         }
         var blocked = new HashSet<>(pauses.keySet());
         blocked.addAll(orderMismatches);
-        inFlightTasks.pause(Set.copyOf(blocked));
-        // Handlers detected since this poll began stay paused locally until the next one stores them.
-        badHandlerDetector
-                .toPause()
-                .forEach(found -> inFlightTasks.pauseHandlerVersion(
-                        found.handler().route(), found.handler().version()));
+        inFlightTasks.pause(Set.copyOf(blocked), badHandlerDetector);
         logPauseChanges(pauses);
         alertPausedVersions(lanes);
         alertOrderMismatches(orderMismatches);
