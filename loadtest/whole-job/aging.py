@@ -28,7 +28,7 @@ def age(sql: Cursor, schema: str, payment_id: str, tasks: int) -> None:
 
     for table in ('async_task', 'payment', 'ledger_entry'):
         sql.execute("SELECT column_name, data_type FROM information_schema.columns WHERE table_schema = %s AND table_name = %s"
-                    " AND is_generated = 'NEVER'", (schema, table))
+                    " AND is_generated = 'NEVER' AND extra <> 'auto_increment'", (schema, table))
         columns = dict(sql.fetchall())
         names, values = ', '.join(columns), ', '.join(copied(*column) for column in columns.items())
         sql.execute(f'CREATE OR REPLACE TEMPORARY TABLE model SELECT {names} FROM {table}')

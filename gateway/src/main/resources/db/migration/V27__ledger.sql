@@ -1,9 +1,12 @@
 -- One row for each id of each payment. The row of the first id holds the payment; the others point to it.
+-- Providers' ids are random, so rows are clustered by arrival: only the narrow index has to stay in the buffer pool.
 CREATE TABLE payment (
+  id          BIGINT         NOT NULL AUTO_INCREMENT,
   payment_key VARBINARY(255) NOT NULL COMMENT 'account:id; a longer one as sha256: and hex',
   part_of     VARBINARY(255) NULL COMMENT 'the key of the row that holds the payment',
   state       MEDIUMBLOB     NULL COMMENT 'JSON: the facts of its events, its entries and the tasks that deliver them',
-  PRIMARY KEY (payment_key)
+  PRIMARY KEY (id),
+  UNIQUE KEY uk_key (payment_key)
 ) ENGINE = InnoDB ROW_FORMAT = DYNAMIC DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- Rows are only added. An empty order_id can be filled once, and task_id follows the delivery.

@@ -25,16 +25,21 @@ import tallygate.gateway.task.StoreException;
  */
 final class PaymentRows {
     private static final String SELECT =
-            "SELECT payment_key, part_of, state FROM payment FORCE INDEX (PRIMARY) WHERE payment_key IN ((…))";
+            "SELECT id, payment_key, part_of, state FROM payment FORCE INDEX (uk_key) WHERE payment_key IN ((…))";
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " ORDER BY payment_key FOR UPDATE", "?");
-    private static final String INTO =
-            "INSERT INTO payment (payment_key, part_of, state) VALUES (…) ON DUPLICATE KEY UPDATE ";
-    private static final MultiRowSql INSERT = MultiRowSql.fineGrained(INTO + "payment_key = payment_key", "(?, ?, ?)");
-    private static final MultiRowSql REPLACE =
-            MultiRowSql.fineGrained(INTO + "part_of = VALUES(part_of), state = VALUES(state)", "(?, ?, ?)");
+    private static final MultiRowSql INSERT = MultiRowSql.fineGrained(
+            "INSERT INTO payment (payment_key, part_of, state) VALUES (…) ON DUPLICATE KEY UPDATE id = id",
+            "(?, ?, ?)");
 
-    private record Row(String key, @Nullable String partOf, byte @Nullable [] state) {}
+    /** By primary key, because a clash in the unique index would also lock the gap before it. */
+    private static final MultiRowSql REPLACE = MultiRowSql.fineGrained("""
+        INSERT INTO payment (payment_key, part_of, state, id) VALUES (…)
+            ON DUPLICATE KEY UPDATE part_of = VALUES(part_of), state = VALUES(state)
+        """, "(?, ?, ?, ?)");
+
+    /** @param id 0 for a row that is not stored yet */
+    private record Row(long id, String key, @Nullable String partOf, byte @Nullable [] state) {}
 
     private final JdbcSession session;
     private final MultiRowSql select;
@@ -63,6 +68,7 @@ final class PaymentRows {
             Batches.forEach(
                     session, select, round.stream().map(PaymentRows::bytes).toList(), found -> {
                         var row = new Row(
+                                found.getLong("id"),
                                 found.text("payment_key"),
                                 found.has("part_of") ? found.text("part_of") : null,
                                 found.getBytes("state"));
@@ -105,15 +111,16 @@ final class PaymentRows {
     }
 
     void put(String root, Payment payment) {
-        add(new Row(root, null, PaymentCodec.encode(payment)));
+        add(root, null, PaymentCodec.encode(payment));
     }
 
     void point(String key, String root) {
-        add(new Row(key, root, null));
+        add(key, root, null);
     }
 
-    private void add(Row row) {
-        (exists(row.key()) ? updates : inserts).add(row);
+    private void add(String key, @Nullable String partOf, byte @Nullable [] state) {
+        Row old = stored.get(key);
+        (old == null ? inserts : updates).add(new Row(old == null ? 0 : old.id(), key, partOf, state));
     }
 
     void write() throws SQLException {
@@ -128,6 +135,9 @@ final class PaymentRows {
         to.addBlob(bytes(row.key()))
                 .addBlob(row.partOf() == null ? null : bytes(row.partOf()))
                 .addBlob(row.state());
+        if (row.id() != 0) {
+            to.add(row.id());
+        }
     }
 
     private static byte[] bytes(String key) {
