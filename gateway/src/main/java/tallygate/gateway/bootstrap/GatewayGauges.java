@@ -43,7 +43,7 @@ final class GatewayGauges {
 
     static void register(MySqlStores stores, MeterRegistry meters) {
         Gauge.builder("tallygate.pool.busy", stores, MySqlStores::busyConnections)
-                .description("UnlistedPayment database connections in use, excluding dedicated ones.")
+                .description("Pooled database connections in use, excluding dedicated ones.")
                 .register(meters);
         Gauge.builder("tallygate.pool.waiting", stores, MySqlStores::waitingForConnections)
                 .description("Threads that wait for a pooled database connection.")

@@ -48,7 +48,7 @@ class FloodTest {
             List<RawClient> flood = open(fixture, 300);
             flood.forEach(client -> client.trySend(half));
             await().until(() -> fixture.count("requests.refused", "reason", "body-memory") > 100);
-            assertThat(fixture.gaugeOnLoop("bodies.in.flight.bytes")).isLessThanOrEqualTo((double) budget);
+            assertThat(fixture.gauge("bodies.in.flight.bytes")).isLessThanOrEqualTo((double) budget);
             flood.forEach(RawClient::close);
             await().until(() -> fixture.gauge("bodies.in.flight.bytes") == 0);
             try (RawClient honest = fixture.connect()) {

@@ -129,12 +129,6 @@ public final class TestListener implements AutoCloseable {
         return gauge == null ? Double.NaN : gauge.value();
     }
 
-    /** Reads a gauge on the listener's only event loop, so that it cannot be seen in the middle of an update. */
-    double gaugeOnLoop(String name) {
-        Executor loop = loops.iterator().next();
-        return CompletableFuture.supplyAsync(() -> gauge(name), loop).join();
-    }
-
     String body(int index) {
         return new String(requests.get(index).body(), StandardCharsets.ISO_8859_1);
     }

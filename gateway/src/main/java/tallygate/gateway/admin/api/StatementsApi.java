@@ -172,10 +172,11 @@ public final class StatementsApi {
             String through,
             List<Run> runs) {
         public static Job of(StatementJob job, Language language) {
+            // The state is read first, so that a finished job is never shown without its results.
+            String state = !job.isFinished() ? "running" : job.failure().isPresent() ? "failed" : "done";
             List<Run> runs = job.reports().stream()
                     .map(report -> Run.of(report, language))
                     .toList();
-            String state = !job.isFinished() ? "running" : job.failure().isPresent() ? "failed" : "done";
             StatementJob.Status status = job.status();
             return new Job(
                     job.id(),

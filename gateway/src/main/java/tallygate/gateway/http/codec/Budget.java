@@ -7,11 +7,7 @@ public final class Budget {
     private final AtomicLong used = new AtomicLong();
 
     public boolean tryAcquire(long amount, long max) {
-        if (used.addAndGet(amount) > max) {
-            used.addAndGet(-amount);
-            return false;
-        }
-        return true;
+        return used.getAndUpdate(before -> before + amount > max ? before : before + amount) + amount <= max;
     }
 
     public void release(long amount) {
