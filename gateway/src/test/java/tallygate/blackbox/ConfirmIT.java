@@ -43,14 +43,16 @@ class ConfirmIT {
         mollie = new ProviderApi();
         toss = new ProviderApi();
         gateway = new RunningGateway(
-                        folder, """
-                            endpoints:
-                              - { name: mollie, provider: mollie-legacy, api-key: "%s", api-url: "%s", route: orders }
-                              - { name: toss, provider: toss, api-secret-key: "%s", api-url: "%s", route: orders }
-                            routes:
-                              orders:
-                                handler: { kind: http, url: "http://127.0.0.1:%d/events", timeout: 5s }
-                            """.formatted(MOLLIE_KEY, mollie.url(), TOSS_KEY, toss.url(), receiver.port()), RunningGateway.LONG_ACK_DEADLINE)
+                        folder,
+                        """
+                        endpoints:
+                          - { name: mollie, provider: mollie-legacy, api-key: "%s", api-url: "%s", route: orders }
+                          - { name: toss, provider: toss, api-secret-key: "%s", api-url: "%s", route: orders }
+                        routes:
+                          orders:
+                            handler: { kind: http, url: "http://127.0.0.1:%d/events", timeout: 5s }
+                        """.formatted(MOLLIE_KEY, mollie.url(), TOSS_KEY, toss.url(), receiver.port()),
+                        RunningGateway.LONG_ACK_DEADLINE)
                 .awaitReady();
     }
 

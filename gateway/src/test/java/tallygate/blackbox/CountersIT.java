@@ -50,15 +50,17 @@ class CountersIT {
     static void start() throws IOException {
         receiver = new Receiver();
         receiver.answerBy(CountersIT::reply);
-        gateway = new RunningGateway(folder, """
-            endpoints:
-              - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
-            routes:
-              orders:
-                handler: { kind: http, url: "http://127.0.0.1:%d/events", timeout: 5s }
-                retry: { schedule: [50ms, 50ms, 50ms], jitter: 0%% }
-                early: { first: 100ms, most: 200ms, deadline: 1h }
-            """.formatted(Sender.SECRET, receiver.port()), RunningGateway.LONG_ACK_DEADLINE).awaitReady();
+        gateway = new RunningGateway(
+                        folder, """
+                            endpoints:
+                              - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
+                            routes:
+                              orders:
+                                handler: { kind: http, url: "http://127.0.0.1:%d/events", timeout: 5s }
+                                retry: { schedule: [50ms, 50ms, 50ms], jitter: 0%% }
+                                early: { first: 100ms, most: 200ms, deadline: 1h }
+                            """.formatted(Sender.SECRET, receiver.port()), RunningGateway.LONG_ACK_DEADLINE)
+                .awaitReady();
     }
 
     @AfterAll

@@ -22,12 +22,13 @@ class HandChangedRowIT {
 
     @Test
     void reportsAnUnauditedStatusChange(@TempDir Path folder) throws Exception {
-        try (RunningGateway gateway = new RunningGateway(folder, """
-            endpoints:
-              - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
-            routes:
-              orders: { handler: { kind: log } }
-            """.formatted(SECRET), RunningGateway.LONG_ACK_DEADLINE).awaitReady()) {
+        try (RunningGateway gateway =
+                new RunningGateway(folder, """
+                    endpoints:
+                      - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
+                    routes:
+                      orders: { handler: { kind: log } }
+                    """.formatted(SECRET), RunningGateway.LONG_ACK_DEADLINE).awaitReady()) {
             StripeCallback callback = StripeCallback.of("evt_1", SECRET);
             assertThat(gateway.callback("/callbacks/shop", callback.body(), callback.headers())
                             .statusCode())

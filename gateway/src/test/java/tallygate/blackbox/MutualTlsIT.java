@@ -39,7 +39,9 @@ class MutualTlsIT {
 
     private RunningGateway gateway(BalancerTls server, Path authority) throws IOException {
         Map<String, String> environment = new HashMap<>(RunningGateway.LONG_ACK_DEADLINE);
-        environment.put("TALLYGATE__SERVER__CALLBACKS__TLS__CERTIFICATE", server.certificate().toString());
+        environment.put(
+                "TALLYGATE__SERVER__CALLBACKS__TLS__CERTIFICATE",
+                server.certificate().toString());
         environment.put("TALLYGATE__SERVER__CALLBACKS__TLS__KEY", server.key().toString());
         environment.put("TALLYGATE__SERVER__CALLBACKS__TLS__CLIENT_CA", authority.toString());
         return new RunningGateway(

@@ -47,7 +47,8 @@ class RotationIT {
     }
 
     private RunningGateway start(String name) throws Exception {
-        return new RunningGateway(Files.createDirectories(folder.resolve(name)), configuration(OLD), RunningGateway.LONG_ACK_DEADLINE);
+        return new RunningGateway(
+                Files.createDirectories(folder.resolve(name)), configuration(OLD), RunningGateway.LONG_ACK_DEADLINE);
     }
 
     private void reload(RunningGateway node, String secrets) throws Exception {

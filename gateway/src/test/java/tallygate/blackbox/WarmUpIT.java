@@ -65,10 +65,10 @@ class WarmUpIT {
                     .isEqualTo(200);
 
             gateway.awaitReady();
-            // Left alone, the warm-up would have gone on to 100,000 events.
+            // Left alone, the warm-up would have gone on to 50,000 events.
             await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () -> assertThat(gateway.wholeLog()).containsPattern("events=\\d{1,5} warm-up finished"));
+                    .untilAsserted(() ->
+                            assertThat(gateway.wholeLog()).containsPattern("events=[1-4]?\\d{1,4} warm-up finished"));
             await().atMost(TIMEOUT).until(() -> !receiver.calls().isEmpty());
             assertThat(receiver.calls()).extracting(Receiver.Call::event).containsExactly("evt_early");
             assertThat(new Rows(database).byEvent()).containsOnlyKeys("evt_early");

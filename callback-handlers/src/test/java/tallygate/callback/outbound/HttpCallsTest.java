@@ -40,6 +40,7 @@ class HttpCallsTest {
     private static final Duration TOTAL = Duration.ofSeconds(2);
     /** For tests that do not expect a timeout. */
     private static final Duration LONG_TOTAL = Duration.ofSeconds(20);
+
     private final AtomicInteger connections = new AtomicInteger();
     private final CountDownLatch end = new CountDownLatch(1);
     private ServerSocket server = open();
@@ -60,10 +61,7 @@ class HttpCallsTest {
     }
 
     private static HttpCalls calls(Duration total) {
-        return new HttpCalls(
-                new HttpCalls.Limits(total, total, total, 1000),
-                ClientOptions.DEFAULT,
-                System::nanoTime);
+        return new HttpCalls(new HttpCalls.Limits(total, total, total, 1000), ClientOptions.DEFAULT, System::nanoTime);
     }
 
     @BeforeEach

@@ -190,8 +190,7 @@ class WorkRulesTest {
                 .until(() -> rig.row(1).status() == TaskStatus.PENDING);
         rig.store.order("orders", false, ANNA, "given up");
         rig.awaitRows(TaskStatus.SUCCESS, 5);
-        await().atMost(WorkerRig.SOON)
-                .untilAsserted(() -> assertThat(resolved).contains("lane-order-unknown orders"));
+        await().atMost(WorkerRig.SOON).untilAsserted(() -> assertThat(resolved).contains("lane-order-unknown orders"));
     }
 
     @Test
@@ -218,8 +217,7 @@ class WorkRulesTest {
         worker.routes(List.of(route("orders", StubHandler.done(), QUICK, rules), mails));
         rig.store.resume("orders", ANNA, "rolled back");
         rig.awaitRows(TaskStatus.SUCCESS, 560 - failed);
-        await().atMost(WorkerRig.SOON)
-                .untilAsserted(() -> assertThat(resolved).contains("lane-paused orders"));
+        await().atMost(WorkerRig.SOON).untilAsserted(() -> assertThat(resolved).contains("lane-paused orders"));
     }
 
     /** Two nodes of one store: one was given a bad release. */

@@ -122,8 +122,7 @@ class WorkerFailureTest {
         startWith(handler, lease);
         await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 1);
         Instant end = rig.row(1).nextRetryTime();
-        await().atMost(WorkerRig.SOON)
-                .until(() -> rig.row(1).nextRetryTime().isAfter(end.plus(lease.multipliedBy(3))));
+        await().atMost(WorkerRig.SOON).until(() -> rig.row(1).nextRetryTime().isAfter(end.plus(lease.multipliedBy(3))));
         assertThat(rig.row(1).leaseEpoch()).isEqualTo(1);
         assertThat(handler.calls()).hasSize(1);
         this.end.countDown();

@@ -67,8 +67,7 @@ class DownstreamTest {
     void hangingReceiverAppliesNothing() {
         downstream.behave(new Behaviour.Hangs());
         // The request must be sent and recorded within the timeout.
-        assertThatThrownBy(() -> deliver("k", "evt_1", Duration.ofSeconds(3)))
-                .isInstanceOf(HttpTimeoutException.class);
+        assertThatThrownBy(() -> deliver("k", "evt_1", Duration.ofSeconds(3))).isInstanceOf(HttpTimeoutException.class);
         assertThat(downstream.book().sums().requests()).isEqualTo(1);
         assertThat(downstream.book().sums().keys()).isZero();
     }
