@@ -134,6 +134,17 @@ class InquiryProcessorTest {
     }
 
     @Test
+    void skipsTasksBeyondTheMaximumAgeWhenTheCursorIsBehind() throws Exception {
+        callback("payment_intent.processing", "pi_last_year", 365 * 24 * 60);
+        callback("payment_intent.processing", "pi_1", 10);
+        stripeSays("processing");
+
+        round();
+
+        assertThat(text("SELECT GROUP_CONCAT(txn) FROM provider_question")).isEqualTo("pi_1");
+    }
+
+    @Test
     void queriesAfterFiveMinutesAnHourThenDaily() throws Exception {
         callback("payment_intent.processing", "pi_1", 4);
         stripeSays("processing");

@@ -68,8 +68,6 @@ public final class MySqlInquiryStore implements InquiryStore {
          WHERE name = 'unfinished' AND next_step_time <= UTC_TIMESTAMP(3)
         """;
 
-    private static final String READ_CURSOR = "SELECT last_id FROM reconcile_mark WHERE name = 'unfinished'";
-
     private static final String ADVANCE_CURSOR = """
         UPDATE reconcile_mark
            SET last_id = GREATEST(last_id, ?), next_step_time = UTC_TIMESTAMP(3)
@@ -80,9 +78,13 @@ public final class MySqlInquiryStore implements InquiryStore {
         ((TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3) - INTERVAL ? MICROSECOND) DIV 1000) << 22)
         """;
 
+    /** A cursor that is behind the maximum age skips forward; otherwise one step would read all older tasks. */
+    private static final String READ_CURSOR =
+            "SELECT GREATEST(last_id, " + ID_AT + ") FROM reconcile_mark WHERE name = 'unfinished'";
+
     private static final String WINDOW =
             "SELECT COALESCE(MAX(w.id), 0) AS last_id, COUNT(*) AS total FROM (SELECT id FROM async_task WHERE id > ?"
-                    + " AND id > " + ID_AT + " AND id <= " + ID_AT + " ORDER BY id LIMIT ?) w";
+                    + " AND id <= " + ID_AT + " ORDER BY id LIMIT ?) w";
 
     private static final MultiRowSql CANDIDATES = MultiRowSql.of("""
         SELECT id, source, endpoint, event_type, biz_type, biz_id, provider_txn_id, amount_minor, currency,
@@ -177,9 +179,9 @@ public final class MySqlInquiryStore implements InquiryStore {
             if (session.update(LEASE_CURSOR) != 1) {
                 return Optional.empty();
             }
-            long from = session.prepare(READ_CURSOR).number();
+            long from = session.prepare(READ_CURSOR, oldest).number();
             IdWindow window =
-                    session.prepare(WINDOW, from, oldest, settle, rowsMax).one(IdWindow::read);
+                    session.prepare(WINDOW, from, settle, rowsMax).one(IdWindow::read);
             List<Candidate> found =
                     window.isEmpty() ? List.of() : candidates(session, eventTypes, from, window.lastId());
             return Optional.of(new Scan(new ScanResult(window.rows(), found), window.lastId()));
