@@ -98,6 +98,7 @@ def aged_gateway(servers: Servers, scenario: webhooks.Scenario, tasks: int) -> S
         aging.age(servers.sql, 'aged', payment.id, tasks)
         servers.sql.execute('CREATE TABLE aged.is_aged (id INT)')
         gateway.start()
+    print(f"Secondary indexes in the aged database: {aging.read_indexes(servers.sql, 'aged') / 1e9:.1f} GB")
     servers.sql.execute('SELECT COUNT(*) FROM aged.async_task')
     print('Tasks in the aged database:', servers.sql.fetchone()[0], flush=True)
     return gateway

@@ -83,7 +83,7 @@ class Servers:
         self.database = self.start(Service('database', port, [
             'mariadbd', *options, '--bind-address=127.0.0.1', f'--port={port}', f'--socket={Path.cwd()}/socket', '--max-connections=500',
             '--character-set-server=utf8mb4', '--innodb-flush-log-at-trx-commit=1', '--innodb-buffer-pool-size=4G',
-            '--innodb-buffer-pool-dump-pct=100', '--innodb-log-file-size=2G']))
+            '--innodb-buffer-pool-load-at-startup=0', '--innodb-log-file-size=2G']))
         if kept_data:
             cleanup.callback(self.database.stop, signal.SIGTERM)
         self.sql = pymysql.connect(host='127.0.0.1', port=port, user='root', autocommit=True).cursor()
