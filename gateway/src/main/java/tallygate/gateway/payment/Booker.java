@@ -87,7 +87,7 @@ public final class Booker {
         if (!batch.isEmpty()) {
             book(batch);
         }
-        if (batch.size() == limit) {
+        if (batch.size() >= limit) {
             return NextRun.NOW;
         }
         if (batch.size() >= BUSY_FROM) {

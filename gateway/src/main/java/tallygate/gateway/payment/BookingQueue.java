@@ -25,6 +25,7 @@ final class BookingQueue {
 
     private static final long BYTES_MAX = 32L << 20;
     private static final int OVERHEAD_BYTES = 2048;
+    private static final int SIBLINGS_MAX = 4;
 
     /** A full queue slows intake by this much per batch, as long as booking makes progress. */
     private static final Duration BACKPRESSURE = Duration.ofMillis(50);
@@ -77,7 +78,10 @@ final class BookingQueue {
         }
     }
 
-    /** @param isFinal whether to stop waiting for siblings */
+    /**
+     * @param limit is exceeded by a few tasks to keep events with the sibling that names their order
+     * @param isFinal whether to stop waiting for siblings
+     */
     synchronized List<NewTask> take(int limit, boolean isFinal) {
         takenNanos = nanos.getAsLong();
         for (Iterator<Gathering> all = gathering.values().iterator(); all.hasNext(); ) {
@@ -89,7 +93,7 @@ final class BookingQueue {
             all.remove();
         }
         List<NewTask> taken = new ArrayList<>(Math.min(limit, ready.size()));
-        while (taken.size() < limit && !ready.isEmpty()) {
+        while (!ready.isEmpty() && (taken.size() < limit || (taken.size() < limit + SIBLINGS_MAX && awaitsNext(taken.getLast())))) {
             NewTask task = ready.removeFirst();
             bytes -= size(task);
             if (!task.event().bizId().isEmpty()) {
@@ -100,6 +104,11 @@ final class BookingQueue {
         }
         notifyAll();
         return taken;
+    }
+
+    private boolean awaitsNext(NewTask task) {
+        return task.event().bizId().isEmpty()
+                && task.payment().paymentId().equals(ready.getFirst().payment().paymentId());
     }
 
     /** The route of the next task, if at least so many are ready. */
