@@ -93,7 +93,8 @@ final class BookingQueue {
             all.remove();
         }
         List<NewTask> taken = new ArrayList<>(Math.min(limit, ready.size()));
-        while (!ready.isEmpty() && (taken.size() < limit || (taken.size() < limit + SIBLINGS_MAX && awaitsNext(taken.getLast())))) {
+        while (!ready.isEmpty()
+                && (taken.size() < limit || (taken.size() < limit + SIBLINGS_MAX && awaitsNext(taken.getLast())))) {
             NewTask task = ready.removeFirst();
             bytes -= size(task);
             if (!task.event().bizId().isEmpty()) {

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.TaskId;
 
@@ -36,6 +38,21 @@ class BookerTest {
         bookTimes(3);
 
         assertThat(batches).containsExactly(100, 100, 50);
+    }
+
+    @Test
+    void keepsEventsWithTheSiblingThatNamesTheirOrder() {
+        capacity = 100;
+        for (int payment = 0; payment < 50; payment++) {
+            booker.add(List.of(
+                    checkoutEvent(payment, 1, ""),
+                    checkoutEvent(payment, 2, "order-" + payment),
+                    checkoutEvent(payment, 3, "")));
+        }
+
+        bookTimes(2);
+
+        assertThat(batches).as("the hundredth event is the first of a payment").containsExactly(101, 49);
     }
 
     @Test
@@ -74,6 +91,24 @@ class BookerTest {
         booker.add(LongStream.rangeClosed(1, events)
                 .mapToObj(id -> Samples.due(new TaskId(id), "evt_" + id).task())
                 .toList());
+    }
+
+    private static NewTask checkoutEvent(int payment, int number, String order) {
+        NewTask task = Samples.due(new TaskId(payment * 10L + number), "evt_" + payment + "_" + number)
+                .withOrder(order)
+                .task();
+        PaymentInfo info = PaymentInfo.NONE.enteredAs(List.of("pi_" + payment), "paid:pi_" + payment, "");
+        return new NewTask(
+                task.id(),
+                task.source(),
+                task.endpoint(),
+                task.provider(),
+                task.route(),
+                task.event(),
+                "",
+                task.request(),
+                task.start(),
+                info);
     }
 
     private void bookTimes(int times) {

@@ -180,8 +180,7 @@ public final class MySqlInquiryStore implements InquiryStore {
                 return Optional.empty();
             }
             long from = session.prepare(READ_CURSOR, oldest).number();
-            IdWindow window =
-                    session.prepare(WINDOW, from, settle, rowsMax).one(IdWindow::read);
+            IdWindow window = session.prepare(WINDOW, from, settle, rowsMax).one(IdWindow::read);
             List<Candidate> found =
                     window.isEmpty() ? List.of() : candidates(session, eventTypes, from, window.lastId());
             return Optional.of(new Scan(new ScanResult(window.rows(), found), window.lastId()));
