@@ -252,8 +252,8 @@ enum Safeguard {
             "gateway.http.proxy.OriginTest#ignoresHeadersFromUntrustedPeer"),
     BODY_MEMORY_LIMIT(
             "gateway:gateway/http/codec/Budget",
-            "if (used.addAndGet(amount) > max)",
-            "if (used.addAndGet(amount) > max + Integer.MAX_VALUE)",
+            "before + amount <= max;",
+            "before + amount <= max + Integer.MAX_VALUE;",
             "gateway.http.LimitsTest#enforcesAndReleasesBodyBudget"),
     INGEST_QUEUE_LIMIT(
             "gateway:gateway/ingest/IntakeQueue",

@@ -1,13 +1,15 @@
 package tallygate.gateway.http.codec;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 
 /** A counter shared by a listener's connections. The limit is a parameter because it can be reloaded. */
 public final class Budget {
     private final AtomicLong used = new AtomicLong();
 
     public boolean tryAcquire(long amount, long max) {
-        return used.getAndUpdate(before -> before + amount > max ? before : before + amount) + amount <= max;
+        LongPredicate fits = before -> before + amount <= max;
+        return fits.test(used.getAndUpdate(before -> fits.test(before) ? before + amount : before));
     }
 
     public void release(long amount) {
