@@ -56,8 +56,15 @@ public final class MySqlAuditChainStore implements AuditChainStore {
         """;
     private static final String COUNT_UNCHAINED =
             "SELECT COUNT(*) FROM (SELECT 1 AS one FROM audit_log WHERE chain_seq IS NULL LIMIT 10000) some";
+
+    /** Ignored events have this status too, and accumulate. So of older tasks, only those that had failed are read. */
     private static final String SETTLED_WITHOUT_AUDIT = """
-        SELECT t.id, 'compensated' AS finding FROM async_task t
+        SELECT t.id, 'compensated' AS finding
+          FROM (SELECT id FROM async_task FORCE INDEX (k_due)
+                 WHERE status = {task.compensated} AND next_retry_time > UTC_TIMESTAMP(3) - INTERVAL 7 DAY
+                 UNION
+                SELECT task_id FROM task_attempt WHERE outcome = 'failed') candidate
+          STRAIGHT_JOIN async_task t FORCE INDEX (PRIMARY) ON t.id = candidate.id
          WHERE t.status = {task.compensated} AND t.payment_flags & {flag.ignored} = 0 AND NOT EXISTS (
                SELECT 1
                  FROM audit_log a
@@ -65,6 +72,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
                   AND a.action IN ('task-settle', 'task-cancel'))
          LIMIT ?
         """;
+
     /** A callback that was never leased cannot have been handled, unless another task carries out its effect. */
     private static final String DONE_UNSTARTED = """
         SELECT w.id, 'success, which was never started' AS finding

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.EffectKeys;
@@ -15,16 +15,13 @@ import tallygate.gateway.task.TaskIds;
 
 /** Finds stored accounts that the configuration no longer names, whose events would no longer be deduplicated. */
 public final class MySqlAccounts {
-    /** Skip-scans the unique index. */
-    private static final String ALL = """
-        SELECT source
-          FROM async_task
-         GROUP BY source
-        """;
+    /** Skip-scans uk_event by account; DISTINCT or GROUP BY may read the whole index. */
+    private static final String NEXT_SOURCE = "SELECT MIN(source) AS next_source FROM async_task WHERE source > ?";
 
+    /** Through uk_event it would read every task of the account. */
     private static final String UNFINISHED = """
         SELECT 1
-          FROM async_task
+          FROM async_task IGNORE INDEX (uk_event)
          WHERE source = ? AND status IN ({task.pending}, {task.processing})
          LIMIT 1
         """;
@@ -32,7 +29,7 @@ public final class MySqlAccounts {
     /** Read from the unique index alone, which ends in the id. */
     private static final String SINCE = """
         SELECT 1
-          FROM async_task
+          FROM async_task FORCE INDEX (uk_event)
          WHERE source = ? AND id >= ?
          LIMIT 1
         """;
@@ -55,7 +52,8 @@ public final class MySqlAccounts {
     public List<String> unconfigured(Set<String> known, Instant since) {
         return transactor.read("accounts", session -> {
             List<String> unconfigured = new ArrayList<>();
-            for (String account : new TreeSet<>(session.prepare(ALL).list(row -> row.text("source")))) {
+            for (byte[] source : sources(session)) {
+                String account = new String(source, StandardCharsets.UTF_8);
                 if (!known.contains(account)
                         && !known.contains(EffectKeys.account(account))
                         && isInUse(session, account, since)) {
@@ -64,6 +62,21 @@ public final class MySqlAccounts {
             }
             return unconfigured;
         });
+    }
+
+    /** Lists the accounts, which prefix the event id index. There are a few dozen at most. */
+    public static List<byte[]> sources(JdbcSession session) throws SQLException {
+        List<byte[]> sources = new ArrayList<>();
+        for (byte[] last = nextSource(session, new byte[0]); last != null; last = nextSource(session, last)) {
+            sources.add(last);
+        }
+        return sources;
+    }
+
+    private static byte @Nullable [] nextSource(JdbcSession session, byte[] after) throws SQLException {
+        return session.prepare(NEXT_SOURCE, after)
+                .list(row -> row.getBytes("next_source"))
+                .getFirst();
     }
 
     /** The provider of one of the account's tasks. Empty if it has none, or only tasks that an application inserted. */

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
 import tallygate.gateway.mysql.audit.AuditSql;
@@ -14,6 +13,7 @@ import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PayloadRows;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.encryption.UnreadableException;
+import tallygate.gateway.mysql.ingest.MySqlAccounts;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -98,27 +98,12 @@ public final class MySqlAdminStore implements AdminStore {
         return transactor.read("list tasks", session -> {
             TaskFilter filter = TaskFilter.of(query);
             if (query.eventId().isPresent()) {
-                filter.ofSources(sources(session));
+                filter.ofSources(MySqlAccounts.sources(session));
             }
             Optional<TaskId> end = query.isUnindexed() ? end(session, query) : Optional.empty();
             end.ifPresent(filter::downTo);
             return new ScanResult(list(session, query, filter), end);
         });
-    }
-
-    /** Lists the accounts, which prefix the event id index. There are a few dozen at most. */
-    private static List<byte[]> sources(JdbcSession session) throws SQLException {
-        List<byte[]> sources = new ArrayList<>();
-        for (byte[] last = nextSource(session, new byte[0]); last != null; last = nextSource(session, last)) {
-            sources.add(last);
-        }
-        return sources;
-    }
-
-    private static byte @Nullable [] nextSource(JdbcSession session, byte[] after) throws SQLException {
-        return session.prepare(AdminSql.NEXT_SOURCE, after)
-                .list(row -> row.getBytes("next_source"))
-                .getFirst();
     }
 
     private static Optional<TaskId> end(JdbcSession session, TaskQuery query) throws SQLException {

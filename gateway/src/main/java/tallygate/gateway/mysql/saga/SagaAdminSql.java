@@ -22,7 +22,13 @@ final class SagaAdminSql {
                 + (bizId.isPresent() ? " AND biz_id = ?" : "") + " ORDER BY id DESC LIMIT ?";
     }
 
-    static final String HELD = ROW + " WHERE held = 1 ORDER BY id LIMIT ?";
+    /** Names the statuses, so that finished sagas are not read. */
+    static final String HELD = ROW + """
+         FORCE INDEX (k_due)
+         WHERE status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed}) AND held = 1
+         ORDER BY id
+         LIMIT ?
+        """;
 
     static final String LOCKED = """
         SELECT id, status, held

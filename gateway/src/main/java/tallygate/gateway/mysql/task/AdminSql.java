@@ -50,9 +50,6 @@ public final class AdminSql {
          LIMIT 1
         """;
 
-    /** Skip-scans uk_event by account; DISTINCT would read the whole index. */
-    public static final String NEXT_SOURCE = "SELECT MIN(source) AS next_source FROM async_task WHERE source > ?";
-
     /** Whether a lane has more than n tasks in a status, using the index without materialising rows. */
     public static final String BEYOND = "SELECT 1 FROM async_task WHERE status = ? AND lane = ? LIMIT 1 OFFSET ?";
 

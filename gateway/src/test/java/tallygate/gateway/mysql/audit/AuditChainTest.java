@@ -131,6 +131,18 @@ class AuditChainTest {
     }
 
     @Test
+    void reportsAFailedTaskOfLastYearThatWasResolvedByHand() {
+        TaskId task = rig.failed("evt-1", "x");
+        rig.change("INSERT INTO task_attempt (task_id, lease_epoch, outcome) VALUES (?, 1, 'failed')", task.value());
+        rig.change(
+                "UPDATE async_task SET status = 4, next_retry_time = UTC_TIMESTAMP(3) - INTERVAL 1 YEAR WHERE id = ?",
+                task.value());
+
+        assertThat(chain.unexplained(10))
+                .containsExactly("task " + task + " is compensated, and no attempt or audit row says why");
+    }
+
+    @Test
     @Tag("T-33")
     void reportsOnlyUnauditedStatusChanges() {
         TaskId honest = rig.failed("evt-1", "x");
