@@ -41,9 +41,11 @@ record Load(double perSecond, Duration time, double hurry) {
 
     /** Ramps up to a multiple of the rate, then holds it. */
     List<OpenInjectionStep> rampedTo(double times) {
-        return List.of(
-                rampUsersPerSec(0).to(perSecond * times).during(RAMP),
-                constantUsersPerSec(perSecond * times).during(time));
+        return List.of(rampTo(times), constantUsersPerSec(perSecond * times).during(time));
+    }
+
+    OpenInjectionStep rampTo(double times) {
+        return rampUsersPerSec(0).to(perSecond * times).during(RAMP);
     }
 
     Duration part(double share) {

@@ -1,6 +1,5 @@
 package tallygate.simulations;
 
-import static io.gatling.javaapi.core.CoreDsl.constantUsersPerSec;
 import static io.gatling.javaapi.core.CoreDsl.global;
 
 import java.time.Duration;
@@ -9,8 +8,7 @@ import tallygate.loadtest.downstream.Behaviour;
 /** The receiver takes two seconds per call, which must not delay acknowledgements. */
 public final class SlowDownstreamSimulation extends CallbackSimulation {
     {
-        setUp(events(Shop.Provider.STRIPE, load.events(1))
-                        .injectOpen(constantUsersPerSec(load.perSecond()).during(load.time())))
+        setUp(events(Shop.Provider.STRIPE, load.events(1)).injectOpen(load.rampedTo(1)))
                 .protocols(protocol())
                 .assertions(
                         global().failedRequests().count().is(0L),

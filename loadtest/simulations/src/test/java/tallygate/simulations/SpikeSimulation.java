@@ -10,6 +10,7 @@ public final class SpikeSimulation extends CallbackSimulation {
     {
         setUp(events(Shop.Provider.STRIPE, load.events(2))
                         .injectOpen(
+                                load.rampTo(1),
                                 constantUsersPerSec(load.perSecond()).during(load.part(0.3)),
                                 constantUsersPerSec(TIMES * load.perSecond()).during(load.part(1.0 / TIMES)),
                                 constantUsersPerSec(load.perSecond()).during(load.part(0.5))))
