@@ -60,7 +60,7 @@ public final class MySqlAuditChainStore implements AuditChainStore {
     /** Ignored events have this status too, and accumulate. So of older tasks, only those that had failed are read. */
     private static final String SETTLED_WITHOUT_AUDIT = """
         SELECT t.id, 'compensated' AS finding
-          FROM (SELECT id FROM async_task FORCE INDEX (k_due)
+          FROM (SELECT id FROM async_task
                  WHERE status = {task.compensated} AND next_retry_time > UTC_TIMESTAMP(3) - INTERVAL 7 DAY
                  UNION
                 SELECT task_id FROM task_attempt WHERE outcome = 'failed') candidate

@@ -24,7 +24,7 @@ final class SagaAdminSql {
 
     /** Names the statuses, so that finished sagas are not read. */
     static final String HELD = ROW + """
-         FORCE INDEX (k_due)
+         IGNORE INDEX (PRIMARY)
          WHERE status IN ({saga.created}, {saga.running}, {saga.compensating}, {saga.compensation_failed}) AND held = 1
          ORDER BY id
          LIMIT ?
