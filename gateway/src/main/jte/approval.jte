@@ -3,6 +3,8 @@
 @import tallygate.gateway.operations.Approval
 @param PageContext context
 @param Approval approval
+@param boolean mayApprove
+@param boolean mayDecline
 @param boolean isOwn
 !{var isOpen = approval.state() == Approval.State.OPEN && context.now().isBefore(approval.expiresAt());}
 @template.layout(context = context, title = context.text("approval.approval-named", approval.id()), content = @`
@@ -15,11 +17,12 @@
 </div></section>
 <aside class="card" aria-label="${context.text("approval.decision")}"><div class="in flow"><h2>${context.text("approval.decision")}</h2>
 @if(!isOpen)<p class="soft">${approval.state() == Approval.State.DONE ? context.text("approval.approved-executed") : approval.state() == Approval.State.REFUSED ? context.text("approval.declined") : approval.state() == Approval.State.OVERTAKEN ? context.text("approval.not-executed-object-changed") : context.text("approval.expired")}</p>
-@elseif(!context.may("operate"))<p class="soft">${context.text("approval.role-cannot-approve-requests")}</p>
+@elseif(!mayDecline)<p class="soft">${context.text("approval.role-cannot-approve-requests")}</p>
 @else
-@if(isOwn)<p class="say wait">${context.text("approval.another-user-must-approve")}</p>
+@if(isOwn)<p class="say wait">${context.text("approval.another-user-must-approve")}</p><p class="soft small">${context.text("approval.working-alone")}</p>
+@elseif(!mayApprove)<p class="soft">${context.text("approval.role-cannot-approve-requests")}</p>
 @else<form class="flow" method="post" action="/approvals/${approval.id()}/agree"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/approvals/${approval.id()}"><label><span>${context.text("common.note")}</span><input class="full" name="reason" maxlength="1000"></label><p class="line end"><button class="main">${context.text("approval.approve-execute")}</button></p></form>@endif
-<form class="line end" method="post" action="/approvals/${approval.id()}/refuse"><input type="hidden" name="form" value="${context.formToken()}"><button class="stop">${context.text("approval.decline")}</button></form>
+<form class="line end" method="post" action="/approvals/${approval.id()}/refuse"><input type="hidden" name="form" value="${context.formToken()}"><button class="stop">${isOwn ? context.text("approval.withdraw") : context.text("approval.decline")}</button></form>
 @endif
 </div></aside></div>
 `)

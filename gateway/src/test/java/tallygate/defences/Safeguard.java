@@ -286,7 +286,7 @@ enum Safeguard {
             "if (user.lockedUntil().map(now::equals).orElse(false))",
             "gateway.admin.console.ConsoleAccessTest#lockoutGrowsWithEachFailure"),
     SECOND_USER_APPROVAL(
-            "gateway:gateway/mysql/operations/MySqlApprovalStore",
+            "gateway:gateway/mysql/approval/MySqlApprovalStore",
             "if (isRequired && isApproved && TokenOwnership.isOwnedBy(session, open.requestedBy(), actor.name()))",
             "if (isApproved && open.requestedBy().isEmpty())",
             "gateway.admin.console.ConsoleAccessTest#resendNeedsAnotherUsersApproval"),

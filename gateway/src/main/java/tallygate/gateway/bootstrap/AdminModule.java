@@ -171,7 +171,7 @@ public final class AdminModule {
     }
 
     private SagaAdminStore sagaAdmin() {
-        return stores.sagaAdmin(requiresApproval());
+        return stores.sagaAdmin();
     }
 
     private boolean requiresApproval() {
@@ -312,7 +312,7 @@ public final class AdminModule {
         routes.addAll(new StatementPages(
                         views, stores.statements(), () -> configSummary().accounts())
                 .routes());
-        routes.addAll(new SagaPages(views, sagaAdmin()).routes());
+        routes.addAll(new SagaPages(views, sagaAdmin(), approvals()).routes());
         routes.addAll(new LanePages(views, stores.lanes(), stores.backoff(), routeStatus).routes());
         routes.addAll(new SystemPages(views, operations, stores.auditChain(), this::configSummary).routes());
         routes.addAll(new UserPages(views, accounts()).routes());
@@ -353,7 +353,7 @@ public final class AdminModule {
 
         routes.addAll(new ApiPage(views, () -> routes).routes());
         var sagas = new SagaStarter(stores.sagas(), stores.definitions());
-        routes.addAll(new SagasApi(sagaAdmin(), sagas::begin).routes());
+        routes.addAll(new SagasApi(sagaAdmin(), approvals(), sagas::begin).routes());
 
         return routes;
     }

@@ -14,6 +14,7 @@ import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.IdentityStore;
 import tallygate.gateway.identity.TokenStore;
 import tallygate.gateway.identity.oidc.LoginAttemptStore;
+import tallygate.gateway.mysql.approval.MySqlApprovalStore;
 import tallygate.gateway.mysql.audit.MySqlAuditChainStore;
 import tallygate.gateway.mysql.encryption.AttemptResponses;
 import tallygate.gateway.mysql.encryption.MySqlPayloadVault;
@@ -37,7 +38,6 @@ import tallygate.gateway.mysql.node.MySqlAlertLedger;
 import tallygate.gateway.mysql.node.MySqlNodeStore;
 import tallygate.gateway.mysql.node.ResultKey;
 import tallygate.gateway.mysql.operations.MySqlAdminStore;
-import tallygate.gateway.mysql.operations.MySqlApprovalStore;
 import tallygate.gateway.mysql.operations.MySqlBulkStore;
 import tallygate.gateway.mysql.operations.MySqlOperationsStore;
 import tallygate.gateway.mysql.operations.MySqlRetentionStore;
@@ -265,11 +265,7 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public SagaAdminStore sagaAdmin() {
-        return sagaAdmin(true);
-    }
-
-    public SagaAdminStore sagaAdmin(boolean requiresApproval) {
-        return new MySqlSagaAdminStore(pool, requiresApproval);
+        return new MySqlSagaAdminStore(pool);
     }
 
     public NodeStore nodes() {

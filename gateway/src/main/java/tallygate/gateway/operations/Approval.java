@@ -3,11 +3,13 @@ package tallygate.gateway.operations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.gateway.identity.Permission;
 
 /**
  * A request that a second user approves or declines.
  *
+ * @param approvers each of these permissions is enough to approve; the requester needed the first
  * @param effect describes the action; fixed at the time of the request
  * @param tasks the selected task ids; empty for a request about one object
  * @param note the reviewer's note
@@ -15,6 +17,7 @@ import tallygate.gateway.identity.Permission;
 public record Approval(
         long id,
         Action action,
+        List<Permission> approvers,
         LocalizedText effect,
         List<String> tasks,
         Request request,
@@ -23,18 +26,21 @@ public record Approval(
         Optional<Decided> decided,
         String note) {
     public Approval {
+        approvers = List.copyOf(approvers);
         tasks = List.copyOf(tasks);
     }
 
     /** What is done, and to which object. */
     public record Action(String name, String objectType, String objectId) {}
 
-    /** The approver needs the same permission as the requester. */
-    public Permission needs() {
-        return switch (action.objectType()) {
-            case "task", "tasks", "job", "discrepancy" -> Permission.OPERATE;
-            default -> Permission.CONFIGURE;
-        };
+    /** Whether the caller may approve. The store also refuses the requester. */
+    public boolean mayApprove(Predicate<Permission> holds) {
+        return approvers.stream().anyMatch(holds);
+    }
+
+    /** Declining changes nothing, so operators may decline every kind of request. */
+    public boolean mayDecline(Predicate<Permission> holds) {
+        return mayApprove(holds) || holds.test(Permission.OPERATE);
     }
 
     public record Request(String by, String reason, Instant at) {}

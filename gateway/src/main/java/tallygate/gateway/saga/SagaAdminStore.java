@@ -64,10 +64,6 @@ public interface SagaAdminStore {
     /** The result of an operator's action. */
     enum ActionResult {
         MADE,
-        /** The request is recorded and needs a second operator's approval. */
-        ASKED,
-        /** An operator cannot approve their own request. */
-        SAME_PERSON,
         /** The saga's state does not allow the action. */
         STALE,
         MISSING
@@ -99,13 +95,6 @@ public interface SagaAdminStore {
 
     /** Rolls back a running saga. STALE if its pivot is done, or may have run and has no compensation. */
     ActionResult compensate(SagaId id, Actor actor, String reason);
-
-    /**
-     * Marks a saga whose compensation failed as compensated.
-     *
-     * @return ASKED for the requester, MADE for the approver
-     */
-    ActionResult settle(SagaId id, Actor actor, String reason);
 
     /**
      * Starts {@link SagaId#rerun()} with the payload of a compensated saga and the newest definition. It has to be a new

@@ -15,9 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.http.codec.HttpReply;
+import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
+import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.ApprovalStore.Outcome;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.operations.OperatorAction.EditPayload;
 import tallygate.gateway.task.TaskId;
 
 /** Payload edits, erasures and key revocations need approval of the exact request. */
@@ -62,7 +67,7 @@ class ApprovalsTest {
         String before = content(task);
         byte[] received =
                 rig.stores().admin().content(task).orElseThrow().request().body();
-        long approval = approvals.requestEdit(task, MENDED, LIN, "the shop sent a wrong field");
+        long approval = approvals.request(new EditPayload(task, MENDED), LIN, "the shop sent a wrong field");
         assertThat(content(task)).as("nothing yet").isEqualTo(before);
         assertThat(approvals.decide(approval, true, LIN, "")).isEqualTo(Outcome.SAME_PERSON);
         assertThat(approvals.decide(approval, true, MARTA, "")).isEqualTo(Outcome.DONE);
@@ -84,28 +89,69 @@ class ApprovalsTest {
     @Test
     void doesNotExecuteAnOutdatedRequest() {
         TaskId task = rig.failed("evt-1", "422");
-        long first = approvals.requestEdit(task, MENDED, LIN, "a");
-        long second = approvals.requestEdit(task, "{}{}".getBytes(StandardCharsets.UTF_8), LIN, "b");
+        long first = approvals.request(new EditPayload(task, MENDED), LIN, "a");
+        long second = approvals.request(new EditPayload(task, "{}{}".getBytes(StandardCharsets.UTF_8)), LIN, "b");
         assertThat(approvals.decide(second, true, MARTA, "")).isEqualTo(Outcome.DONE);
         assertThat(approvals.decide(first, true, MARTA, ""))
                 .as("edited meanwhile")
                 .isEqualTo(Outcome.OVERTAKEN);
-        long third = approvals.requestEdit(task, MENDED, LIN, "c");
+        long third = approvals.request(new EditPayload(task, MENDED), LIN, "c");
         rig.change("UPDATE payload_draft SET content = 'forged' WHERE approval_id = ?", third);
         assertThat(approvals.decide(third, true, MARTA, "")).as("another draft").isEqualTo(Outcome.OVERTAKEN);
-        long fourth = approvals.requestEdit(task, MENDED, LIN, "d");
+        long fourth = approvals.request(new EditPayload(task, MENDED), LIN, "d");
         rig.change("UPDATE approval SET effect = 'Harmless.' WHERE id = ?", fourth);
         assertThat(approvals.decide(fourth, true, MARTA, "")).as("another text").isEqualTo(Outcome.OVERTAKEN);
-        long fifth = approvals.requestEdit(task, MENDED, LIN, "e");
+        long fifth = approvals.request(new EditPayload(task, MENDED), LIN, "e");
         rig.change("UPDATE async_task SET status = 0 WHERE id = ?", task.value());
         assertThat(approvals.decide(fifth, true, MARTA, "")).as("it runs again").isEqualTo(Outcome.OVERTAKEN);
         assertThat(content(task)).isEqualTo("{}{}");
     }
 
     @Test
+    void aSagaIsSettledOnlyByASecondUser() {
+        rig.change(
+                "INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, status, current_step, payload) VALUES"
+                        + " ('sg1', 'order', 1, 'A-7', 5, 1, '{}')");
+        String settle = "/api/v1/sagas/sg1/settle";
+        String reason = "{\"reason\":\"refunded\"}";
+        assertThat(body(rig.api("POST", settle, reason))).contains("asked");
+        assertThat(rig.api("POST", settle, reason).status()).isEqualTo(409);
+        assertThat(rig.apiAs(rig.token("second", Permission.OPERATE), "POST", settle, reason)
+                        .status())
+                .isEqualTo(403);
+        assertThat(body(rig.api("GET", "/api/v1/approvals", ""))).contains("saga:sg1", "A-7");
+        assertThat(rig.column("SELECT status FROM saga_instance")).containsExactly("5");
+
+        assertThat(body(rig.signIn("noor", Role.OPERATOR).api("POST", settle, reason)))
+                .contains("made");
+        assertThat(rig.column("SELECT status FROM saga_instance")).containsExactly("4");
+    }
+
+    @Test
+    void financeDecidesItsOwnKindOfRequestAndNoOther() {
+        var delivery = new OperatorAction.DeliverMissing(404, 100, LocalizedText.verbatim("Deliver."));
+        long withdrawn = approvals.request(delivery, new Actor("fay", "test"), "missing");
+        long approved = approvals.request(delivery, LIN, "missing");
+        long edit = approvals.request(new EditPayload(rig.failed("evt-1", "422"), MENDED), LIN, "a");
+        Browser fay = rig.signIn("fay", Role.FINANCE);
+        assertThat(fay.post("/approvals/" + withdrawn + "/refuse", Map.of()).status())
+                .isEqualTo(303);
+        assertThat(body(fay.get("/approvals/" + approved))).contains("/agree");
+        assertThat(fay.post("/approvals/" + approved + "/agree", Map.of()).status())
+                .isEqualTo(303);
+        assertThat(fay.post("/approvals/" + edit + "/agree", Map.of()).status()).isEqualTo(403);
+        assertThat(fay.post("/approvals/" + edit + "/refuse", Map.of()).status())
+                .isEqualTo(403);
+        assertThat(approvals.list(3))
+                .extracting(Approval::state)
+                .as("newest first; the discrepancy no longer exists")
+                .containsExactly(Approval.State.OPEN, Approval.State.OVERTAKEN, Approval.State.REFUSED);
+    }
+
+    @Test
     void requestsExpireAfterADay() {
         TaskId task = rig.failed("evt-1", "422");
-        long approval = approvals.requestEdit(task, MENDED, LIN, "a");
+        long approval = approvals.request(new EditPayload(task, MENDED), LIN, "a");
         rig.change("UPDATE approval SET expires_at = UTC_TIMESTAMP(3) - INTERVAL 1 SECOND WHERE id = ?", approval);
         assertThat(approvals.decide(approval, true, MARTA, "")).isEqualTo(Outcome.CLOSED);
     }

@@ -25,8 +25,9 @@ import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.node.LaneReading;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.BulkRetryRunner;
-import tallygate.gateway.saga.SagaAdminStore;
-import tallygate.gateway.saga.SagaId;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.operations.OperatorAction.ErasePayload;
+import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.RetentionStore;
@@ -198,7 +199,7 @@ class OperationsTest {
             String readable = "SELECT response FROM task_attempt WHERE LOCATE('canary', response) > 0";
             assertThat(rig.column(readable)).singleElement().asString().doesNotContain("987", "41111");
 
-            encrypted.approvals(false).requestReencryption(LIN, "rotation");
+            encrypted.approvals(false).request(new ReencryptPayloads(), LIN, "rotation");
             encrypted.vault().step(100);
             assertThat(rig.column(readable)).isEmpty();
             assertThat(encrypted.operations().readResponses(erased, LIN).values())
@@ -206,7 +207,7 @@ class OperationsTest {
                     .matches(call -> call.status() == 400 && call.body().contains("canary"));
 
             update(erased, "status = 4");
-            encrypted.approvals(false).requestErasure(erased, LIN, "customer request");
+            encrypted.approvals(false).request(new ErasePayload(erased), LIN, "customer request");
             assertThat(encrypted.operations().readResponses(erased, LIN)).isEmpty();
 
             update(expired, "status = 2");
@@ -231,8 +232,9 @@ class OperationsTest {
         rig.change(
                 "INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, status, current_step, payload) VALUES"
                         + " ('sg1', 'order', 1, 'A', 5, 1, '{}')");
-        assertThat(rig.stores().sagaAdmin(false).settle(new SagaId("sg1"), LIN, "refunded"))
-                .isEqualTo(SagaAdminStore.ActionResult.MADE);
+        rig.stores().approvals(false).request(new OperatorAction.SettleSaga("sg1"), LIN, "refunded");
+        assertThat(rig.column("SELECT status FROM saga_instance WHERE saga_id = 'sg1'"))
+                .containsExactly("4");
         assertThat(rig.column("SELECT actor FROM audit_log WHERE action = 'saga-settle'"))
                 .containsExactly("lin");
     }

@@ -79,8 +79,7 @@ class RoleMatrixTest {
     }
 
     private static String expected(AdminRoute route, Role role, boolean isConfirmed) {
-        Permission needs = route.access().needs().orElseThrow();
-        if (!role.may(needs)) {
+        if (!route.access().admits(role::may)) {
             return "forbidden";
         }
         return route.access().requiresConfirmation() && !isConfirmed ? "confirm" : "in";
@@ -130,7 +129,7 @@ class RoleMatrixTest {
                     rig.advanceClock(Duration.ofMillis(100));
                     HttpReply reply = rig.apiAs(token, route.method(), target(route), "{}");
                     boolean isIn = !(reply.status() == 403 && problem(reply).contains("has no permission"));
-                    if (isIn != (route.access().needs().orElseThrow() == permission) || reply.status() >= 500) {
+                    if (isIn != route.access().admits(permission::equals) || reply.status() >= 500) {
                         wrong.add(permission + " " + route.method() + " " + target(route) + " -> " + reply.status());
                     }
                 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.operations.OperatorAction.ResendTask;
 import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StateChange;
@@ -69,9 +70,8 @@ class AuditRightsTest {
                     .isInstanceOf(StoreException.class);
             assertThatThrownBy(() -> userWithoutAuditPrivilege.operations().readPayload(task, LIN, "raw"))
                     .isInstanceOf(StoreException.class);
-            assertThatThrownBy(() -> userWithoutAuditPrivilege
-                            .approvals()
-                            .requestReopen(task.toString(), "2.1.0", LIN, "a test"))
+            assertThatThrownBy(() ->
+                            userWithoutAuditPrivilege.approvals().request(new ResendTask(task, "2.1.0"), LIN, "a test"))
                     .isInstanceOf(StoreException.class);
             assertThat(stores.admin().find(task).orElseThrow().status()).isEqualTo(TaskStatus.PENDING);
             assertThat(stores.approvals().list(10)).isEmpty();

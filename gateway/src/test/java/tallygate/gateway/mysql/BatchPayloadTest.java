@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.operations.ApprovalStore.Outcome;
+import tallygate.gateway.operations.OperatorAction.ErasePayload;
+import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
@@ -82,7 +84,8 @@ class BatchPayloadTest {
             List<TaskId> otherBatch = deliver(stores, layout, "b");
             RootSql.execute(DATABASE, "UPDATE async_task SET status = 2");
 
-            long approval = stores.approvals().requestErasure(tasks.getFirst(), REQUESTER, "customer request");
+            long approval =
+                    stores.approvals().request(new ErasePayload(tasks.getFirst()), REQUESTER, "customer request");
             assertThat(RootSql.query(DATABASE, "SELECT effect FROM approval WHERE id = " + approval))
                     .singleElement()
                     .asString()
@@ -110,8 +113,8 @@ class BatchPayloadTest {
             List<TaskId> tasks = deliver(stores, layout, "a");
             RootSql.execute(DATABASE, "UPDATE async_task SET status = 2");
 
-            stores.approvals(false).requestErasure(tasks.get(0), REQUESTER, "customer request");
-            stores.approvals(false).requestErasure(tasks.get(1), REQUESTER, "customer request");
+            stores.approvals(false).request(new ErasePayload(tasks.get(0)), REQUESTER, "customer request");
+            stores.approvals(false).request(new ErasePayload(tasks.get(1)), REQUESTER, "customer request");
 
             assertThat(stores.admin().content(tasks.get(1))).isEmpty();
             assertPayload(stores, tasks.get(2), EVENTS.get(2), EVENTS.get(2));
@@ -124,11 +127,12 @@ class BatchPayloadTest {
         try (MySqlStores stores = open()) {
             List<TaskId> tasks = deliver(stores, layout, "a");
             RootSql.execute(DATABASE, "UPDATE async_task SET status = 2");
-            long earlier = stores.approvals().requestErasure(tasks.getFirst(), REQUESTER, "customer request");
+            long earlier =
+                    stores.approvals().request(new ErasePayload(tasks.getFirst()), REQUESTER, "customer request");
             RootSql.execute(DATABASE, "UPDATE async_task SET status = 0 WHERE id = " + tasks.getLast());
 
             assertThat(approve(stores, earlier)).isNotEqualTo(Outcome.DONE);
-            assertThatThrownBy(() -> stores.approvals().requestErasure(tasks.getFirst(), REQUESTER, "again"))
+            assertThatThrownBy(() -> stores.approvals().request(new ErasePayload(tasks.getFirst()), REQUESTER, "again"))
                     .hasMessageContaining("unfinished task " + tasks.getLast());
             assertIntact(stores, layout, tasks);
         }
@@ -142,7 +146,7 @@ class BatchPayloadTest {
             tasks = deliver(stores, layout, "a");
         }
         try (MySqlStores stores = open("new", "old")) {
-            stores.approvals(false).requestReencryption(REQUESTER, "rotation");
+            stores.approvals(false).request(new ReencryptPayloads(), REQUESTER, "rotation");
             while (stores.vault().step(2)) {
                 assertIntact(stores, layout, tasks);
             }

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
 import tallygate.gateway.operations.ApprovalStore.Outcome;
+import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
+import tallygate.gateway.operations.OperatorAction.RewrapKeys;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.RejectedStore;
@@ -258,7 +260,7 @@ class EncryptedPayloadTest {
             task = store(stores, "evt-1");
         }
         try (MySqlStores stores = stores(newFirst())) {
-            long asked = stores.approvals().requestRewrap(LIN, "rotation");
+            long asked = stores.approvals().request(new RewrapKeys(), LIN, "rotation");
             assertThat(stores.approvals().decide(asked, true, LIN, "")).isEqualTo(Outcome.SAME_PERSON);
             assertThat(cell("SELECT wrapped_by FROM payload_key ORDER BY id LIMIT 1"))
                     .as("nobody has agreed")
@@ -284,7 +286,7 @@ class EncryptedPayloadTest {
             store(stores, "old");
         }
         try (MySqlStores stores = stores(newFirst())) {
-            long asked = stores.approvals().requestReencryption(LIN, "rotation");
+            long asked = stores.approvals().request(new ReencryptPayloads(), LIN, "rotation");
             assertThat(stores.vault().step(2)).as("nobody has agreed").isFalse();
             assertThat(stores.approvals().decide(asked, true, MARTA, "")).isEqualTo(Outcome.DONE);
             assertThat(stores.vault().step(2)).isTrue();

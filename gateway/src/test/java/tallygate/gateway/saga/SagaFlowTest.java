@@ -29,6 +29,8 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.SagaModule;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.runtime.RuntimeContext;
 
 /** The sample order saga, with four services in separate schemas, under every kind of step failure. */
@@ -211,13 +213,14 @@ class SagaFlowTest {
     @Test
     void manualSettlementNeedsTwoOperators() {
         SagaId saga = dead();
-        SagaAdminStore sagaAdmin = stores.sagaAdmin();
+        ApprovalStore approvals = stores.approvals();
         Actor ann = new Actor("ann", "test");
-        assertThat(sagaAdmin.settle(saga, ann, "restored by hand")).isEqualTo(SagaAdminStore.ActionResult.ASKED);
-        assertThat(sagaAdmin.settle(saga, ann, "again")).isEqualTo(SagaAdminStore.ActionResult.SAME_PERSON);
+        long request = approvals.request(new OperatorAction.SettleSaga(saga.value()), ann, "restored by hand");
+        assertThat(approvals.decide(request, true, ann, "")).isEqualTo(ApprovalStore.Outcome.SAME_PERSON);
         assertThat(status(saga)).isEqualTo(5);
-        assertThat(sagaAdmin.settle(saga, new Actor("bob", "test"), "seen"))
-                .isEqualTo(SagaAdminStore.ActionResult.MADE);
+        assertThat(approvals.decide(request, true, new Actor("bob", "test"), "seen"))
+                .isEqualTo(ApprovalStore.Outcome.DONE);
+        assertThat(stores.sagaAdmin().deadLetters(true, 10)).isEmpty();
         assertThat(status(saga)).isEqualTo(4);
     }
 

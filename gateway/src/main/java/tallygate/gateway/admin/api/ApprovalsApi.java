@@ -15,6 +15,9 @@ import tallygate.gateway.operations.ApprovalStore;
 
 /** Approval requests. A token may request and decline but not approve, or users could approve their own requests. */
 public final class ApprovalsApi {
+    /** Besides {@code operate}, the permissions whose holders decide requests of their own kind. */
+    public static final List<Permission> OTHER_APPROVERS = List.of(Permission.RECONCILE, Permission.CONFIGURE);
+
     private final ApprovalStore approvals;
 
     public ApprovalsApi(ApprovalStore approvals) {
@@ -54,15 +57,21 @@ public final class ApprovalsApi {
                         .lists(ApprovalView.class),
                 AdminRoute.get("/api/v1/approvals/{id}", Permission.READ, "approvals.get", this::show)
                         .responseType(ApprovalView.class),
-                AdminRoute.post("/api/v1/approvals/{id}/agree", Permission.OPERATE, "approvals.approve", this::approve)
+                AdminRoute.post(
+                                "/api/v1/approvals/{id}/agree",
+                                Permission.OPERATE,
+                                "approvals.approve",
+                                call -> decide(call, true))
                         .body(Note.class)
+                        .alsoFor(OTHER_APPROVERS)
                         .requiringConfirmation(),
                 AdminRoute.post(
                                 "/api/v1/approvals/{id}/refuse",
                                 Permission.OPERATE,
                                 "approvals.decline",
                                 call -> decide(call, false))
-                        .body(Note.class));
+                        .body(Note.class)
+                        .alsoFor(OTHER_APPROVERS));
     }
 
     private AdminResponse list() {
@@ -77,32 +86,33 @@ public final class ApprovalsApi {
                 .orElseThrow(() -> ProblemException.notFound("error.no-approval"));
     }
 
-    private AdminResponse approve(AdminRequest call) {
-        if (!(call.caller() instanceof Caller.SessionUser)) {
+    private AdminResponse decide(AdminRequest call, boolean isApproved) {
+        String note = call.body(Note.class).note().orElse("");
+        if (!decide(approvals, call, call.id("id"), isApproved, note)) {
+            throw ProblemException.conflict("error.approval-outdated");
+        }
+        return AdminResponse.none();
+    }
+
+    /**
+     * Decides a request for the API or the console.
+     *
+     * @return false if the request was outdated, so that nothing was done
+     * @throws ProblemException 403 if the caller may not decide it; 404; 409 if it is closed
+     */
+    public static boolean decide(ApprovalStore approvals, AdminRequest call, long id, boolean isApproved, String note) {
+        Caller caller = call.caller();
+        if (isApproved && !(caller instanceof Caller.SessionUser)) {
             throw ProblemException.forbidden("error.token-approval");
         }
-        requireApprovalPermission(call, approvals);
-        return decide(call, true);
-    }
-
-    /** @throws ProblemException 403 if the approver lacks the permission that the request needed */
-    public static void requireApprovalPermission(AdminRequest call, ApprovalStore approvals) {
-        Approval approval =
-                approvals.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-approval"));
-        if (!call.caller().may(approval.needs())) {
+        Approval approval = approvals.find(id).orElseThrow(() -> ProblemException.notFound("error.no-approval"));
+        if (!(isApproved ? approval.mayApprove(caller::may) : approval.mayDecline(caller::may))) {
             throw ProblemException.forbidden(
-                    "error.approval-permission", approval.needs().word());
+                    "error.approval-permission", approval.approvers().getFirst().word());
         }
-    }
-
-    private AdminResponse decide(AdminRequest call, boolean isApproved) {
-        return switch (approvals.decide(
-                call.id("id"),
-                isApproved,
-                call.actor(),
-                call.body(Note.class).note().orElse(""))) {
-            case DONE, REFUSED -> AdminResponse.none();
-            case OVERTAKEN -> throw ProblemException.conflict("error.approval-outdated");
+        return switch (approvals.decide(id, isApproved, call.actor(), note)) {
+            case DONE, REFUSED -> true;
+            case OVERTAKEN -> false;
             case CLOSED -> throw ProblemException.conflict("error.approval-closed");
             case SAME_PERSON -> throw ProblemException.forbidden("error.own-request");
             case MISSING -> throw ProblemException.notFound("error.no-approval");

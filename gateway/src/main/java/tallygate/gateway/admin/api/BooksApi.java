@@ -22,6 +22,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.Payout;
@@ -285,14 +286,15 @@ public final class BooksApi {
             throw ProblemException.conflict("error.not-deliverable", row.id());
         }
         long minor = finding.theirsMinor().orElse(0);
-        return approvals.requestDelivery(
-                row.id(),
-                minor,
-                LocalizedText.of(
-                        "effect.deliver",
-                        finding.reference(),
-                        Amounts.text(minor, finding.currency()),
-                        finding.bizId().isEmpty() ? "–" : finding.bizId()),
+        return approvals.request(
+                new DeliverMissing(
+                        row.id(),
+                        minor,
+                        LocalizedText.of(
+                                "effect.deliver",
+                                finding.reference(),
+                                Amounts.text(minor, finding.currency()),
+                                finding.bizId().isEmpty() ? "–" : finding.bizId())),
                 call.actor(),
                 reason);
     }

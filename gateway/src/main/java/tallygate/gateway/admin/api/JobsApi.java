@@ -22,6 +22,7 @@ import tallygate.gateway.operations.BulkPlans;
 import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.FailureGroups;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction.StartJob;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.TaskId;
 
@@ -242,7 +243,7 @@ public final class JobsApi {
                         job.progress().total(),
                         plan.pace())
                 .append(job.cause());
-        return OptionalLong.of(approvals.requestStart(job.id(), effect, actor, plan.reason()));
+        return OptionalLong.of(approvals.request(new StartJob(job.id(), effect), actor, plan.reason()));
     }
 
     public boolean needsApproval(BulkJob job) {

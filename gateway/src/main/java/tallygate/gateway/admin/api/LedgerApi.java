@@ -18,6 +18,8 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction.AssignOrder;
+import tallygate.gateway.operations.OperatorAction.VoidEvent;
 import tallygate.gateway.payment.DailyTotals;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
@@ -229,11 +231,11 @@ public final class LedgerApi {
         if (order.isEmpty() || order.length() > ORDER_MAX) {
             throw ProblemException.badRequest("orderId", "error.length", ORDER_MAX, order.length());
         }
-        return approvals.requestAssignment(new TaskId(call.id("id")), order, call.actor(), reason);
+        return approvals.request(new AssignOrder(new TaskId(call.id("id")), order), call.actor(), reason);
     }
 
     /** Returns the approval's id. */
     public long requestVoid(AdminRequest call, String reason) {
-        return approvals.requestVoid(new TaskId(call.id("id")), call.actor(), reason);
+        return approvals.request(new VoidEvent(new TaskId(call.id("id"))), call.actor(), reason);
     }
 }

@@ -11,6 +11,11 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction.EditPayload;
+import tallygate.gateway.operations.OperatorAction.ErasePayload;
+import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
+import tallygate.gateway.operations.OperatorAction.RevokeKey;
+import tallygate.gateway.operations.OperatorAction.RewrapKeys;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.privacy.PayloadVault;
 import tallygate.gateway.task.TaskId;
@@ -131,16 +136,16 @@ public final class PrivacyApi {
         if (content.isEmpty() || content.length() > CONTENT_MAX) {
             throw ProblemException.badRequest("content", "error.length", CONTENT_MAX, content.length());
         }
-        long approval = approvals.requestEdit(
-                new TaskId(call.id("id")),
-                content.getBytes(StandardCharsets.UTF_8),
+        long approval = approvals.request(
+                new EditPayload(new TaskId(call.id("id")), content.getBytes(StandardCharsets.UTF_8)),
                 call.actor(),
                 TasksApi.reason(request.reason()));
         return TasksApi.requested(approvals, approval);
     }
 
     private AdminResponse erase(AdminRequest call) {
-        long approval = approvals.requestErasure(new TaskId(call.id("id")), call.actor(), TasksApi.reason(call));
+        long approval =
+                approvals.request(new ErasePayload(new TaskId(call.id("id"))), call.actor(), TasksApi.reason(call));
         return TasksApi.requested(approvals, approval);
     }
 
@@ -148,16 +153,17 @@ public final class PrivacyApi {
         Revoke request = call.body(Revoke.class);
         Instant from = Optional.ofNullable(request.from())
                 .orElseThrow(() -> ProblemException.badRequest("from", "error.required"));
-        var revocation = new ApprovalStore.Revocation(call.path("endpoint"), call.path("key"), from);
-        long approval = approvals.requestRevocation(revocation, call.actor(), TasksApi.reason(request.reason()));
+        var revocation = new RevokeKey(call.path("endpoint"), call.path("key"), from);
+        long approval = approvals.request(revocation, call.actor(), TasksApi.reason(request.reason()));
         return TasksApi.requested(approvals, approval);
     }
 
     private AdminResponse rewrap(AdminRequest call) {
-        return TasksApi.requested(approvals, approvals.requestRewrap(call.actor(), TasksApi.reason(call)));
+        return TasksApi.requested(approvals, approvals.request(new RewrapKeys(), call.actor(), TasksApi.reason(call)));
     }
 
     private AdminResponse reencrypt(AdminRequest call) {
-        return TasksApi.requested(approvals, approvals.requestReencryption(call.actor(), TasksApi.reason(call)));
+        return TasksApi.requested(
+                approvals, approvals.request(new ReencryptPayloads(), call.actor(), TasksApi.reason(call)));
     }
 }

@@ -11,6 +11,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.TaskId;
@@ -80,7 +81,7 @@ public final class ReleasesApi {
             throw ProblemException.conflict("error.none-held");
         }
         if (!needingApproval.isEmpty() && !approvals.isRequired()) {
-            approvals.requestRelease(needingApproval, actor, reason);
+            approvals.request(new ReleaseTasks(needingApproval), actor, reason);
             return new Released(due + needingApproval.size(), 0, unchanged, OptionalLong.empty());
         }
         return new Released(
@@ -89,6 +90,6 @@ public final class ReleasesApi {
                 unchanged,
                 needingApproval.isEmpty()
                         ? OptionalLong.empty()
-                        : OptionalLong.of(approvals.requestRelease(needingApproval, actor, reason)));
+                        : OptionalLong.of(approvals.request(new ReleaseTasks(needingApproval), actor, reason)));
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -15,6 +16,9 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
@@ -23,6 +27,7 @@ import tallygate.gateway.saga.StartResult;
 /** Starts and inspects sagas, and takes operators' decisions on them. */
 public final class SagasApi {
     private final SagaAdminStore sagaAdmin;
+    private final ApprovalStore approvals;
     private final Starter starter;
 
     /** Starts a saga. */
@@ -35,7 +40,8 @@ public final class SagasApi {
         StartResult begin(String type, String key, String bizId, JsonValue payload);
     }
 
-    public SagasApi(SagaAdminStore sagaAdmin, Starter starter) {
+    public SagasApi(SagaAdminStore sagaAdmin, ApprovalStore approvals, Starter starter) {
+        this.approvals = approvals;
         this.sagaAdmin = sagaAdmin;
         this.starter = starter;
     }
@@ -108,7 +114,8 @@ public final class SagasApi {
                 AdminRoute.get("/api/v1/sagas/{sagaId}", Permission.READ, "sagas.get", this::show)
                         .responseType(Story.class),
                 decisionRoute("/api/v1/sagas/{sagaId}/compensate", "sagas.compensate", this::compensate),
-                decisionRoute("/api/v1/sagas/{sagaId}/settle", "sagas.settle", this::settle),
+                decisionRoute("/api/v1/sagas/{sagaId}/settle", "sagas.settle", this::settle)
+                        .requiringConfirmation(),
                 decisionRoute("/api/v1/sagas/{sagaId}/rerun", "sagas.rerun", this::rerun),
                 decisionRoute("/api/v1/sagas/{sagaId}/accept-rollback", "sagas.accept-rollback", this::acceptRollback),
                 AdminRoute.get("/api/v1/saga-dead-letters", Permission.READ, "sagas.dead-letters", this::deadLetters)
@@ -227,7 +234,37 @@ public final class SagasApi {
     }
 
     private AdminResponse settle(AdminRequest call) {
-        return toResponse(saga(call).value(), sagaAdmin.settle(saga(call), call.actor(), reason(call)));
+        SagaId id = saga(call);
+        boolean isSettled = settle(sagaAdmin, approvals, call, id, reason(call)).isEmpty();
+        return AdminResponse.ok(
+                new Answer(id.value(), isSettled ? "made" : "asked: a second person must agree within a day"));
+    }
+
+    /**
+     * Requests that the saga be marked as compensated. The same call by a second user approves the request.
+     *
+     * @return the approval that is now pending; empty if the saga is settled
+     */
+    public static OptionalLong settle(
+            SagaAdminStore sagas, ApprovalStore approvals, AdminRequest call, SagaId id, String reason) {
+        SagaAdminStore.Row saga =
+                sagas.find(id).orElseThrow(() -> ProblemException.notFound("error.no-object", id.value()));
+        if (saga.status() != SagaStatus.COMPENSATION_FAILED) {
+            throw ProblemException.conflict("error.wrong-status-of", id.value());
+        }
+        var action = new OperatorAction.SettleSaga(id.value());
+        Optional<Approval> open = approvals.isRequired() ? approvals.findOpen(action) : Optional.empty();
+        if (open.isEmpty()) {
+            long approval = approvals.request(action, call.actor(), reason);
+            return approvals.isRequired() ? OptionalLong.of(approval) : OptionalLong.empty();
+        }
+        if (open.get().request().by().equals(call.actor().name())) {
+            throw ProblemException.conflict("error.own-request");
+        }
+        if (!ApprovalsApi.decide(approvals, call, open.get().id(), true, reason)) {
+            throw ProblemException.conflict("error.approval-outdated");
+        }
+        return OptionalLong.empty();
     }
 
     private AdminResponse retry(AdminRequest call) {
@@ -247,8 +284,6 @@ public final class SagasApi {
     private static AdminResponse toResponse(String subject, SagaAdminStore.ActionResult result) {
         return switch (result) {
             case MADE -> AdminResponse.ok(new Answer(subject, "made"));
-            case ASKED -> AdminResponse.ok(new Answer(subject, "asked: a second person must agree within a day"));
-            case SAME_PERSON -> throw ProblemException.conflict("error.own-request");
             case STALE -> throw ProblemException.conflict("error.wrong-status-of", subject);
             case MISSING -> throw ProblemException.notFound("error.no-object", subject);
         };

@@ -19,6 +19,8 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
+import tallygate.gateway.operations.OperatorAction.ResendTask;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ChangeResult;
@@ -231,7 +233,7 @@ public final class TasksApi {
         if (!(changed instanceof ChangeResult.NeedsApproval(TaskRow now))) {
             return new Released.Now(reported(changed));
         }
-        long approval = approvals.requestRelease(List.of(now), actor, reason);
+        long approval = approvals.request(new ReleaseTasks(List.of(now)), actor, reason);
         return approvals.isRequired()
                 ? new Released.Asked(now, approval)
                 : new Released.Now(store.find(now.id()).orElse(now));
@@ -242,7 +244,7 @@ public final class TasksApi {
         if (seen.status() != TaskStatus.SUCCESS) {
             throw ProblemException.conflict("error.not-delivered", seen.id(), seen.status());
         }
-        return approvals.requestReopen(seen.id().toString(), TaskView.of(seen).version(), actor, reason);
+        return approvals.request(new ResendTask(seen.id(), TaskView.of(seen).version()), actor, reason);
     }
 
     static String reason(AdminRequest call) {

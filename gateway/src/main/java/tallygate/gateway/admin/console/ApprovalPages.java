@@ -30,8 +30,10 @@ public final class ApprovalPages {
                 AdminRoute.get("/approvals", Permission.READ, this::approvals),
                 AdminRoute.get("/approvals/{id}", Permission.READ, this::approval),
                 AdminRoute.post("/approvals/{id}/agree", Permission.OPERATE, call -> decide(call, true))
+                        .alsoFor(ApprovalsApi.OTHER_APPROVERS)
                         .requiringConfirmation(),
-                AdminRoute.post("/approvals/{id}/refuse", Permission.OPERATE, call -> decide(call, false)));
+                AdminRoute.post("/approvals/{id}/refuse", Permission.OPERATE, call -> decide(call, false))
+                        .alsoFor(ApprovalsApi.OTHER_APPROVERS));
     }
 
     private AdminResponse approvals(AdminRequest call) {
@@ -79,6 +81,10 @@ public final class ApprovalPages {
                 Map.of(
                         "approval",
                         approval,
+                        "mayApprove",
+                        approval.mayApprove(call.caller()::may),
+                        "mayDecline",
+                        approval.mayDecline(call.caller()::may),
                         "isOwn",
                         approvals.isRequired()
                                 && approval.request()
@@ -87,17 +93,9 @@ public final class ApprovalPages {
     }
 
     private AdminResponse decide(AdminRequest call, boolean isApproved) {
-        if (isApproved) {
-            ApprovalsApi.requireApprovalPermission(call, approvals);
-        }
-        ApprovalStore.Outcome outcome = approvals.decide(
-                call.id("id"), isApproved, call.actor(), call.form("reason").orElse(""));
-        return switch (outcome) {
-            case DONE, REFUSED, OVERTAKEN -> AdminResponse.seeOther("/approvals/" + call.id("id"));
-            case SAME_PERSON -> throw ProblemException.forbidden("error.own-request");
-            case CLOSED -> throw ProblemException.conflict("error.approval-closed");
-            case MISSING -> throw ProblemException.notFound("error.no-approval");
-        };
+        ApprovalsApi.decide(
+                approvals, call, call.id("id"), isApproved, call.form("reason").orElse(""));
+        return AdminResponse.seeOther("/approvals/" + call.id("id"));
     }
 
     public static String title(PageContext context, Approval approval) {

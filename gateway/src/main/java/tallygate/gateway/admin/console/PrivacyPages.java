@@ -20,6 +20,11 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.operations.OperatorAction.EditPayload;
+import tallygate.gateway.operations.OperatorAction.ErasePayload;
+import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
+import tallygate.gateway.operations.OperatorAction.RevokeKey;
+import tallygate.gateway.operations.OperatorAction.RewrapKeys;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.privacy.Masking;
 import tallygate.gateway.privacy.PayloadVault;
@@ -125,12 +130,12 @@ public final class PrivacyPages {
 
     private AdminResponse rewrap(AdminRequest call) {
         return AdminResponse.seeOther(
-                "/approvals/" + approvals.requestRewrap(call.actor(), call.requiredField("reason")));
+                "/approvals/" + approvals.request(new RewrapKeys(), call.actor(), call.requiredField("reason")));
     }
 
     private AdminResponse reencrypt(AdminRequest call) {
         return AdminResponse.seeOther(
-                "/approvals/" + approvals.requestReencryption(call.actor(), call.requiredField("reason")));
+                "/approvals/" + approvals.request(new ReencryptPayloads(), call.actor(), call.requiredField("reason")));
     }
 
     private AdminResponse revoke(AdminRequest call) {
@@ -140,8 +145,8 @@ public final class PrivacyPages {
         } catch (DateTimeException e) {
             throw ProblemException.badRequest("from", "error.invalid-instant");
         }
-        long approval = approvals.requestRevocation(
-                new ApprovalStore.Revocation(call.requiredField("endpoint"), call.requiredField("key"), from),
+        long approval = approvals.request(
+                new RevokeKey(call.requiredField("endpoint"), call.requiredField("key"), from),
                 call.actor(),
                 call.requiredField("reason"));
         return AdminResponse.seeOther("/approvals/" + approval);
@@ -166,13 +171,14 @@ public final class PrivacyPages {
 
     private AdminResponse edit(AdminRequest call) {
         byte[] content = call.requiredField("content").getBytes(StandardCharsets.UTF_8);
-        long approval =
-                approvals.requestEdit(new TaskId(call.id("id")), content, call.actor(), call.requiredField("reason"));
+        long approval = approvals.request(
+                new EditPayload(new TaskId(call.id("id")), content), call.actor(), call.requiredField("reason"));
         return AdminResponse.seeOther("/approvals/" + approval);
     }
 
     private AdminResponse erase(AdminRequest call) {
-        long approval = approvals.requestErasure(new TaskId(call.id("id")), call.actor(), call.requiredField("reason"));
+        long approval = approvals.request(
+                new ErasePayload(new TaskId(call.id("id"))), call.actor(), call.requiredField("reason"));
         return AdminResponse.seeOther("/approvals/" + approval);
     }
 

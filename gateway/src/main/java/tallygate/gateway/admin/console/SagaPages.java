@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import tallygate.gateway.admin.api.SagasApi;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.Listing.Row;
@@ -18,6 +20,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.saga.SagaAdminStore;
 import tallygate.gateway.saga.SagaId;
 import tallygate.gateway.saga.SagaStatus;
@@ -28,8 +31,10 @@ public final class SagaPages {
 
     private final Views views;
     private final SagaAdminStore store;
+    private final ApprovalStore approvals;
 
-    public SagaPages(Views views, SagaAdminStore store) {
+    public SagaPages(Views views, SagaAdminStore store, ApprovalStore approvals) {
+        this.approvals = approvals;
         this.views = views;
         this.store = store;
     }
@@ -176,8 +181,7 @@ public final class SagaPages {
 
     private AdminResponse toResponse(SagaAdminStore.ActionResult result, String path) {
         return switch (result) {
-            case MADE, ASKED -> AdminResponse.seeOther(path);
-            case SAME_PERSON -> throw ProblemException.forbidden("error.own-request");
+            case MADE -> AdminResponse.seeOther(path);
             case STALE -> throw ProblemException.conflict("error.wrong-status");
             case MISSING -> throw ProblemException.notFound("error.saga-request-not-found");
         };
@@ -202,8 +206,9 @@ public final class SagaPages {
 
     private AdminResponse settle(AdminRequest call) {
         SagaId id = id(call);
-        return toResponse(
-                store.settle(id, call.actor(), call.requiredField("reason")), "/sagas/" + LocalUrls.encode(id.value()));
+        OptionalLong pending = SagasApi.settle(store, approvals, call, id, call.requiredField("reason"));
+        return AdminResponse.seeOther(
+                pending.isPresent() ? "/approvals/" + pending.getAsLong() : "/sagas/" + LocalUrls.encode(id.value()));
     }
 
     private AdminResponse retry(AdminRequest call) {

@@ -157,8 +157,7 @@ public final class AdminDispatcher implements WebServer.Handler {
                                     List.of())
                             : AdminResponse.seeOther(redirect.get()));
         }
-        if (route.access().needs().isPresent()
-                && !caller.may(route.access().needs().get())) {
+        if (!route.access().admits(caller::may)) {
             return Optional.of(
                     caller instanceof Caller.Anonymous ? unauthenticated(call, route) : forbidden(call, route));
         }

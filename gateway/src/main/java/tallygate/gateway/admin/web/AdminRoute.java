@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.identity.Permission;
@@ -35,14 +36,25 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
      * Access rules.
      *
      * @param needs empty for a public route
+     * @param alternatives permissions that admit a caller too
      * @param requiresConfirmation users need a recent password confirmation
      * @param isShownOnce the response contains a secret and must not be stored
      */
-    public record Access(Optional<Permission> needs, boolean requiresConfirmation, boolean isShownOnce) {
-        public static final Access OPEN = new Access(Optional.empty(), false, false);
+    public record Access(
+            Optional<Permission> needs,
+            List<Permission> alternatives,
+            boolean requiresConfirmation,
+            boolean isShownOnce) {
+        public static final Access OPEN = new Access(Optional.empty(), List.of(), false, false);
 
         static Access of(Permission needs) {
-            return new Access(Optional.of(needs), false, false);
+            return new Access(Optional.of(needs), List.of(), false, false);
+        }
+
+        public boolean admits(Predicate<Permission> holds) {
+            return needs.isEmpty()
+                    || holds.test(needs.get())
+                    || alternatives.stream().anyMatch(holds);
         }
     }
 
@@ -98,10 +110,21 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
         return new AdminRoute(method, pattern, access, doc, action, false);
     }
 
+    /** Also admits callers with one of these permissions. The action decides what each may do. */
+    public AdminRoute alsoFor(List<Permission> alternatives) {
+        var wider = new Access(access.needs(), alternatives, access.requiresConfirmation(), access.isShownOnce());
+        return new AdminRoute(method, pattern, wider, doc, action, isUpload);
+    }
+
     /** Requires a recent password confirmation from users. */
     public AdminRoute requiringConfirmation() {
         return new AdminRoute(
-                method, pattern, new Access(access.needs(), true, access.isShownOnce()), doc, action, isUpload);
+                method,
+                pattern,
+                new Access(access.needs(), access.alternatives(), true, access.isShownOnce()),
+                doc,
+                action,
+                isUpload);
     }
 
     /** The response contains a secret and must not be stored. */
@@ -109,7 +132,7 @@ public record AdminRoute(String method, String pattern, Access access, Doc doc, 
         return new AdminRoute(
                 method,
                 pattern,
-                new Access(access.needs(), access.requiresConfirmation(), true),
+                new Access(access.needs(), access.alternatives(), access.requiresConfirmation(), true),
                 doc,
                 action,
                 isUpload);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.config.text.Language;
+import tallygate.gateway.identity.Permission;
 
 /** Generates the OpenAPI 3.1 document from the routes, so that the two cannot diverge. */
 public final class OpenApi {
@@ -65,7 +68,13 @@ public final class OpenApi {
         operation.put("tags", List.of(route.pattern().split("/", -1)[3].replace("lanes", "routes")));
         route.access()
                 .needs()
-                .ifPresent(needs -> operation.put("description", "Needs the permission " + needs.word() + "."));
+                .ifPresent(needs -> operation.put(
+                        "description",
+                        "Needs the permission "
+                                + Stream.concat(Stream.of(needs), route.access().alternatives().stream())
+                                        .map(Permission::word)
+                                        .collect(Collectors.joining(" or "))
+                                + "."));
         if (route.access().needs().isEmpty()) {
             operation.put("security", List.of());
         }

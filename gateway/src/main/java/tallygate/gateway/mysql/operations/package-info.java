@@ -1,4 +1,4 @@
-/** SQL for search, approvals, bulk retries and retention. */
+/** SQL for search, bulk retries and retention. */
 @NullMarked
 package tallygate.gateway.mysql.operations;
 

@@ -11,6 +11,7 @@ import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.privacy.Masking;
@@ -25,10 +26,8 @@ import tallygate.gateway.saga.StepStatus;
 /** Saga queries and operator actions. Each action locks the saga's row first and writes an audit entry. */
 public final class MySqlSagaAdminStore implements SagaAdminStore {
     private final Transactor transactor;
-    private final boolean requiresApproval;
 
-    public MySqlSagaAdminStore(Transactor transactor, boolean requiresApproval) {
-        this.requiresApproval = requiresApproval;
+    public MySqlSagaAdminStore(Transactor transactor) {
         this.transactor = transactor;
     }
 
@@ -209,42 +208,10 @@ public final class MySqlSagaAdminStore implements SagaAdminStore {
         });
     }
 
-    @Override
-    public ActionResult settle(SagaId id, Actor actor, String reason) {
-        return onLocked(id, "saga-settle", (session, locked) -> {
-            if (locked.status() != SagaStatus.COMPENSATION_FAILED) {
-                return ActionResult.STALE;
-            }
-            try (var rows =
-                    session.prepare(SagaAdminSql.PENDING_APPROVAL, id.value()).rows()) {
-                if (rows.next()) {
-                    return requiresApproval && rows.getString("asked_by").equals(actor.name())
-                            ? ActionResult.SAME_PERSON
-                            : approve(session, locked, id, rows.getLong("id"), actor, reason);
-                }
-            }
-            session.update(SagaAdminSql.REQUEST_APPROVAL, id.value(), actor.name(), reason);
-            audit(session, actor, "saga-settle-asked", id.value(), "COMPENSATION_FAILED", "", reason);
-            if (requiresApproval) {
-                return ActionResult.ASKED;
-            }
-            long request =
-                    session.prepare(SagaAdminSql.PENDING_APPROVAL, id.value()).one(row -> row.getLong("id"));
-            return approve(session, locked, id, request, actor, reason);
-        });
-    }
-
-    private static ActionResult approve(
-            JdbcSession session, LockedSaga locked, SagaId id, long request, Actor actor, String reason)
+    /** Resolves the saga's open dead letters, in the caller's transaction. */
+    public static void resolveDeadLetters(JdbcSession session, String saga, Actor actor, String resolution)
             throws SQLException {
-        session.update(SagaAdminSql.APPROVE, actor.name(), request);
-        if (session.update(SagaAdminSql.SETTLE, locked.row()) != 1) {
-            throw new IllegalStateException("saga row " + locked.row() + " changed under its lock");
-        }
-        session.update(
-                SagaAdminSql.RESOLVE_ALL, actor.name(), TextColumns.truncate("settled: " + reason, 1000), id.value());
-        audit(session, actor, "saga-settle", id.value(), "COMPENSATION_FAILED", "COMPENSATED", reason);
-        return ActionResult.MADE;
+        session.update(SagaAdminSql.RESOLVE_ALL, actor.name(), TextColumns.truncate(resolution, 1000), saga);
     }
 
     @Override

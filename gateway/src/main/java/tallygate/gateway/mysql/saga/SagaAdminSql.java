@@ -97,13 +97,6 @@ final class SagaAdminSql {
          WHERE id = ? AND status = ?
         """;
 
-    static final String SETTLE = """
-        UPDATE saga_instance
-           SET status = {saga.compensated}, held = 0, lease_owner = 0, lease_epoch = lease_epoch + 1, held_lock = NULL,
-               ended_at = UTC_TIMESTAMP(3), moves = moves + 1, updated_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND status = {saga.compensation_failed}
-        """;
-
     private static final String RESOLVE_LETTERS = """
         UPDATE compensation_dead_letter
            SET status = {letter.resolved}, owner = ?, resolution = ?, resolved_at = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
@@ -112,25 +105,6 @@ final class SagaAdminSql {
 
     static final String RESOLVE = RESOLVE_LETTERS + " AND request_id = ?";
     static final String RESOLVE_ALL = RESOLVE_LETTERS + " AND saga_id = ?";
-
-    static final String PENDING_APPROVAL = """
-        SELECT id, asked_by
-          FROM saga_approval
-         WHERE saga_id = ? AND decided_at IS NULL AND asked_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY
-         ORDER BY id DESC
-         LIMIT 1
-        """;
-
-    static final String REQUEST_APPROVAL = """
-        INSERT INTO saga_approval (saga_id, outcome, asked_by, reason)
-        VALUES (?, {saga.compensated}, ?, ?)
-        """;
-
-    static final String APPROVE = """
-        UPDATE saga_approval
-           SET decided_by = ?, decided_at = UTC_TIMESTAMP(3)
-         WHERE id = ? AND decided_at IS NULL
-        """;
 
     static final String UNREVIEWED = ROW
             + " JOIN (SELECT saga_row FROM saga_rollback_review ORDER BY saga_row LIMIT ?) r ON saga_row = id ORDER BY"

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.openjdk.jmh.annotations.Mode;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.PaymentFacts.Basis;
@@ -39,6 +40,10 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction.AssignOrder;
+import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
+import tallygate.gateway.operations.OperatorAction.VoidEvent;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.EventBuilder;
 import tallygate.gateway.payment.LedgerRow;
@@ -205,23 +210,46 @@ class BookingTest {
     }
 
     @Test
+    void aCorrectionNamesTheMoneyAndIsOutdatedByALaterOne() {
+        TaskId paid = book(event("paid", "paid:pay_1", 7315).order("A"));
+        TaskId refund = book(event("refund", "refunded:1", 15));
+        ApprovalStore approvals = rig.stores().approvals();
+        var approver = new Actor("approver", "test");
+        long toB = approvals.request(new AssignOrder(paid, "B"), OPERATOR, "first guess");
+        long voiding = approvals.request(new VoidEvent(paid), OPERATOR, "forged");
+        long toC = approvals.request(new AssignOrder(refund, "C"), OPERATOR, "second guess");
+        assertThat(approvals.find(toB).orElseThrow().effect().english()).contains("73.00", "order: A");
+        assertThat(approvals.find(voiding).orElseThrow().effect().english()).contains("73.15", "order: A");
+
+        assertThat(approvals.decide(toC, true, approver, "")).isEqualTo(ApprovalStore.Outcome.DONE);
+        assertThat(approvals.decide(toB, true, approver, ""))
+                .as("before the ledger has booked it")
+                .isEqualTo(ApprovalStore.Outcome.OVERTAKEN);
+        bookDue();
+        assertThat(approvals.decide(voiding, true, approver, "")).isEqualTo(ApprovalStore.Outcome.OVERTAKEN);
+        bookDue();
+        assertThat(rig.number("SELECT SUM(delta_minor) FROM ledger_entry WHERE order_id = 'C'"))
+                .isEqualTo(7300);
+    }
+
+    @Test
     void anOperatorMovesAPaymentWithItsRefundAndVoidsAnEvent() {
         TaskId paid = book(event("paid", "paid:pay_1", 100).order("A"));
         book(event("sibling", "paid:pay_1", 100));
         TaskId refund = book(event("refund", "refunded:1", 10));
         deliverAll();
 
-        rig.stores().approvals(false).requestAssignment(refund, "B", OPERATOR, "wrong order");
+        rig.stores().approvals(false).request(new AssignOrder(refund, "B"), OPERATOR, "wrong order");
         bookDue();
         assertThat(deliverAll()).containsExactlyInAnyOrder("-100 on A", "10 on A", "100 on B", "-10 on B");
 
-        rig.stores().approvals(false).requestVoid(paid, OPERATOR, "forged");
+        rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "forged");
         bookDue();
         assertThat(deliverAll()).as("its undelivered sibling goes with it").containsExactly("-100 on B");
         assertThat(discrepancies("unbooked-event"))
                 .as("the sibling may have been genuine")
                 .isOne();
-        assertThatThrownBy(() -> rig.stores().approvals(false).requestVoid(paid, OPERATOR, "again"))
+        assertThatThrownBy(() -> rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "again"))
                 .hasMessageContaining("already voided");
     }
 
@@ -229,7 +257,7 @@ class BookingTest {
     void voidingAnEventWithoutSiblingsOpensNoDiscrepancy() {
         TaskId paid = book(event("paid", "paid:pay_1", 100).order("A"));
 
-        rig.stores().approvals(false).requestVoid(paid, OPERATOR, "forged");
+        rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "forged");
         bookDue();
 
         assertThat(deliverAll()).isEmpty();
@@ -258,7 +286,7 @@ class BookingTest {
 
         rig.stores()
                 .approvals(false)
-                .requestRelease(List.of(rig.row(held.getFirst().id())), OPERATOR, "confirmed");
+                .request(new ReleaseTasks(List.of(rig.row(held.getFirst().id()))), OPERATOR, "confirmed");
         bookDue();
 
         assertThat(deliverAll()).isEmpty();
@@ -303,7 +331,7 @@ class BookingTest {
         book(event("second", "paid:pay_1", 100).order("B").second(1));
         assertThat(discrepancies("order-conflict")).isOne();
 
-        rig.stores().approvals(false).requestAssignment(first, "A", OPERATOR, "checked");
+        rig.stores().approvals(false).request(new AssignOrder(first, "A"), OPERATOR, "checked");
         bookDue();
         assertThat(discrepancies("order-conflict")).isZero();
         assertThat(deliverAll()).containsExactly("100 on A");

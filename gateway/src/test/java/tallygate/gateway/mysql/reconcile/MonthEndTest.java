@@ -28,6 +28,9 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction.AssignOrder;
+import tallygate.gateway.operations.OperatorAction.DeliverMissing;
+import tallygate.gateway.operations.OperatorAction.VoidEvent;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.reconcile.Account;
@@ -240,8 +243,8 @@ class MonthEndTest extends ReconcileRig {
         close(reconciliation(), manual, HEADER + charge(1));
         long id = rig().number("SELECT id FROM discrepancy WHERE kind = 'callback-missing'");
         ApprovalStore approvals = rig().stores().approvals();
-        long request = approvals.requestDelivery(
-                id, 1100, LocalizedText.verbatim("deliver"), new Actor("fin", "test"), "paid");
+        long request = approvals.request(
+                new DeliverMissing(id, 1100, LocalizedText.verbatim("deliver")), new Actor("fin", "test"), "paid");
         reconciliation().run(manual, MONTH, false, Progress.NONE);
         assertThat(rig().number("SELECT COUNT(*) FROM ledger_entry")).isZero();
 
@@ -284,15 +287,15 @@ class MonthEndTest extends ReconcileRig {
     }
 
     private void voidEvent(TaskId task) {
-        rig().stores().approvals(false).requestVoid(task, OPERATOR, "forged");
+        rig().stores().approvals(false).request(new VoidEvent(task), OPERATOR, "forged");
         bookCorrections();
     }
 
     private void deliverMissing() throws InterruptedException {
         long id = rig().number("SELECT id FROM discrepancy WHERE kind = 'callback-missing'");
         ApprovalStore approvals = rig().stores().approvals();
-        long request = approvals.requestDelivery(
-                id, 1300, LocalizedText.verbatim("deliver"), new Actor("fin", "test"), "paid");
+        long request = approvals.request(
+                new DeliverMissing(id, 1300, LocalizedText.verbatim("deliver")), new Actor("fin", "test"), "paid");
         approvals.decide(request, true, OPERATOR, "");
         reconciliation().run(STRIPE, MONTH, false, Progress.NONE);
         rig().execute("UPDATE async_task SET status = 2 WHERE status = 0");
@@ -366,7 +369,7 @@ class MonthEndTest extends ReconcileRig {
     @Test
     void aPaymentThatWasMovedToAnotherOrderStillMatches() throws Exception {
         bookTheMonth();
-        rig().stores().approvals(false).requestAssignment(carrier("paid:pi_1"), "B-1", OPERATOR, "wrong order");
+        rig().stores().approvals(false).request(new AssignOrder(carrier("paid:pi_1"), "B-1"), OPERATOR, "wrong order");
         bookCorrections();
 
         assertThat(closeMonth().isComplete()).isTrue();
@@ -382,7 +385,7 @@ class MonthEndTest extends ReconcileRig {
     @Test
     void aCorrectionWhoseDeliveryFailedKeepsItsDayOpen() throws Exception {
         bookTheMonth();
-        rig().stores().approvals(false).requestAssignment(carrier("paid:pi_3"), "B-3", OPERATOR, "wrong order");
+        rig().stores().approvals(false).request(new AssignOrder(carrier("paid:pi_3"), "B-3"), OPERATOR, "wrong order");
         bookCorrections();
         rig().execute("UPDATE async_task SET status = 3 WHERE biz_id = 'B-3' AND effect_key LIKE '%-correction-2'");
 

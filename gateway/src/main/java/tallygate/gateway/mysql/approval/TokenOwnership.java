@@ -1,4 +1,4 @@
-package tallygate.gateway.mysql.operations;
+package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
 import tallygate.gateway.identity.AccessToken;

@@ -1,0 +1,87 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+
+/**
+ * The rules of one action that is subject to approval. {@link MySqlApprovalStore} calls the methods inside the
+ * transaction of the request or the decision, and writes the audit entries.
+ */
+interface ActionHandler<A extends OperatorAction> {
+    /**
+     * What the approver is asked to approve.
+     *
+     * @param detail the arguments, as {@link #execute} reads them
+     * @param summary names the amount and the order where there are any
+     */
+    record Proposal(Approval.Action target, String detail, LocalizedText summary) {}
+
+    /** An approved request. */
+    record Approved(long id, Approval.Action target, String detail, String requestedBy, String reason, Actor by) {
+        long objectId() {
+            return Long.parseLong(target.objectId());
+        }
+
+        TaskId task() {
+            return new TaskId(objectId());
+        }
+    }
+
+    /** The object's state before and after, for the audit log. */
+    record Change(String before, String after) {
+        /** Runs a guarded update; empty if it found no row. */
+        static Optional<Change> ifUpdated(Params update, String before, String after) throws SQLException {
+            return update.update() == 1 ? Optional.of(new Change(before, after)) : Optional.empty();
+        }
+    }
+
+    Class<A> type();
+
+    /** The codes under which its requests are stored and audited. */
+    List<String> names();
+
+    /** Each of these permissions is enough to approve; the requester needs the first. */
+    List<Permission> approvers();
+
+    /** @throws StoreException REFUSED if the action does not apply to its object */
+    Proposal propose(JdbcSession session, A action) throws SQLException;
+
+    /**
+     * Locks the object and describes its state. A request is outdated once this differs from its value at the time of the
+     * request. Empty for an action whose {@link #execute} checks the state that its detail names.
+     */
+    default String fingerprint(JdbcSession session, Approval.Action target) throws SQLException {
+        return "";
+    }
+
+    /** Stores what does not fit into the request's row. */
+    default void requested(JdbcSession session, long approval, A action) throws SQLException {}
+
+    /** The audit code of the request. */
+    default String requestAuditCode() {
+        return "approval-ask";
+    }
+
+    /** @return empty, with nothing done, if the object has changed since the request */
+    Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException;
+
+    default void declined(JdbcSession session, Approval.Action target) throws SQLException {}
+
+    static Approval.Action onTask(String name, TaskId task) {
+        return new Approval.Action(name, "task", task.toString());
+    }
+
+    static StoreException refused(TaskId task, String why) {
+        return new StoreException(StoreException.Kind.REFUSED, "task " + task + " " + why + "; nothing was done");
+    }
+}

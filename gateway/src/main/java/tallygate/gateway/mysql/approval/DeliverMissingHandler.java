@@ -1,0 +1,46 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.OperatorAction.DeliverMissing;
+
+/** Lets the next run of a discrepancy's day deliver its statement row, if the webhook is still missing. */
+final class DeliverMissingHandler implements ActionHandler<DeliverMissing> {
+    private static final String NAME = "discrepancy-deliver";
+    private static final String APPROVE_DELIVERY =
+            "UPDATE discrepancy SET delivery = {delivery.approved} WHERE id = ? AND theirs_minor = ? AND delivery ="
+                    + " {delivery.available} AND status <> {discrepancy.resolved}";
+
+    @Override
+    public Class<DeliverMissing> type() {
+        return DeliverMissing.class;
+    }
+
+    @Override
+    public List<String> names() {
+        return List.of(NAME);
+    }
+
+    @Override
+    public List<Permission> approvers() {
+        return List.of(Permission.RECONCILE, Permission.OPERATE);
+    }
+
+    @Override
+    public Proposal propose(JdbcSession session, DeliverMissing action) {
+        var target = new Approval.Action(NAME, "discrepancy", Long.toString(action.discrepancy()));
+        return new Proposal(target, Long.toString(action.amountMinor()), action.summary());
+    }
+
+    @Override
+    public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        return Change.ifUpdated(
+                session.prepare(APPROVE_DELIVERY, approved.objectId(), Long.parseLong(approved.detail())),
+                "",
+                "delivery approved");
+    }
+}

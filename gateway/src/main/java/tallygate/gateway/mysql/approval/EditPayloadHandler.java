@@ -1,0 +1,141 @@
+package tallygate.gateway.mysql.approval;
+
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction.EditPayload;
+import tallygate.gateway.privacy.CvvRedactor;
+import tallygate.gateway.task.TaskId;
+import tallygate.signature.HashAlgorithm;
+
+/** Replaces a task's payload with a draft that is stored until the decision. */
+final class EditPayloadHandler implements ActionHandler<EditPayload> {
+    static final String NAME = "payload-edit";
+    private static final String SEPARATOR = " -> ";
+    private static final String SAVE_DRAFT =
+            "INSERT INTO payload_draft (approval_id, content, payload_key, content_digest) VALUES (?, ?, ?, ?)";
+    private static final String DRAFT =
+            "SELECT content, payload_key, content_digest FROM payload_draft WHERE approval_id = ?";
+    private static final String SET_CONTENT =
+            "UPDATE async_task SET content = ?, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND payload_key = 0";
+    private static final String SET_CIPHERTEXT = """
+        UPDATE async_task
+           SET payload = ?, payload_key = ?, content = NULL, request_target = NULL, request_headers = NULL,
+               updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ?
+        """;
+    private static final String SAVE_HISTORY = """
+        INSERT INTO payload_history (task_id, approval_id, content, payload_key, content_digest) VALUES (?, ?, ?, ?, ?)
+        """;
+
+    private final PayloadCipher cipher;
+
+    EditPayloadHandler(PayloadCipher cipher) {
+        this.cipher = cipher;
+    }
+
+    @Override
+    public Class<EditPayload> type() {
+        return EditPayload.class;
+    }
+
+    @Override
+    public List<String> names() {
+        return List.of(NAME);
+    }
+
+    @Override
+    public List<Permission> approvers() {
+        return List.of(Permission.OPERATE);
+    }
+
+    @Override
+    public Proposal propose(JdbcSession session, EditPayload action) throws SQLException {
+        TaskId task = action.task();
+        LockedTask locked = LockedTask.require(session, cipher, task);
+        if (!locked.needsOperator()) {
+            throw ActionHandler.refused(task, "is neither failed nor held, so its payload cannot be edited");
+        }
+        byte[] content = CvvRedactor.redacted(action.content());
+        String digest = HexFormat.of().formatHex(HashAlgorithm.SHA256.of(content));
+        LocalizedText summary = LocalizedText.of(
+                        "effect.edit", task, locked.content().content().length, content.length, digest)
+                .append(TaskAmounts.summary(session, List.of(task)));
+        return new Proposal(ActionHandler.onTask(NAME, task), locked.state() + SEPARATOR + digest, summary);
+    }
+
+    @Override
+    public void requested(JdbcSession session, long approval, EditPayload action) throws SQLException {
+        byte[] content = CvvRedactor.redacted(action.content());
+        byte[] digest = HashAlgorithm.SHA256.of(content);
+        PayloadCipher.Ciphertext draft = cipher.encrypt(content, contentAad("payload_draft", action.task(), digest));
+        session.update(SAVE_DRAFT, approval, draft.bytes(), draft.key(), digest);
+    }
+
+    @Override
+    public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        String[] detail = approved.detail().split(SEPARATOR, 2);
+        Optional<LockedTask> found = LockedTask.find(session, cipher, approved.task())
+                .filter(locked -> locked.needsOperator() && locked.state().equals(detail[0]));
+        Optional<byte[]> draft = draft(session, approved.id(), approved.task(), approved.detail());
+        if (found.isEmpty() || draft.isEmpty()) {
+            return Optional.empty();
+        }
+        LockedTask locked = found.get();
+        saveHistory(session, approved.id(), locked);
+        store(session, locked, draft.get());
+        return Optional.of(new Change(
+                "content_sha256=" + HexFormat.of().formatHex(locked.digest()), "content_sha256=" + detail[1]));
+    }
+
+    /** Empty if the draft is missing or does not match the requested digest. */
+    Optional<byte[]> draft(JdbcSession session, long approval, TaskId id, String detail) throws SQLException {
+        try (Row row = session.prepare(DRAFT, approval).rows()) {
+            if (!row.next()) {
+                return Optional.empty();
+            }
+            byte[] wanted = HexFormat.of().parseHex(detail.split(SEPARATOR, 2)[1]);
+            byte[] content = cipher.decryptOrFail(
+                    new PayloadCipher.Ciphertext(row.getInt("payload_key"), row.getBytes("content")),
+                    contentAad("payload_draft", id, wanted));
+            return Optional.of(content).filter(bytes -> Arrays.equals(HashAlgorithm.SHA256.of(bytes), wanted));
+        }
+    }
+
+    /** Associated data for a draft or an earlier version of a task's content. */
+    private static byte[] contentAad(String table, TaskId task, byte[] digest) {
+        byte[] id = ByteBuffer.allocate(8).putLong(task.value()).array();
+        return PayloadCipher.aad(table, id, digest);
+    }
+
+    private void saveHistory(JdbcSession session, long approval, LockedTask locked) throws SQLException {
+        TaskId id = new TaskId(locked.binding().id());
+        byte[] digest = locked.digest();
+        PayloadCipher.Ciphertext kept =
+                cipher.encrypt(locked.content().content(), contentAad("payload_history", id, digest));
+        session.update(SAVE_HISTORY, id, approval, kept.bytes(), kept.key(), digest);
+    }
+
+    private void store(JdbcSession session, LockedTask locked, byte[] content) throws SQLException {
+        if (!cipher.isEnabled() && locked.binding().key() == 0) {
+            session.update(SET_CONTENT, content, locked.binding().id());
+            return;
+        }
+        PayloadCipher.Ciphertext ciphertext = cipher.encrypt(
+                PayloadCipher.pack(locked.content().request(), Optional.of(content)),
+                locked.binding().aad());
+        session.update(
+                SET_CIPHERTEXT,
+                ciphertext.bytes(),
+                ciphertext.key(),
+                locked.binding().id());
+    }
+}

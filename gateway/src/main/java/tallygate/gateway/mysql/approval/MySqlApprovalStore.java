@@ -1,0 +1,316 @@
+package tallygate.gateway.mysql.approval;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import tallygate.callback.Outcome;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.approval.ActionHandler.Change;
+import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
+import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.signature.HashAlgorithm;
+
+/** Stores approval requests and has the {@link ActionHandler} of an approved one execute it. */
+public final class MySqlApprovalStore implements ApprovalStore {
+    private static final String REQUEST = """
+        INSERT INTO approval (action, object_type, object_id, detail, effect, requested_by, reason, expires_at,
+                              detail_digest, arguments, fingerprint)
+        VALUES (?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? HOUR, ?, ?, ?)
+        """;
+    private static final String LOCK = """
+        SELECT action, object_type, object_id, detail, requested_by, reason,
+               status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) AS is_open, effect, detail_digest, fingerprint
+          FROM approval
+         WHERE id = ?
+           FOR UPDATE
+        """;
+    private static final String DECIDE = """
+        UPDATE approval SET status = ?, decided_by = ?, decided_at = UTC_TIMESTAMP(3), note = ? WHERE id = ? AND status = {approval.open}
+        """;
+    private static final String DELETE_DRAFTS = """
+        DELETE d FROM payload_draft d JOIN approval a ON a.id = d.approval_id
+         WHERE a.id = ? OR a.expires_at < UTC_TIMESTAMP(3)
+        """;
+
+    private static final String SELECT = """
+        SELECT id, action, object_type, object_id, effect, requested_by, reason, requested_at, status, expires_at,
+               decided_by, decided_at, note, IF(object_type = 'tasks', detail, '') AS task_lines, arguments
+          FROM approval
+        """;
+
+    private static final String BY_ID = SELECT + " WHERE id = ?";
+    private static final String NEWEST = SELECT + " ORDER BY id DESC LIMIT ?";
+    private static final String OPEN = SELECT + """
+         WHERE status = {approval.open} AND expires_at > UTC_TIMESTAMP(3) AND action = ? AND object_id = ? AND detail = ?
+           AND (fingerprint IS NULL OR fingerprint = ?)
+         ORDER BY id DESC LIMIT 1
+        """;
+
+    private final Transactor transactor;
+    private final boolean isRequired;
+    private final EditPayloadHandler edits;
+    private final List<ActionHandler<?>> handlers;
+
+    public MySqlApprovalStore(Transactor transactor, PayloadCipher cipher, boolean isRequired) {
+        this.transactor = transactor;
+        this.isRequired = isRequired;
+        this.edits = new EditPayloadHandler(cipher);
+        this.handlers = List.of(
+                new AssignOrderHandler(),
+                new DeliverMissingHandler(),
+                edits,
+                new ErasePayloadHandler(cipher),
+                new ReencryptPayloadsHandler(cipher),
+                new ReleaseTasksHandler(),
+                new ResendTaskHandler(),
+                new RevokeKeyHandler(),
+                new RewrapKeysHandler(cipher),
+                new SettleSagaHandler(),
+                new StartJobHandler(),
+                new VoidEventHandler());
+    }
+
+    private ActionHandler<?> handlerOf(OperatorAction action) {
+        return handlers.stream()
+                .filter(handler -> handler.type().isInstance(action))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no handler for " + action.getClass()));
+    }
+
+    /** Empty for a request that a later version has stored. */
+    private Optional<ActionHandler<?>> handlerOf(Approval.Action target) {
+        return handlers.stream()
+                .filter(handler -> handler.names().contains(target.name()))
+                .findFirst();
+    }
+
+    @Override
+    public boolean isRequired() {
+        return isRequired;
+    }
+
+    @Override
+    public long request(OperatorAction action, Actor actor, String reason) {
+        return transactor.transaction("request approval", session -> {
+            long id = store(session, handlerOf(action), action, actor, reason);
+            if (!isRequired && decide(session, id, true, actor, "approvals are switched off") != Outcome.DONE) {
+                throw new StoreException(
+                        StoreException.Kind.REFUSED,
+                        "Nothing was done: the task has changed, or its payload is gone or still needed by another"
+                                + " task.");
+            }
+            return id;
+        });
+    }
+
+    private static <A extends OperatorAction> long store(
+            JdbcSession session, ActionHandler<A> handler, OperatorAction action, Actor actor, String reason)
+            throws SQLException {
+        Proposal proposal = propose(session, handler, action);
+        Approval.Action target = proposal.target();
+        String effect = TextColumns.truncate(proposal.summary().english(), 1000);
+        session.update(
+                REQUEST,
+                target.name(),
+                target.objectType(),
+                target.objectId(),
+                proposal.detail(),
+                effect,
+                actor.name(),
+                TextColumns.truncate(reason, 1000),
+                HOURS,
+                digest(target, proposal.detail(), effect),
+                TextColumns.truncate(proposal.summary().encode(), 16_000),
+                fingerprint(session, handler, target));
+        long id = session.lastInsertId();
+        handler.requested(session, id, handler.type().cast(action));
+        AuditSql.write(session, actor, entry(handler.requestAuditCode(), target, "", effect, reason));
+        return id;
+    }
+
+    private static <A extends OperatorAction> Proposal propose(
+            JdbcSession session, ActionHandler<A> handler, OperatorAction action) throws SQLException {
+        return handler.propose(session, handler.type().cast(action));
+    }
+
+    private static byte[] fingerprint(JdbcSession session, ActionHandler<?> handler, Approval.Action target)
+            throws SQLException {
+        return HashAlgorithm.SHA256.of(handler.fingerprint(session, target));
+    }
+
+    /** A digest of everything that the approver approves. */
+    private static byte[] digest(Approval.Action action, String detail, String effect) {
+        var sha = HashAlgorithm.SHA256.newDigest();
+        for (String part : List.of(action.name(), action.objectType(), action.objectId(), detail, effect)) {
+            byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
+            sha.update(ByteBuffer.allocate(4).putInt(bytes.length).array());
+            sha.update(bytes);
+        }
+        return sha.digest();
+    }
+
+    @Override
+    public Optional<Approval> findOpen(OperatorAction action) {
+        return transactor.transaction("find open approval", session -> {
+            ActionHandler<?> handler = handlerOf(action);
+            Proposal proposal = propose(session, handler, action);
+            Approval.Action target = proposal.target();
+            byte[] fingerprint = fingerprint(session, handler, target);
+            return session.prepare(OPEN, target.name(), target.objectId(), proposal.detail(), fingerprint)
+                    .first(this::read);
+        });
+    }
+
+    @Override
+    public Optional<byte[]> readDraft(long approval, Actor actor) {
+        return transactor.transaction("read draft", session -> {
+            Optional<Locked> open = lock(session, approval)
+                    .filter(found -> found.action().name().equals(EditPayloadHandler.NAME));
+            if (open.isEmpty()) {
+                return Optional.empty();
+            }
+            var task = new TaskId(Long.parseLong(open.get().action().objectId()));
+            Optional<byte[]> draft =
+                    edits.draft(session, approval, task, open.get().detail());
+            if (draft.isPresent()) {
+                String id = Long.toString(approval);
+                AuditSql.write(session, actor, new AuditSql.Entry("payload-read", "approval", id, "", "draft", ""));
+            }
+            return draft;
+        });
+    }
+
+    /**
+     * A request under its row lock.
+     *
+     * @param isIntact the row still says what the requester asked for
+     * @param fingerprint empty for a request of a version before 0.4.0
+     */
+    private record Locked(
+            Approval.Action action,
+            String detail,
+            String requestedBy,
+            String reason,
+            boolean isOpen,
+            boolean isIntact,
+            Optional<byte[]> fingerprint) {}
+
+    @Override
+    public Outcome decide(long id, boolean isApproved, Actor actor, String note) {
+        return transactor.transaction("decide approval", session -> decide(session, id, isApproved, actor, note));
+    }
+
+    private Outcome decide(JdbcSession session, long id, boolean isApproved, Actor actor, String note)
+            throws SQLException {
+        Optional<Locked> found = lock(session, id);
+        if (found.isEmpty()) {
+            return Outcome.MISSING;
+        }
+        Locked open = found.get();
+        if (!open.isOpen()) {
+            return Outcome.CLOSED;
+        }
+        if (isRequired && isApproved && TokenOwnership.isOwnedBy(session, open.requestedBy(), actor.name())) {
+            return Outcome.SAME_PERSON;
+        }
+        ActionHandler<?> handler = handlerOf(open.action())
+                .orElseThrow(() -> new StoreException(
+                        StoreException.Kind.REFUSED,
+                        "a later version has stored this request; decide it on a node of that version"));
+        Optional<Change> done = Optional.empty();
+        if (!isApproved) {
+            handler.declined(session, open.action());
+        } else if (isCurrent(session, handler, open)) {
+            done = handler.execute(
+                    session,
+                    new ActionHandler.Approved(
+                            id, open.action(), open.detail(), open.requestedBy(), open.reason(), actor));
+        }
+        Outcome outcome = isApproved ? (done.isPresent() ? Outcome.DONE : Outcome.OVERTAKEN) : Outcome.REFUSED;
+        Approval.State state = switch (outcome) {
+            case DONE -> Approval.State.DONE;
+            case REFUSED -> Approval.State.REFUSED;
+            default -> Approval.State.OVERTAKEN;
+        };
+        session.update(DECIDE, state.ordinal(), actor.name(), TextColumns.truncate(note, 1000), id);
+        session.update(DELETE_DRAFTS, id);
+        Change change = done.orElse(new Change("", ""));
+        String after = "approval " + id + " asked by " + open.requestedBy() + ": " + outcome
+                + (change.after().isEmpty() ? "" : "; " + change.after());
+        String auditAction = isApproved ? open.action().name() : "approval-refuse";
+        AuditSql.write(session, actor, entry(auditAction, open.action(), change.before(), after, open.reason()));
+        return outcome;
+    }
+
+    private static AuditSql.Entry entry(String name, Approval.Action on, String before, String after, String reason) {
+        return new AuditSql.Entry(name, on.objectType(), on.objectId(), before, after, reason);
+    }
+
+    private static Optional<Locked> lock(JdbcSession session, long id) throws SQLException {
+        return session.prepare(LOCK, id).first(row -> {
+            var action = new Approval.Action(
+                    row.getString("action"), row.getString("object_type"), row.getString("object_id"));
+            String detail = row.getString("detail");
+            byte[] digest = digest(action, detail, row.getString("effect"));
+            boolean isIntact = !row.has("detail_digest") || Arrays.equals(row.getBytes("detail_digest"), digest);
+            return new Locked(
+                    action,
+                    detail,
+                    row.getString("requested_by"),
+                    row.getString("reason"),
+                    row.getBoolean("is_open"),
+                    isIntact,
+                    Optional.ofNullable(row.getBytes("fingerprint")));
+        });
+    }
+
+    private static boolean isCurrent(JdbcSession session, ActionHandler<?> handler, Locked request)
+            throws SQLException {
+        return request.isIntact()
+                && (request.fingerprint().isEmpty()
+                        || Arrays.equals(request.fingerprint().get(), fingerprint(session, handler, request.action())));
+    }
+
+    @Override
+    public Optional<Approval> find(long id) {
+        return transactor.first("find approval", this::read, BY_ID, id);
+    }
+
+    @Override
+    public List<Approval> list(int limit) {
+        return transactor.list("list approvals", this::read, NEWEST, limit);
+    }
+
+    private Approval read(Row row) throws SQLException {
+        String decidedBy = row.getString("decided_by");
+        var target =
+                new Approval.Action(row.getString("action"), row.getString("object_type"), row.getString("object_id"));
+        return new Approval(
+                row.getLong("id"),
+                target,
+                handlerOf(target).map(ActionHandler::approvers).orElse(List.of(Permission.CONFIGURE)),
+                LocalizedText.decode(row.getString("arguments"), row.getString("effect")),
+                ReleaseTasksHandler.tasks(row.getString("task_lines")),
+                new Approval.Request(
+                        row.getString("requested_by"), row.getString("reason"), row.instant("requested_at")),
+                Approval.State.values()[row.getInt("status")],
+                row.instant("expires_at"),
+                row.optionalInstant("decided_at").map(at -> new Approval.Decided(decidedBy, at)),
+                row.getString("note"));
+    }
+}

@@ -1,0 +1,26 @@
+package tallygate.gateway.mysql.approval;
+
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.task.StoreException;
+
+/** Binds a request about the payload keys to the newest configured key. */
+final class NewestKey {
+    private NewestKey() {}
+
+    static ActionHandler.Proposal propose(PayloadCipher cipher, String name, String summaryKey) {
+        if (!cipher.isEnabled()) {
+            throw new StoreException(
+                    StoreException.Kind.REFUSED, "no key is configured: write privacy.keys and restart first");
+        }
+        String newest = cipher.keys().newest();
+        return new ActionHandler.Proposal(
+                new Approval.Action(name, "payload-key", "all"), newest, LocalizedText.of(summaryKey, newest));
+    }
+
+    /** Whether this node's newest key is still the one that the request named. */
+    static boolean isUnchanged(PayloadCipher cipher, ActionHandler.Approved approved) {
+        return cipher.isEnabled() && cipher.keys().newest().equals(approved.detail());
+    }
+}

@@ -1,0 +1,51 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
+
+/** Starts a re-encryption, which a background job carries out. */
+final class ReencryptPayloadsHandler implements ActionHandler<ReencryptPayloads> {
+    private static final String NAME = "payload-reencrypt";
+    private static final String START_REENCRYPTION =
+            "INSERT INTO retention_mark (name) VALUES ('reencrypt') ON DUPLICATE KEY UPDATE last_id = 0";
+
+    private final PayloadCipher cipher;
+
+    ReencryptPayloadsHandler(PayloadCipher cipher) {
+        this.cipher = cipher;
+    }
+
+    @Override
+    public Class<ReencryptPayloads> type() {
+        return ReencryptPayloads.class;
+    }
+
+    @Override
+    public List<String> names() {
+        return List.of(NAME);
+    }
+
+    @Override
+    public List<Permission> approvers() {
+        return List.of(Permission.CONFIGURE);
+    }
+
+    @Override
+    public Proposal propose(JdbcSession session, ReencryptPayloads action) {
+        return NewestKey.propose(cipher, NAME, "effect.reencrypt");
+    }
+
+    @Override
+    public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        if (!NewestKey.isUnchanged(cipher, approved)) {
+            return Optional.empty();
+        }
+        session.update(START_REENCRYPTION);
+        return Optional.of(new Change("", "begun"));
+    }
+}

@@ -1,0 +1,50 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction.ResendTask;
+
+/** Makes a delivered task pending again. */
+final class ResendTaskHandler implements ActionHandler<ResendTask> {
+    private static final String NAME = "task-force";
+    private static final String REOPEN = """
+        UPDATE async_task
+           SET status = {task.pending}, retry_count = 0, crashes = 0, wait_reason = {wait.none},
+               next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3)
+         WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = {task.success} AND payload IS NOT NULL
+        """;
+
+    @Override
+    public Class<ResendTask> type() {
+        return ResendTask.class;
+    }
+
+    @Override
+    public List<String> names() {
+        return List.of(NAME);
+    }
+
+    @Override
+    public List<Permission> approvers() {
+        return List.of(Permission.OPERATE);
+    }
+
+    @Override
+    public Proposal propose(JdbcSession session, ResendTask action) throws SQLException {
+        LocalizedText summary = LocalizedText.of("effect.resend", action.task())
+                .append(TaskAmounts.summary(session, List.of(action.task())));
+        return new Proposal(ActionHandler.onTask(NAME, action.task()), action.version(), summary);
+    }
+
+    @Override
+    public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        return Change.ifUpdated(
+                session.prepare(REOPEN, approved.task(), approved.detail()),
+                "version=" + approved.detail(),
+                "status=pending");
+    }
+}

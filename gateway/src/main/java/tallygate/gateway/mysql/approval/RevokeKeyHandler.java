@@ -1,0 +1,56 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction.RevokeKey;
+
+/** Starts a key revocation, which a background job carries out. */
+final class RevokeKeyHandler implements ActionHandler<RevokeKey> {
+    private static final String NAME = "key-revoke";
+    private static final String SEPARATOR = " from ";
+    private static final String REVOCATION = """
+        INSERT INTO key_revocation (endpoint, key_id, from_at, last_id, asked_by)
+        VALUES (?, ?, CAST(? AS DATETIME(3)),
+                GREATEST(0, TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', CAST(? AS DATETIME(3))) DIV 1000) << 22, ?)
+        """;
+
+    @Override
+    public Class<RevokeKey> type() {
+        return RevokeKey.class;
+    }
+
+    @Override
+    public List<String> names() {
+        return List.of(NAME);
+    }
+
+    @Override
+    public List<Permission> approvers() {
+        return List.of(Permission.CONFIGURE);
+    }
+
+    @Override
+    public Proposal propose(JdbcSession session, RevokeKey action) {
+        return new Proposal(
+                new Approval.Action(NAME, "endpoint", action.endpoint()),
+                action.key() + SEPARATOR + action.from(),
+                LocalizedText.of("effect.revoke", action.endpoint(), action.from(), action.key()));
+    }
+
+    @Override
+    public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        String detail = approved.detail();
+        int at = detail.lastIndexOf(SEPARATOR);
+        String from = Params.text(Instant.parse(detail.substring(at + SEPARATOR.length())));
+        Params insert = session.prepare(
+                REVOCATION, approved.target().objectId(), detail.substring(0, at), from, from, approved.requestedBy());
+        return Change.ifUpdated(insert, "", detail + ": tasks received since then are put on hold");
+    }
+}

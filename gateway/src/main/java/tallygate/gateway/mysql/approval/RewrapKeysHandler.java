@@ -1,0 +1,52 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.mysql.encryption.PayloadCipher;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.operations.OperatorAction.RewrapKeys;
+
+/** Wraps all payload keys with the newest configured key. */
+final class RewrapKeysHandler implements ActionHandler<RewrapKeys> {
+    private static final String NAME = "payload-key-rewrap";
+
+    private final PayloadCipher cipher;
+
+    RewrapKeysHandler(PayloadCipher cipher) {
+        this.cipher = cipher;
+    }
+
+    @Override
+    public Class<RewrapKeys> type() {
+        return RewrapKeys.class;
+    }
+
+    @Override
+    public List<String> names() {
+        return List.of(NAME);
+    }
+
+    @Override
+    public List<Permission> approvers() {
+        return List.of(Permission.CONFIGURE);
+    }
+
+    @Override
+    public Proposal propose(JdbcSession session, RewrapKeys action) {
+        return NewestKey.propose(cipher, NAME, "effect.rewrap");
+    }
+
+    @Override
+    public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        if (!NewestKey.isUnchanged(cipher, approved)) {
+            return Optional.empty();
+        }
+        Map<String, Integer> done = cipher.keys().rewrap(session);
+        int all = done.values().stream().mapToInt(Integer::intValue).sum();
+        return Optional.of(new Change(
+                "wrapped_by=" + String.join(",", done.keySet()), all + " keys wrapped_by=" + approved.detail()));
+    }
+}

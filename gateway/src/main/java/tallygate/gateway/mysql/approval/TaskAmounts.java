@@ -1,0 +1,65 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.task.TaskId;
+
+/** Tells an approver the amounts and orders that a request is about. */
+final class TaskAmounts {
+    private static final int ORDERS_MAX = 3;
+    private static final int ORDER_LENGTH_MAX = 100;
+    private static final MultiRowSql STATED = MultiRowSql.of(
+            "SELECT biz_id, amount_minor, currency FROM async_task WHERE id IN ((…)) AND amount_minor IS NOT NULL",
+            "?");
+
+    private TaskAmounts() {}
+
+    /** The amounts that the tasks' events state. Empty for tasks without one. */
+    static LocalizedText summary(JdbcSession session, List<TaskId> tasks) throws SQLException {
+        List<Money> amounts = new ArrayList<>();
+        List<String> orders = new ArrayList<>();
+        Batches.forEach(session, STATED, tasks, row -> {
+            amounts.add(new Money(row.getLong("amount_minor"), row.getString("currency")));
+            orders.add(row.text("biz_id"));
+        });
+        return amounts.isEmpty()
+                ? new LocalizedText(List.of())
+                : LocalizedText.of("effect.stated", sums(amounts), orders(orders));
+    }
+
+    /** One sum per currency. */
+    static String sums(List<Money> amounts) {
+        Map<String, Long> sums = new TreeMap<>();
+        amounts.forEach(amount -> sums.merge(amount.currency(), amount.minor(), Long::sum));
+        return sums.entrySet().stream()
+                .map(sum -> Amounts.text(sum.getValue(), sum.getKey()))
+                .collect(Collectors.joining(", "));
+    }
+
+    static String orders(List<String> orders) {
+        List<String> named = orders.stream()
+                .filter(order -> !order.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+        if (named.isEmpty()) {
+            return "–";
+        }
+        return named.stream()
+                        .limit(ORDERS_MAX)
+                        .map(order -> TextColumns.truncate(order, ORDER_LENGTH_MAX))
+                        .collect(Collectors.joining(", "))
+                + (named.size() > ORDERS_MAX ? ", …" : "");
+    }
+}

@@ -1,0 +1,59 @@
+package tallygate.gateway.operations;
+
+import java.time.Instant;
+import java.util.List;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
+
+/** The arguments of an action that is subject to approval. Its rules are in the handler of the same name. */
+public sealed interface OperatorAction {
+    /**
+     * Resends a delivered task.
+     *
+     * @param version the {@code status.epoch.retries} that the requester saw
+     */
+    record ResendTask(TaskId task, String version) implements OperatorAction {}
+
+    /** Delivers the missing payment of a discrepancy from its statement row. */
+    record DeliverMissing(long discrepancy, long amountMinor, LocalizedText summary) implements OperatorAction {}
+
+    /** Starts a planned bulk job. */
+    record StartJob(long job, LocalizedText summary) implements OperatorAction {}
+
+    /** Replaces the payload of a failed or held task. The original request and the previous payload are kept. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record EditPayload(TaskId task, byte[] content) implements OperatorAction {}
+
+    /** Erases a finished task's request and payload. Ids and amounts are kept. */
+    record ErasePayload(TaskId task) implements OperatorAction {}
+
+    /** Moves the task's payment to an order. */
+    record AssignOrder(TaskId task, String order) implements OperatorAction {}
+
+    /** Declares that the task's event does not count in the ledger. */
+    record VoidEvent(TaskId task) implements OperatorAction {}
+
+    /**
+     * Holds the tasks that an endpoint has received since its key leaked.
+     *
+     * @param key as {@code keys list} names it
+     * @param from webhooks received since then may be forged
+     */
+    record RevokeKey(String endpoint, String key, Instant from) implements OperatorAction {}
+
+    /**
+     * Releases tasks that a key revocation has held.
+     *
+     * @param seen the tasks as the requester saw them; not empty
+     */
+    record ReleaseTasks(List<TaskRow> seen) implements OperatorAction {}
+
+    /** Wraps all payload keys with the newest configured key. */
+    record RewrapKeys() implements OperatorAction {}
+
+    /** Re-encrypts all payloads with the current key, including unencrypted ones. */
+    record ReencryptPayloads() implements OperatorAction {}
+
+    /** Marks a saga whose compensation failed as compensated. */
+    record SettleSaga(String saga) implements OperatorAction {}
+}
