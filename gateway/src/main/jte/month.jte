@@ -7,7 +7,7 @@
 @import tallygate.gateway.admin.console.view.Listing
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.reconcile.Category
-@import tallygate.gateway.reconcile.PeriodReport
+@import tallygate.gateway.reconcile.books.PeriodReport
 @import tallygate.gateway.reconcile.statement.Period
 @param PageContext context
 @param PeriodReport report

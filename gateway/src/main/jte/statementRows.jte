@@ -2,7 +2,7 @@
 @import java.util.List
 @import tallygate.config.text.Messages
 @import tallygate.gateway.admin.console.view.PageContext
-@import tallygate.gateway.reconcile.StatementPreview
+@import tallygate.gateway.reconcile.imports.StatementPreview
 @param PageContext context
 @param Messages text
 @param String title

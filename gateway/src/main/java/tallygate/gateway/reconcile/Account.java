@@ -74,7 +74,7 @@ public record Account(
     }
 
     /** This account with its fund statement format, if the provider has one. */
-    Optional<Account> fund() {
+    public Optional<Account> fund() {
         return format.fund().map(fund -> new Account(source, fund, zone, merchants, rules, endpoints, options));
     }
 
@@ -95,7 +95,7 @@ public record Account(
         return format instanceof StatementFormat.Adyen;
     }
 
-    List<String> formerNames() {
+    public List<String> formerNames() {
         return endpoints.stream()
                 .flatMap(target -> target.routing().formerAccounts().stream())
                 .distinct()

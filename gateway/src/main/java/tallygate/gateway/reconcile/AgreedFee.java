@@ -9,7 +9,7 @@ public record AgreedFee(BigDecimal percent, long fixedMinor) {
     private static final BigDecimal TOLERANCE = new BigDecimal("0.005");
 
     /** In major units, unrounded; empty for an unknown currency. */
-    Optional<BigDecimal> of(long grossMinor, String currency) {
+    public Optional<BigDecimal> of(long grossMinor, String currency) {
         return digits(currency)
                 .map(digits -> BigDecimal.valueOf(grossMinor)
                         .multiply(percent)
@@ -19,7 +19,7 @@ public record AgreedFee(BigDecimal percent, long fixedMinor) {
     }
 
     /** Providers round totals rather than rows, so one minor unit or half a percent of the fee is tolerated. */
-    boolean isMet(BigDecimal charged, long grossMinor, String currency) {
+    public boolean isMet(BigDecimal charged, long grossMinor, String currency) {
         Optional<BigDecimal> expected = of(grossMinor, currency);
         if (expected.isEmpty()) {
             return true;

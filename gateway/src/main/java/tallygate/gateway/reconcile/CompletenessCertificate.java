@@ -48,7 +48,8 @@ public record CompletenessCertificate(
      * @param unlisted booked movements that no statement lists
      * @param unlistedSums the delivered payments and refunds among them
      */
-    record Outstanding(boolean hasEnded, long unlisted, List<DayTotals.Booked> unlistedSums, long openDiscrepancies) {}
+    public record Outstanding(
+            boolean hasEnded, long unlisted, List<DayTotals.Booked> unlistedSums, long openDiscrepancies) {}
 
     /** Why the day is not complete, from a certificate's JSON. Older certificates have only English text. */
     public static List<Sentence> reasons(JsonNode certificate) {
@@ -67,7 +68,7 @@ public record CompletenessCertificate(
         }
     }
 
-    static CompletenessCertificate of(
+    public static CompletenessCertificate of(
             Account account, String endpoint, LocalDate day, DayTotals totals, Outstanding outstanding) {
         List<DayTotals.TaskTotal> own = totals.tasks().stream()
                 .filter(total -> total.endpoint().equals(endpoint))

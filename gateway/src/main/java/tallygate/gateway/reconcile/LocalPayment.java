@@ -54,13 +54,13 @@ public record LocalPayment(
     }
 
     /** What it adds to a day's sums. */
-    Optional<Money> delivered() {
+    public Optional<Money> delivered() {
         return isFinished() && !effect.isEmpty() && amountMinor.isPresent()
                 ? Optional.of(new Money(amountMinor.getAsLong(), currency))
                 : Optional.empty();
     }
 
-    boolean hasAmountOf(StatementRow row) {
+    public boolean hasAmountOf(StatementRow row) {
         return amountMinor.equals(OptionalLong.of(row.grossMinor())) && currency.equals(row.currency());
     }
 }

@@ -13,7 +13,7 @@ public interface OrderStore {
      */
     record Elsewhere(String source, String transaction, long task) {
         /** True also if this account has no task. */
-        boolean isBefore(OptionalLong local) {
+        public boolean isBefore(OptionalLong local) {
             return local.isEmpty() || task < local.getAsLong();
         }
     }

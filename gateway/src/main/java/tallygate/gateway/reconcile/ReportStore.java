@@ -27,7 +27,7 @@ public interface ReportStore {
             OptionalLong bankMinor,
             OptionalLong openingMinor,
             OptionalLong closingMinor) {
-        static PayoutFacts none(String payout, String currency) {
+        public static PayoutFacts none(String payout, String currency) {
             return new PayoutFacts(payout, currency, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
         }
     }

@@ -27,7 +27,7 @@ public record ShopOrder(State state, Optional<Instant> closedAt, Optional<Due> d
             }
         }
 
-        boolean isOver(Instant now) {
+        public boolean isOver(Instant now) {
             return until.isPresent() && !now.isBefore(until.get());
         }
     }

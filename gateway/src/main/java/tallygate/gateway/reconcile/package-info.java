@@ -1,7 +1,4 @@
-/**
- * Compares providers' statements, event lists and status queries with stored tasks. Produces recovered tasks,
- * discrepancies and completeness certificates.
- */
+/** What the reconciliation packages share: accounts, match results, certificates and the store interfaces. */
 @NullMarked
 package tallygate.gateway.reconcile;
 

@@ -30,7 +30,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.SampleAccounts;
-import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.Header;

@@ -13,7 +13,7 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.payment.OrderTotals;
-import tallygate.gateway.reconcile.Backfill;
+import tallygate.gateway.reconcile.recovery.Backfill;
 
 /** The totals of an order, and the backfill of events from before an account was configured. */
 public final class PaymentsApi {

@@ -26,10 +26,10 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.Payout;
-import tallygate.gateway.reconcile.PeriodReport;
-import tallygate.gateway.reconcile.PeriodReports;
 import tallygate.gateway.reconcile.RowGroup;
+import tallygate.gateway.reconcile.books.PeriodReport;
+import tallygate.gateway.reconcile.books.PeriodReports;
+import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 

@@ -19,9 +19,9 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.Payout;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 

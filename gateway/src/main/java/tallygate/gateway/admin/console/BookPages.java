@@ -26,10 +26,10 @@ import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
-import tallygate.gateway.reconcile.PeriodReport;
-import tallygate.gateway.reconcile.PeriodReports;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.books.PeriodReport;
+import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** An account's month at a glance, the rows behind its figures, its payouts and its workbook. */

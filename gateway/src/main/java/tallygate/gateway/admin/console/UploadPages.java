@@ -20,10 +20,10 @@ import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.LocalizedText;
-import tallygate.gateway.reconcile.StatementJob;
-import tallygate.gateway.reconcile.StatementService;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.reconcile.imports.StatementJob;
+import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.signature.Header;
 

@@ -24,7 +24,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
-import tallygate.gateway.reconcile.StatementFetcher;
+import tallygate.gateway.reconcile.imports.StatementFetcher;
 import tallygate.gateway.reconcile.statement.CsvMapping;
 import tallygate.gateway.reconcile.statement.Notation;
 import tallygate.gateway.reconcile.statement.ReadOptions;

@@ -15,12 +15,12 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.FetchStore;
-import tallygate.gateway.reconcile.Reconciliation;
-import tallygate.gateway.reconcile.StatementImport;
-import tallygate.gateway.reconcile.StatementJob;
-import tallygate.gateway.reconcile.StatementJobs;
-import tallygate.gateway.reconcile.StatementService;
+import tallygate.gateway.reconcile.imports.FetchStore;
+import tallygate.gateway.reconcile.imports.StatementImport;
+import tallygate.gateway.reconcile.imports.StatementJob;
+import tallygate.gateway.reconcile.imports.StatementJobs;
+import tallygate.gateway.reconcile.imports.StatementService;
+import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.runtime.RuntimeContext;
 

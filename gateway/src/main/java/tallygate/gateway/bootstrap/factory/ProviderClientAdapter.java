@@ -14,7 +14,7 @@ import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.ProviderClients;
+import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.signature.RawRequest;
 
 /**

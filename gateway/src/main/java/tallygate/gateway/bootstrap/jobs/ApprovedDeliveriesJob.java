@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Function;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.Reconciliation;
 import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.runtime.NextRun;
 
 /** Reconciles the days of discrepancies whose delivery is approved. The run delivers the rows that still have no webhook. */

@@ -14,8 +14,8 @@ import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.GapCheck;
-import tallygate.gateway.reconcile.GapStore;
+import tallygate.gateway.reconcile.recovery.GapCheck;
+import tallygate.gateway.reconcile.recovery.GapStore;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.task.StoreException;
 

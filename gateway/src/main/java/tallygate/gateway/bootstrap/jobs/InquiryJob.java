@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import tallygate.gateway.payment.CompanionEventCheck;
-import tallygate.gateway.reconcile.InquiryProcessor;
-import tallygate.gateway.reconcile.InquiryStore;
+import tallygate.gateway.reconcile.recovery.InquiryProcessor;
+import tallygate.gateway.reconcile.recovery.InquiryStore;
 import tallygate.gateway.runtime.NextRun;
 
 /** Queries providers for the status of payments whose outcome is unknown. */

@@ -6,7 +6,7 @@ import java.util.Map;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
-import tallygate.gateway.reconcile.StatementFetcher;
+import tallygate.gateway.reconcile.imports.StatementFetcher;
 import tallygate.gateway.runtime.NextRun;
 
 /** Downloads the statements that are due. */

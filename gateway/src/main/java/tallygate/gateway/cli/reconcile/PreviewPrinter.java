@@ -3,7 +3,7 @@ package tallygate.gateway.cli.reconcile;
 import java.io.PrintWriter;
 import java.util.List;
 import tallygate.config.text.Messages;
-import tallygate.gateway.reconcile.StatementPreview;
+import tallygate.gateway.reconcile.imports.StatementPreview;
 import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Prints how a statement file was understood. */

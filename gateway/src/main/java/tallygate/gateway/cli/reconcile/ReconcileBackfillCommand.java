@@ -17,7 +17,7 @@ import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.reconcile.Backfill;
+import tallygate.gateway.reconcile.recovery.Backfill;
 
 /** Previews or delivers old events from a provider's event list. */
 @Command(name = "backfill", mixinStandardHelpOptions = true)

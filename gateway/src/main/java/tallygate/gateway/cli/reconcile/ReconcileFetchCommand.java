@@ -13,8 +13,8 @@ import tallygate.callback.provider.StatementSource.Fetched;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
-import tallygate.gateway.reconcile.FetchStore;
-import tallygate.gateway.reconcile.StatementFetcher;
+import tallygate.gateway.reconcile.imports.FetchStore;
+import tallygate.gateway.reconcile.imports.StatementFetcher;
 
 /** Fetches one statement from its provider. */
 @Command(name = "fetch", mixinStandardHelpOptions = true)

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** Imports or previews statement files. */

@@ -31,7 +31,7 @@ import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.Progress;
-import tallygate.gateway.reconcile.RunReport;
+import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** Reconciles a day or a period, after importing any files. */

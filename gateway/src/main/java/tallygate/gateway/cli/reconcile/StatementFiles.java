@@ -15,8 +15,8 @@ import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.StatementImport;
-import tallygate.gateway.reconcile.StatementPreview;
+import tallygate.gateway.reconcile.imports.StatementImport;
+import tallygate.gateway.reconcile.imports.StatementPreview;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** Imports the files of a command one after the other, directly or through the API, and prints each result. */

@@ -12,7 +12,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.reconcile.FetchStore;
+import tallygate.gateway.reconcile.imports.FetchStore;
 
 /** Stores the download queue. Each download is leased to one node at a time. */
 public final class MySqlFetchStore implements FetchStore {

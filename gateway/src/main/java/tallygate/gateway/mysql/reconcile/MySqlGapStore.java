@@ -11,7 +11,7 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.reconcile.GapStore;
+import tallygate.gateway.reconcile.recovery.GapStore;
 
 /** Stores the checkpoints of gap checks. */
 public final class MySqlGapStore implements GapStore {

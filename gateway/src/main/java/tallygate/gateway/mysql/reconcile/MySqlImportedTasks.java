@@ -7,7 +7,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.reconcile.ImportedTasks;
+import tallygate.gateway.reconcile.recovery.ImportedTasks;
 
 /** Finds imported tasks, which have no endpoint. */
 public final class MySqlImportedTasks implements ImportedTasks {

@@ -16,8 +16,8 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.reconcile.Inquiry;
-import tallygate.gateway.reconcile.InquiryStore;
+import tallygate.gateway.reconcile.recovery.Inquiry;
+import tallygate.gateway.reconcile.recovery.InquiryStore;
 
 /** Stores provider inquiries. Each is leased to one node at a time. */
 public final class MySqlInquiryStore implements InquiryStore {

@@ -28,12 +28,12 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.Backfill;
-import tallygate.gateway.reconcile.GapCheck;
-import tallygate.gateway.reconcile.GapCheck.Checked;
-import tallygate.gateway.reconcile.ProviderClients;
-import tallygate.gateway.reconcile.Recovery;
 import tallygate.gateway.reconcile.SampleAccounts;
+import tallygate.gateway.reconcile.recovery.Backfill;
+import tallygate.gateway.reconcile.recovery.GapCheck;
+import tallygate.gateway.reconcile.recovery.GapCheck.Checked;
+import tallygate.gateway.reconcile.recovery.ProviderClients;
+import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.task.TaskIds;
 import tallygate.signature.RawRequest;
 

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
-import tallygate.gateway.reconcile.RunReport;
 import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.ShopOrder;
-import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.imports.StatementImport;
+import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 

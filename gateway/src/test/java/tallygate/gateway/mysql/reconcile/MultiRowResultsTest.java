@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
-import tallygate.gateway.reconcile.Inquiry;
-import tallygate.gateway.reconcile.RunReport;
 import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.ShopOrder;
+import tallygate.gateway.reconcile.recovery.Inquiry;
+import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 
 /** Results that depend on several rows or days. */

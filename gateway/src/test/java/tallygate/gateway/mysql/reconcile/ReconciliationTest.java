@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
-import tallygate.gateway.reconcile.RunReport;
+import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 
 /** Statements against tasks on a real database, up to the certificate. */

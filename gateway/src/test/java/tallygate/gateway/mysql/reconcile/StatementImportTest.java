@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tallygate.gateway.reconcile.StatementImport;
+import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 
 /** Statement imports on a real database. */

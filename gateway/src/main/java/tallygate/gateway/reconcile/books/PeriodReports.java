@@ -1,0 +1,236 @@
+package tallygate.gateway.reconcile.books;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.payment.LedgerRow;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.CompletenessCertificate;
+import tallygate.gateway.reconcile.RowGroup;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.run.Payout;
+import tallygate.gateway.reconcile.run.Payouts;
+import tallygate.gateway.reconcile.run.Reconciliation;
+import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.RowKind;
+
+/** Puts the ledger, the statements and the results of an account's period side by side. */
+public final class PeriodReports {
+    private static final int PAGE = 1000;
+
+    private final Reconciliation.Stores stores;
+    private final LedgerStore ledger;
+
+    public PeriodReports(Reconciliation.Stores stores, LedgerStore ledger) {
+        this.stores = stores;
+        this.ledger = ledger;
+    }
+
+    public PeriodReport of(Account account, Period period) {
+        stores.reports().dateDiscrepancies(account.source(), account::dayOf);
+        Map<LocalDate, Long> open = stores.reports().openDiscrepancies(account.source(), period);
+        return new PeriodReport(
+                account,
+                period,
+                days(account, period, open),
+                figures(account, period),
+                payouts(account).of(period),
+                open.values().stream().mapToLong(Long::longValue).sum(),
+                ledger.state() == LedgerState.COMPLETE);
+    }
+
+    public Payouts payouts(Account account) {
+        return new Payouts(stores.statements(), stores.reports(), account);
+    }
+
+    public void enterBankAmount(Account account, Payout payout, long minor, Actor actor) {
+        stores.reports().enterBankAmount(account.source(), payout.id(), payout.currency(), minor, actor);
+    }
+
+    /** A certificate describes its last run, so later imports, entries and discrepancies override it. */
+    private List<PeriodReport.Day> days(Account account, Period period, Map<LocalDate, Long> open) {
+        var files = stores.statements().files(account.source(), period).stream()
+                .collect(Collectors.groupingBy(StatementStore.StoredFile::day));
+        var certificates = stores.reports().certificates(account.source(), period).stream()
+                .filter(certificate -> account.endpoints().stream()
+                        .anyMatch(target -> target.endpoint().equals(certificate.endpoint())))
+                .collect(Collectors.groupingBy(StoredCertificate::day));
+        return period.days().stream()
+                .map(day -> day(
+                        account,
+                        day,
+                        files.getOrDefault(day, List.of()),
+                        certificates.getOrDefault(day, List.of()),
+                        open.getOrDefault(day, 0L)))
+                .toList();
+    }
+
+    private PeriodReport.Day day(
+            Account account,
+            LocalDate day,
+            List<StatementStore.StoredFile> files,
+            List<StoredCertificate> certificates,
+            long open) {
+        if (files.isEmpty()) {
+            return new PeriodReport.Day(
+                    day, PeriodReport.DayStatus.NO_STATEMENT, open, List.of(Sentence.of("day.no-statement")));
+        }
+        Instant run = certificates.stream()
+                .map(StoredCertificate::confirmedAt)
+                .min(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        List<Sentence> reasons = files.stream()
+                        .anyMatch(file -> !file.isImported()
+                                || file.importedAt().filter(run::isBefore).isPresent())
+                ? List.of(Sentence.of("day.not-run"))
+                : certificates.stream()
+                        .flatMap(certificate -> CompletenessCertificate.reasons(certificate.body()).stream())
+                        .distinct()
+                        .toList();
+        if (reasons.isEmpty() && open > 0) {
+            reasons = List.of(Sentence.of("day.discrepancies", open));
+        } else if (reasons.isEmpty() && stores.reports().isBookedSince(account.source(), account.day(day), run)) {
+            reasons = List.of(Sentence.of("day.booked-since"));
+        }
+        return new PeriodReport.Day(
+                day,
+                reasons.isEmpty() ? PeriodReport.DayStatus.COMPLETE : PeriodReport.DayStatus.INCOMPLETE,
+                open,
+                reasons);
+    }
+
+    private List<PeriodReport.Figures> figures(Account account, Period period) {
+        Map<String, Map<Category, BigDecimal>> booked = new HashMap<>();
+        Map<String, Map<Category, BigDecimal>> stated = new HashMap<>();
+        Map<String, BigDecimal> adjustments = new HashMap<>();
+        List<String> names = names(account);
+        // One query a day stays within the statement timeout.
+        for (LocalDate day : period.days()) {
+            for (LedgerStore.Sum sum :
+                    ledger.sums(account.day(day).from(), account.day(day).to(), false)) {
+                if (names.contains(sum.account())) {
+                    String currency = sum.amount().currency();
+                    add(
+                            booked,
+                            currency,
+                            Category.of(sum.kind()),
+                            Amounts.major(sum.amount().minor(), currency));
+                }
+            }
+        }
+        for (RowGroup group : stores.reports().groups(account.source(), period)) {
+            if (group.kind() != RowKind.UNREAD_FILE) {
+                add(stated, group.currency(), group.category(), group.amount());
+                add(stated, group.settledCurrency(), Category.FEES, group.fees().negate());
+                adjustments.merge(group.currency(), group.amount().negate(), BigDecimal::add);
+                adjustments.merge(group.settledCurrency(), group.settled(), BigDecimal::add);
+            }
+        }
+        return Stream.concat(booked.keySet().stream(), stated.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(currency -> new PeriodReport.Figures(
+                        currency,
+                        booked.getOrDefault(currency, Map.of()),
+                        stated.getOrDefault(currency, Map.of()),
+                        Amounts.scaled(adjustments.getOrDefault(currency, BigDecimal.ZERO), currency)))
+                .toList();
+    }
+
+    private static void add(
+            Map<String, Map<Category, BigDecimal>> sums, String currency, Category category, BigDecimal amount) {
+        sums.computeIfAbsent(currency, _ -> new EnumMap<>(Category.class)).merge(category, amount, BigDecimal::add);
+    }
+
+    private static List<String> names(Account account) {
+        return Stream.concat(Stream.of(account.source()), account.formerNames().stream())
+                .toList();
+    }
+
+    /** The period's live entries, read page by page. */
+    public Iterator<LedgerRow> entries(
+            Account account, Period period, String currency, Optional<LedgerStore.Cursor> after) {
+        var filter = new LedgerStore.Filter(
+                account.day(period.first()).from(), account.day(period.last()).to(), names(account), currency, false);
+        return pages(
+                last -> ledger.page(filter, last.map(LedgerStore.Cursor::after).or(() -> after), PAGE));
+    }
+
+    /** A place in the rows of a period. */
+    public record Position(LocalDate day, long file, long line) {}
+
+    /** The period's statement rows that the selection accepts, read page by page. Days without such rows are not read. */
+    public Iterator<StoredStatementRow> rows(
+            Account account, Period period, Predicate<RowGroup> selection, Optional<Position> after) {
+        NavigableSet<LocalDate> days = stores.reports().groups(account.source(), period).stream()
+                .filter(selection)
+                .map(RowGroup::day)
+                .collect(Collectors.toCollection(TreeSet::new));
+        Set<Long> imported = stores.statements().files(account.source(), period).stream()
+                .filter(StatementStore.StoredFile::isImported)
+                .map(StatementStore.StoredFile::id)
+                .collect(Collectors.toSet());
+        return pages(last -> {
+            Position at = last.map(
+                            row -> new Position(row.day(), row.file(), row.row().line()))
+                    .or(() -> after)
+                    .orElse(new Position(period.first(), 0, 0));
+            for (LocalDate day : days.tailSet(at.day(), true)) {
+                long file = day.equals(at.day()) ? at.file() : 0;
+                List<StoredStatementRow> page = stores.statements().rows(account.source(), day, file, at.line(), PAGE);
+                while (!page.isEmpty()) {
+                    List<StoredStatementRow> selected = page.stream()
+                            .filter(row -> imported.contains(row.file()) && selection.test(RowGroup.of(row)))
+                            .toList();
+                    if (!selected.isEmpty()) {
+                        return selected;
+                    }
+                    StoredStatementRow end = page.getLast();
+                    page = stores.statements()
+                            .rows(account.source(), day, end.file(), end.row().line(), PAGE);
+                }
+            }
+            return List.of();
+        });
+    }
+
+    public Iterator<DiscrepancyRow> discrepancies(DiscrepancyQuery query) {
+        return pages(last -> stores.discrepancies()
+                .list(query.page(last.map(DiscrepancyRow::id).orElse(query.before()), PAGE)));
+    }
+
+    /** Reads a page only when it is needed, by asking for what follows the last item. The empty seed stands for the start. */
+    private static <T> Iterator<T> pages(Function<Optional<T>, List<T>> next) {
+        return Stream.iterate(
+                        List.<T>of(),
+                        page -> next.apply(page.isEmpty() ? Optional.empty() : Optional.of(page.getLast())))
+                .skip(1)
+                .takeWhile(page -> !page.isEmpty())
+                .flatMap(List::stream)
+                .iterator();
+    }
+}

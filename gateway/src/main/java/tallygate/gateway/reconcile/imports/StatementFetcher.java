@@ -1,0 +1,241 @@
+package tallygate.gateway.reconcile.imports;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.provider.QueryTools;
+import tallygate.callback.provider.StatementSource;
+import tallygate.callback.provider.StatementSource.Fetched;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.imports.FetchStore.Item;
+import tallygate.gateway.reconcile.imports.FetchStore.Leased;
+import tallygate.gateway.reconcile.imports.FetchStore.Outcome;
+import tallygate.gateway.reconcile.run.Reconciliation;
+import tallygate.gateway.reconcile.run.RunReport;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.signature.HashAlgorithm;
+
+/**
+ * Downloads, imports and reconciles statements. The queue is stored, so any node can continue it. The original files
+ * are kept.
+ */
+public final class StatementFetcher {
+    private static final Logger log = LoggerFactory.getLogger(StatementFetcher.class);
+
+    private static final String REFUSED = "statement-refused";
+    private static final String NOT_FETCHED = "statement-not-fetched";
+    /** Longer than one attempt can take, including the import. */
+    private static final Duration LEASE = Duration.ofHours(1);
+
+    private static final Duration MIN_RETRY_DELAY = Duration.ofMinutes(5);
+    private static final Duration MAX_RETRY_DELAY = Duration.ofHours(2);
+    private static final int ATTEMPTS_BEFORE_ALERT = 3;
+    /** Applies to days before the account's look-back period. */
+    private static final int MAX_ATTEMPTS = 20;
+
+    private static final long BYTES_MAX = 2L << 30;
+
+    private final Parts parts;
+
+    /** @param folder holds one subfolder of downloads per account */
+    public record Parts(
+            FetchStore wanted,
+            StatementStore statements,
+            StatementImport importer,
+            Reconciliation reconciliation,
+            QueryTools tools,
+            Alerts alerts,
+            Path folder) {}
+
+    /**
+     * An account whose statements are downloaded.
+     *
+     * @param after the delay after the end of a day
+     * @param days the look-back period
+     */
+    public record Feed(Account account, StatementSource source, Duration after, int days) {}
+
+    public StatementFetcher(Parts parts) {
+        this.parts = parts;
+    }
+
+    /** Queues missing statements and downloads one that is due. Returns whether more may be due now. */
+    public boolean round(List<Feed> feeds) throws InterruptedException {
+        Instant now = parts.tools().clock().instant();
+        feeds.stream().filter(feed -> feed.source().isByDay()).forEach(feed -> enqueueMissing(feed, now));
+        return fetchDue(feeds);
+    }
+
+    /** Downloads one due statement. Returns false if there is none. */
+    public boolean fetchDue(List<Feed> feeds) throws InterruptedException {
+        List<String> names = feeds.stream().map(feed -> feed.account().source()).toList();
+        Optional<Leased> due = parts.wanted().leaseDue(names, LEASE);
+        if (due.isEmpty()) {
+            return false;
+        }
+        Feed feed = feeds.stream()
+                .filter(one -> one.account().source().equals(due.get().item().source()))
+                .findFirst()
+                .orElseThrow();
+        fetch(feed, due.get());
+        return true;
+    }
+
+    /** One download attempt without an import. */
+    public static Fetched download(Feed feed, LocalDate day, String kind, Path into, QueryTools tools)
+            throws IOException, InterruptedException {
+        return feed.source()
+                .fetch(new StatementSource.Wanted(kind, day, feed.account().zone(), "", "", BYTES_MAX), into, tools);
+    }
+
+    private void enqueueMissing(Feed feed, Instant now) {
+        Account account = feed.account();
+        LocalDate last =
+                LocalDate.ofInstant(now.minus(feed.after()), account.zone()).minusDays(1);
+        for (LocalDate day = last.minusDays(feed.days() - 1L); !day.isAfter(last); day = day.plusDays(1)) {
+            boolean exists = parts.statements().files(account.source(), day).stream()
+                    .anyMatch(StatementStore.StoredFile::isStatementOfDay);
+            if (!exists && parts.wanted().enqueue(new Item(account.source(), day, ""))) {
+                log.info("account={} day={} statement download queued", account.source(), day);
+            }
+        }
+    }
+
+    private void fetch(Feed feed, Leased leased) throws InterruptedException {
+        Item item = leased.item();
+        try {
+            Path file = file(item);
+            Files.createDirectories(file.getParent());
+            StatementSource.Wanted wanted = new StatementSource.Wanted(
+                    StatementSource.TRADE,
+                    item.day(),
+                    feed.account().zone(),
+                    item.report(),
+                    leased.resumeToken(),
+                    BYTES_MAX);
+            switch (feed.source().fetch(wanted, file, parts.tools())) {
+                case Fetched.Whole(String sha1) -> importAndRun(feed, leased, file, sha1);
+                case Fetched.NothingThatDay(String detail) -> recordEmptyDay(feed, leased, detail);
+                case Fetched.NotYet(String why, String resumeToken, Duration notBefore) -> {
+                    log.info("account={} day={} statement not available yet: {}", item.source(), item.day(), why);
+                    reschedule(feed, leased, notBefore, resumeToken, why);
+                }
+                case Fetched.Failed(String why, boolean isOurs, Optional<Duration> notBefore) ->
+                    failed(feed, leased, why, isOurs, notBefore.orElse(Duration.ZERO));
+            }
+        } catch (IOException e) {
+            failed(feed, leased, "the file cannot be written: " + e, true, Duration.ZERO);
+        }
+    }
+
+    /** Every attempt uses the same file, so a partial download is resumed or overwritten. */
+    private Path file(Item item) {
+        String name = item.report().isEmpty() ? item.day().toString() : item.report();
+        return parts.folder().resolve(safe(item.source())).resolve(safe(name));
+    }
+
+    private static String safe(String name) {
+        String safe = name.replaceAll("[^A-Za-z0-9._-]", "_");
+        return safe.startsWith(".") ? "_" + safe : safe;
+    }
+
+    private void importAndRun(Feed feed, Leased leased, Path file, String sha1)
+            throws IOException, InterruptedException {
+        Item item = leased.item();
+        Account account = feed.account();
+        try {
+            StatementImport.Imported imported = parts.importer()
+                    .importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
+            parts.alerts().resolve(REFUSED, account.source());
+            parts.alerts().resolve(NOT_FETCHED, account.source());
+            RunReport report = parts.reconciliation().run(account, item.day(), false);
+            parts.wanted().end(leased, Outcome.TAKEN, imported.rows() + " rows");
+            log.info(
+                    "account={} day={} report={} rows={} complete={} recovered={} discrepancies={} statement fetched",
+                    account.source(),
+                    item.day(),
+                    item.report(),
+                    imported.rows(),
+                    report.isComplete(),
+                    report.recovered(),
+                    report.opened());
+        } catch (BadStatementException e) {
+            String why = String.valueOf(e.getMessage());
+            log.error(
+                    "account={} day={} statement refused; the download will be retried: {}",
+                    account.source(),
+                    item.day(),
+                    why);
+            parts.alerts()
+                    .raise(new Alert(
+                            REFUSED,
+                            account.source(),
+                            Alert.Severity.WARNING,
+                            "A downloaded statement was refused; the download will be retried.",
+                            Map.of("day", item.day().toString(), "error", why)));
+            reschedule(feed, leased, pause(leased), "", "refused: " + why);
+        }
+    }
+
+    /** Records an empty statement for a day without transactions, so that the day can be reconciled. */
+    private void recordEmptyDay(Feed feed, Leased leased, String detail) throws InterruptedException {
+        if (!feed.source().isByDay()) {
+            parts.wanted().end(leased, Outcome.NONE, detail);
+            return;
+        }
+        Account account = feed.account();
+        LocalDate day = leased.item().day();
+        byte[] digest = HashAlgorithm.SHA256.of("no statement of " + account.source() + " " + day);
+        var empty = new StatementStore.NewFile(
+                account.source(), account.format().code(), day, "no statement", digest, "fetch");
+        long file = parts.statements().beginImport(empty).id();
+        Instant now = parts.tools().clock().instant();
+        parts.statements()
+                .finishImport(Map.of(file, !now.isBefore(account.day(day).to())));
+        parts.reconciliation().run(account, day, false);
+        parts.wanted().end(leased, Outcome.NONE, detail);
+        log.info("account={} day={} {}", account.source(), day, detail);
+    }
+
+    private void failed(Feed feed, Leased leased, String why, boolean isOurs, Duration notBefore) {
+        Item item = leased.item();
+        log.warn("account={} day={} statement download failed and will be retried: {}", item.source(), item.day(), why);
+        if (isOurs || leased.attempts() >= ATTEMPTS_BEFORE_ALERT) {
+            parts.alerts()
+                    .raise(new Alert(
+                            NOT_FETCHED,
+                            item.source(),
+                            isOurs ? Alert.Severity.CRITICAL : Alert.Severity.WARNING,
+                            "A statement download failed and will be retried.",
+                            Map.of("day", item.day().toString(), "error", why)));
+        }
+        Duration pause = pause(leased);
+        reschedule(feed, leased, pause.compareTo(notBefore) < 0 ? notBefore : pause, leased.resumeToken(), why);
+    }
+
+    private void reschedule(Feed feed, Leased leased, Duration delay, String resumeToken, String why) {
+        Instant now = parts.tools().clock().instant();
+        LocalDate oldest = LocalDate.ofInstant(now, feed.account().zone()).minusDays(feed.days() + 2L);
+        if (leased.item().day().isBefore(oldest) && leased.attempts() >= MAX_ATTEMPTS) {
+            parts.wanted().end(leased, Outcome.GIVEN_UP, "too old to retry; import it manually. Last error: " + why);
+        } else {
+            parts.wanted().reschedule(leased, delay, resumeToken, why);
+        }
+    }
+
+    private static Duration pause(Leased leased) {
+        Duration pause = MIN_RETRY_DELAY.multipliedBy(1L << Math.min(Math.max(0, leased.attempts() - 1), 6));
+        return pause.compareTo(MAX_RETRY_DELAY) < 0 ? pause : MAX_RETRY_DELAY;
+    }
+}

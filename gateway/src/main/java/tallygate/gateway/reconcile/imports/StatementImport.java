@@ -1,0 +1,253 @@
+package tallygate.gateway.reconcile.imports;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.StatementStore.NewFile;
+import tallygate.gateway.reconcile.StatementStore.StoredFile;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.ExpectedStatement;
+import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatementReader;
+import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.signature.HashAlgorithm;
+
+/**
+ * Imports a statement file in two passes: the first validates it and the second stores its rows. A refused file leaves nothing
+ * behind, a repeated import changes nothing, and an interrupted one resumes after its last committed line.
+ */
+public final class StatementImport {
+    private static final int BATCH_ROWS = 1024;
+
+    /** Bounds the memory for a file that is not sorted by time. */
+    private static final int BUFFERED_MAX = 32 * BATCH_ROWS;
+
+    private final StatementStore store;
+    private final StatementReader statements;
+    private final InstantSource clock;
+
+    public StatementImport(StatementStore store, StatementReader statements, InstantSource clock) {
+        this.store = store;
+        this.statements = statements;
+        this.clock = clock;
+    }
+
+    /**
+     * A file to import.
+     *
+     * @param period with one day, all rows count for that day; otherwise each counts for its own. Empty takes the period from the file.
+     * @param sha1 hex digest of the uncompressed text from the provider's API; may be empty
+     * @param replace whether to discard the period's earlier imports of the same kind once this file is validated
+     */
+    public record Request(
+            Path file, Optional<Period> period, String sha1, String importedBy, String name, boolean replace) {
+        public Request(Path file, LocalDate day, String sha1, String importedBy, String name, boolean replace) {
+            this(file, Optional.of(Period.of(day)), sha1, importedBy, name, replace);
+        }
+
+        public Request(Path file, LocalDate day, String sha1, String importedBy) {
+            this(file, day, sha1, importedBy, String.valueOf(file.getFileName()), false);
+        }
+    }
+
+    /**
+     * The result of an import.
+     *
+     * @param sha256 hex digest of the file as uploaded
+     * @param rowsKnown rows that the account already had; like {@code rowsNew}, 0 for a dry run
+     * @param wasKnown the same file had been imported for this day, so nothing changed
+     * @param period the days that the file was imported for
+     * @param days the period and any other days that got rows
+     */
+    public record Imported(
+            String file,
+            String sha256,
+            long rows,
+            long rowsNew,
+            long rowsKnown,
+            boolean wasKnown,
+            boolean dryRun,
+            StatementPreview preview,
+            Period period,
+            Period days) {}
+
+    private record Validated(
+            ExpectedStatement expected,
+            byte[] sha256,
+            long rows,
+            StatementPreview preview,
+            StatementCoverage coverage) {
+        Imported imported(Request request, Collection<StoredFile> parts, boolean wasKnown, boolean dryRun) {
+            return new Imported(
+                    request.name(),
+                    HexFormat.of().formatHex(sha256),
+                    rows,
+                    parts.stream().mapToLong(StoredFile::rowsNew).sum(),
+                    parts.stream().mapToLong(StoredFile::rowsKnown).sum(),
+                    wasKnown,
+                    dryRun,
+                    preview,
+                    coverage.period(),
+                    coverage.span());
+        }
+    }
+
+    public Imported importFile(Account account, Request request, boolean dryRun) throws IOException {
+        return importFile(account, request, dryRun, Progress.NONE);
+    }
+
+    /** @throws BadStatementException if the file is refused */
+    public Imported importFile(Account owner, Request request, boolean dryRun, Progress progress) throws IOException {
+        Account account = tradeOrFund(owner, request.file());
+        ExpectedStatement expected = new ExpectedStatement(
+                request.period(),
+                account.merchants(),
+                request.sha1(),
+                account.options(),
+                account.dayOf(clock.instant()));
+        Validated file;
+        try {
+            file = validate(account, request, expected, progress);
+        } catch (BadStatementException.NotationFoundException e) {
+            file = validate(account, request, expected.with(e.notation()), progress);
+        }
+
+        StatementCoverage coverage = file.coverage();
+        if (dryRun) {
+            return file.imported(request, List.of(), false, true);
+        }
+        if (request.replace()) {
+            // Newest first: later files rely on earlier ones for the rows they share.
+            store.files(account.source(), coverage.period()).stream()
+                    .filter(old -> old.isFund() == account.format().isFund())
+                    .sorted(Comparator.comparingLong(StoredFile::id).reversed())
+                    .forEach(store::discard);
+        }
+        Map<LocalDate, StoredFile> stored = begin(account, request, file);
+        boolean wasKnown = stored.values().stream().allMatch(StoredFile::isImported);
+        if (!wasKnown) {
+            insert(account, request, file, stored, progress);
+            stored = begin(account, request, file);
+        }
+        Instant now = clock.instant();
+        store.finishImport(
+                stored.values().stream().collect(Collectors.toMap(StoredFile::id, part -> coverage.covers(part, now))));
+        return file.imported(request, stored.values(), wasKnown, false);
+    }
+
+    /** The upload is stored as one file per day. */
+    private Map<LocalDate, StoredFile> begin(Account account, Request request, Validated file) {
+        Map<LocalDate, StoredFile> stored = new TreeMap<>();
+        for (LocalDate day : file.coverage().days()) {
+            var part = new NewFile(
+                    account.source(),
+                    account.format().code(),
+                    day,
+                    request.name(),
+                    file.sha256(),
+                    request.importedBy());
+            stored.put(day, store.beginImport(part));
+        }
+        return stored;
+    }
+
+    private Account tradeOrFund(Account owner, Path file) throws IOException {
+        Optional<Account> fund = owner.fund();
+        try (InputStream in = Files.newInputStream(file)) {
+            return fund.isPresent() && statements.isOf(fund.get().format(), in) ? fund.get() : owner;
+        }
+    }
+
+    private Validated validate(Account account, Request request, ExpectedStatement expected, Progress progress)
+            throws IOException {
+        StatementPreview.Builder preview = new StatementPreview.Builder(account, request.name(), progress);
+        try (DigestInputStream in = open(request.file())) {
+            long rows = statements.read(account.format(), in, expected, preview);
+            StatementCoverage coverage = StatementCoverage.of(account, request, preview.days(), preview.rowDays());
+            return new Validated(expected, in.getMessageDigest().digest(), rows, preview.build(coverage), coverage);
+        } catch (BadStatementException.NotationFoundException e) {
+            throw e;
+        } catch (BadStatementException e) {
+            throw new BadStatementException(Sentence.of("file.in", request.name(), e.reason()), e);
+        } catch (RuntimeException e) {
+            // Validation touches nothing but the file, so a retry would fail in the same way.
+            throw new BadStatementException(
+                    Sentence.of(
+                            "file.in",
+                            request.name(),
+                            Sentence.of("file.damaged", e.getClass().getSimpleName())),
+                    e);
+        }
+    }
+
+    private void insert(
+            Account account, Request request, Validated file, Map<LocalDate, StoredFile> stored, Progress progress)
+            throws IOException {
+        Map<StoredFile, List<StatementRow>> batches = new HashMap<>();
+        BiConsumer<StoredFile, List<StatementRow>> write = (part, rows) ->
+                store.add(part, account.source(), rows, row -> file.coverage().belongsTo(part.day(), row));
+        AtomicLong done = new AtomicLong();
+        try (DigestInputStream in = open(request.file())) {
+            statements.read(account.format(), in, file.expected(), row -> {
+                StoredFile part = stored.get(file.coverage().dayOf(row));
+                if (part == null) {
+                    throw changed(request);
+                }
+                List<StatementRow> batch = batches.computeIfAbsent(part, _ -> new ArrayList<>());
+                batch.add(row);
+                if (batch.size() == BATCH_ROWS) {
+                    write.accept(part, batch);
+                    batches.remove(part);
+                }
+                if (done.incrementAndGet() % BATCH_ROWS == 0) {
+                    progress.update(Progress.Phase.IMPORTING, done.get(), file.rows());
+                    if (batches.values().stream().mapToInt(List::size).sum() > BUFFERED_MAX) {
+                        batches.forEach(write);
+                        batches.clear();
+                    }
+                }
+            });
+            if (!MessageDigest.isEqual(file.sha256(), in.getMessageDigest().digest())) {
+                throw changed(request);
+            }
+            batches.forEach(write);
+        } catch (BadStatementException | UncheckedIOException e) {
+            stored.values().stream().filter(part -> !part.isImported()).forEach(store::discard);
+            if (e instanceof UncheckedIOException unchecked) {
+                throw unchecked.getCause();
+            }
+            throw e;
+        }
+    }
+
+    private static BadStatementException changed(Request request) {
+        return new BadStatementException(Sentence.of("file.in", request.name(), Sentence.of("file.changed")));
+    }
+
+    private static DigestInputStream open(Path file) throws IOException {
+        return new DigestInputStream(Files.newInputStream(file), HashAlgorithm.SHA256.newDigest());
+    }
+}

@@ -1,0 +1,105 @@
+package tallygate.gateway.reconcile.imports;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.run.RunReport;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Period;
+
+/** The state of a background import or run. It is kept in memory; the work itself is stored and safe to repeat. */
+public final class StatementJob implements Progress {
+    public record Status(Phase phase, long rows, long totalRows) {}
+
+    private final String id;
+    private final String account;
+    private final Optional<Period> requested;
+    private final CountDownLatch finished = new CountDownLatch(1);
+    private volatile Status status = new Status(Phase.QUEUED, 0, 0);
+    private volatile Optional<StatementImport.Imported> imported = Optional.empty();
+    private volatile List<RunReport> reports = List.of();
+    private volatile Optional<Throwable> failure = Optional.empty();
+
+    StatementJob(String id, String account, Optional<Period> requested) {
+        this.id = id;
+        this.account = account;
+        this.requested = requested;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    public String account() {
+        return account;
+    }
+
+    /** Empty until the file has been read, if no period was requested. */
+    public Optional<Period> period() {
+        return requested.or(() -> imported.map(StatementImport.Imported::period));
+    }
+
+    public Status status() {
+        return status;
+    }
+
+    public Optional<StatementImport.Imported> imported() {
+        return imported;
+    }
+
+    /** One per day; empty until the run has ended. */
+    public List<RunReport> reports() {
+        return reports;
+    }
+
+    public Optional<Throwable> failure() {
+        return failure;
+    }
+
+    public boolean isFinished() {
+        return finished.getCount() == 0;
+    }
+
+    /** Returns whether the job finished in time. It continues either way. */
+    public boolean await(Duration timeout) {
+        try {
+            return finished.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    @Override
+    public void update(Phase phase, long rows, long totalRows) {
+        status = new Status(phase, rows, totalRows);
+    }
+
+    public void setImported(StatementImport.Imported result) {
+        imported = Optional.of(result);
+    }
+
+    public void setReports(List<RunReport> result) {
+        reports = List.copyOf(result);
+    }
+
+    /** What a failed job has done and left undone. */
+    public Optional<Sentence> error() {
+        return failure.map(cause -> cause instanceof BadStatementException refusal
+                ? refusal.reason()
+                : imported.filter(done -> !done.dryRun())
+                        .map(done -> Sentence.of(
+                                "job.run-failed", done.file(), done.days().sentence()))
+                        .orElseGet(() ->
+                                Sentence.of(status.phase() == Phase.IMPORTING ? "job.import-failed" : "job.failed")));
+    }
+
+    void finish(Optional<Throwable> cause) {
+        failure = cause;
+        finished.countDown();
+    }
+}

@@ -1,0 +1,160 @@
+package tallygate.gateway.reconcile.imports;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.FileDays;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.RowSink;
+import tallygate.gateway.reconcile.statement.StatementRow;
+
+/**
+ * A file as it was understood.
+ *
+ * @param firstDay of its rows, in the account's zone; empty if it has none
+ * @param notUnderstood the first rows of unknown type and unread files
+ * @param periodFrom the first day that the file is imported for
+ * @param periodStated the file names its period; otherwise days without sales before the first or after the last row are unknown
+ */
+public record StatementPreview(
+        String format,
+        List<Member> files,
+        String firstDay,
+        String lastDay,
+        List<KindTotal> totals,
+        List<SampleRow> firstRows,
+        List<SampleRow> notUnderstood,
+        String periodFrom,
+        String periodThrough,
+        boolean periodStated) {
+    private static final int SAMPLE_ROWS = 10;
+
+    /** @param report empty if the file was not recognised */
+    public record Member(String name, String report, long rows) {}
+
+    /** @param sumMinor returned payouts and fees are deducted; other rows that are not payments are negative if debited */
+    public record KindTotal(String kind, String currency, long rows, long sumMinor) {}
+
+    public record SampleRow(
+            String location,
+            String kind,
+            String transactionId,
+            String orderId,
+            long amountMinor,
+            String currency,
+            String status,
+            String occurredAt) {}
+
+    /** Builds a preview in constant memory. */
+    static final class Builder implements RowSink {
+        private final Account account;
+        private final String uploadName;
+        private final Progress progress;
+        private final List<Member> files = new ArrayList<>();
+        private final Map<String, KindTotal> totals = new TreeMap<>();
+        private final List<SampleRow> firstRows = new ArrayList<>();
+        private final List<SampleRow> notUnderstood = new ArrayList<>();
+        private Instant first = Instant.MAX;
+        private Instant last = Instant.MIN;
+        private final SortedSet<LocalDate> rowDays = new TreeSet<>();
+        private FileDays days = new FileDays(Optional.empty(), Optional.empty());
+        private long unsigned;
+        private long rows;
+
+        Builder(Account account, String uploadName, Progress progress) {
+            this.account = account;
+            this.uploadName = uploadName;
+            this.progress = progress;
+        }
+
+        @Override
+        public void startFile(String name, String report) {
+            files.add(new Member(name.isEmpty() ? uploadName : name, report, 0));
+        }
+
+        @Override
+        public void row(StatementRow row) throws BadStatementException {
+            progress.update(Progress.Phase.VALIDATING, ++rows, 0);
+            Member file = files.removeLast();
+            files.add(new Member(file.name(), file.report(), file.rows() + 1));
+            String kind = row.kind().label();
+            long minor = row.kind().sign() != 0
+                    ? row.grossMinor()
+                    : row.kind() == RowKind.PAYOUT || row.kind() == RowKind.FEE
+                            ? -row.signedMinor()
+                            : row.signedMinor();
+            try {
+                unsigned = Math.addExact(unsigned, row.grossMinor());
+            } catch (ArithmeticException e) {
+                throw new BadStatementException(
+                        Sentence.of("file.sum-too-large", StatementRow.position(row.line())), e);
+            }
+            totals.merge(
+                    kind + " " + row.currency(),
+                    new KindTotal(kind, row.currency(), 1, minor),
+                    (a, b) -> new KindTotal(kind, a.currency(), a.rows() + 1, a.sumMinor() + b.sumMinor()));
+            rowDays.add(account.dayOf(row.occurredAt()));
+            first = row.occurredAt().isBefore(first) ? row.occurredAt() : first;
+            last = row.occurredAt().isAfter(last) ? row.occurredAt() : last;
+            sample(row, firstRows);
+            if (row.kind().isNotUnderstood() && !account.options().isNonPayment(row.status())) {
+                sample(row, notUnderstood);
+            }
+        }
+
+        private static void sample(StatementRow row, List<SampleRow> samples) {
+            if (samples.size() < SAMPLE_ROWS) {
+                samples.add(new SampleRow(
+                        StatementRow.location(row.line()),
+                        row.kind().label(),
+                        row.ids().transaction(),
+                        row.ids().order(),
+                        row.grossMinor(),
+                        row.currency(),
+                        row.status(),
+                        row.occurredAt().toString()));
+            }
+        }
+
+        @Override
+        public void finish(FileDays shown) {
+            days = shown;
+        }
+
+        FileDays days() {
+            return days;
+        }
+
+        SortedSet<LocalDate> rowDays() {
+            return rowDays;
+        }
+
+        StatementPreview build(StatementCoverage coverage) {
+            return new StatementPreview(
+                    account.format().code(),
+                    files,
+                    day(first),
+                    day(last),
+                    List.copyOf(totals.values()),
+                    firstRows,
+                    notUnderstood,
+                    coverage.period().first().toString(),
+                    coverage.period().last().toString(),
+                    coverage.fileDays().stated().isPresent());
+        }
+
+        private String day(Instant time) {
+            return rows == 0 ? "" : LocalDate.ofInstant(time, account.zone()).toString();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package tallygate.gateway.reconcile.recovery;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tallygate.callback.PaymentEvent;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.task.TaskId;
+
+/**
+ * A status query about a payment or refund of unknown outcome, identified by account, reason and reference.
+ *
+ * @param reference the effect key without the account
+ * @param endpoint whose credentials are used
+ * @param transaction the provider's id; may be empty, as may the order
+ * @param amountMinor the expected amount, if known
+ */
+public record Inquiry(
+        String source,
+        Reason reason,
+        String reference,
+        String endpoint,
+        String transaction,
+        String order,
+        OptionalLong amountMinor,
+        String currency,
+        Optional<TaskId> task) {
+
+    public enum Reason {
+        /** The last callback reported a non-final status. */
+        UNFINISHED,
+        /** The callback is held for an operator. */
+        HELD,
+        /** Several statements have not listed the task. */
+        BANK_MISS,
+        /** A statement row has no callback, and the query during the run was inconclusive. */
+        CALLBACK_MISSING;
+
+        /** The name that is stored and shown. */
+        public String code() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        public static Reason of(String code) {
+            for (Reason reason : values()) {
+                if (reason.code().equals(code)) {
+                    return reason;
+                }
+            }
+            throw new IllegalArgumentException("unknown inquiry reason " + code);
+        }
+    }
+
+    /** For a task that the provider's statements do not list. */
+    public static Inquiry notBooked(String source, LocalPayment local) {
+        return new Inquiry(
+                source,
+                Reason.BANK_MISS,
+                local.effect(),
+                local.endpoint(),
+                local.transaction(),
+                local.bizId(),
+                local.amountMinor(),
+                local.currency(),
+                Optional.of(local.id()));
+    }
+
+    /** Whether this is about a refund that the response does not mention, which makes the response inconclusive. */
+    boolean isRefundMissingFrom(List<PaymentEvent> events) {
+        boolean isBooked = reason == Reason.CALLBACK_MISSING || reason == Reason.BANK_MISS;
+        return isBooked
+                && isRefund()
+                && events.stream()
+                        .flatMap(event -> event.effect().stream())
+                        .noneMatch(effect -> effect.key().equals(reference));
+    }
+
+    private boolean isRefund() {
+        return reference.startsWith("refunded:");
+    }
+
+    /** The kind of the discrepancy that was opened with it. */
+    String kind() {
+        return reason == Reason.BANK_MISS && isRefund() ? new MatchResult.RefundMiss(0).code() : reason.code();
+    }
+
+    public Inquiry {
+        if (source.isEmpty() || reference.isEmpty()) {
+            throw new IllegalArgumentException("an inquiry needs an account and a reference");
+        }
+    }
+}

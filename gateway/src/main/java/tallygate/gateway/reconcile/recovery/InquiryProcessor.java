@@ -1,0 +1,280 @@
+package tallygate.gateway.reconcile.recovery;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.StateQuery.Found;
+import tallygate.callback.provider.StateQuery.Standing;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.recovery.InquiryStore.Leased;
+import tallygate.gateway.reconcile.recovery.InquiryStore.Outcome;
+
+/**
+ * Queries providers about payments of unknown outcome. The schedule is stored, so any node can continue it. A definite
+ * response recovers events or opens and resolves discrepancies; an inconclusive one is retried.
+ */
+public final class InquiryProcessor {
+    private static final Logger log = LoggerFactory.getLogger(InquiryProcessor.class);
+
+    /** The type of Adyen's report notification. Its transaction id is the report's name. */
+    public static final String REPORT_TYPE = "REPORT_AVAILABLE";
+
+    public static final String UNKNOWN = "outcome-unknown";
+    private static final String ALERT = "provider-not-asked";
+    private static final int BATCH = 20;
+    /** Longer than a query can take, including token refresh and follow-up requests. */
+    private static final Duration LEASE = Duration.ofMinutes(10);
+
+    private final Stores stores;
+    private final Recovery recovery;
+    private final ProviderClients providerClients;
+    private final Alerts alerts;
+    private final Supplier<Schedule> schedule;
+    private final PendingPaymentScanner scanner;
+
+    public record Stores(InquiryStore inquiries, StatementStore tasks, DiscrepancyStore discrepancies) {}
+
+    /**
+     * The retry schedule.
+     *
+     * @param first the delays before the first attempts
+     * @param then the delay before each further attempt
+     * @param until when to give up
+     */
+    public record Schedule(List<Duration> first, Duration then, Duration until) {
+        public Schedule {
+            first = List.copyOf(first);
+            if (first.isEmpty() || !then.isPositive() || !until.isPositive()) {
+                throw new IllegalArgumentException(
+                        "invalid schedule: first " + first + ", then " + then + ", until " + until);
+            }
+        }
+
+        Duration after(int inquiries) {
+            return inquiries < first.size() ? first.get(inquiries) : then;
+        }
+    }
+
+    /** @param announcements receives the events that announce a report, a refund or a dispute */
+    public InquiryProcessor(
+            Stores stores,
+            Recovery recovery,
+            ProviderClients providerClients,
+            Alerts alerts,
+            Supplier<Schedule> schedule,
+            Consumer<InquiryStore.Candidate> announcements) {
+        this.stores = stores;
+        this.recovery = recovery;
+        this.providerClients = providerClients;
+        this.alerts = alerts;
+        this.schedule = schedule;
+        this.scanner = new PendingPaymentScanner(stores, providerClients, schedule, announcements);
+    }
+
+    /** Opens new inquiries and runs those that are due. Returns whether more may be due now. */
+    public boolean round() throws InterruptedException {
+        scanner.find();
+        List<Leased> due = stores.inquiries().leaseDue(BATCH, LEASE);
+        for (Leased leased : due) {
+            process(leased);
+        }
+        return due.size() == BATCH;
+    }
+
+    private void process(Leased leased) throws InterruptedException {
+        Inquiry inquiry = leased.inquiry();
+        Optional<StateQuery> query = providerClients.state(inquiry.endpoint());
+        if (query.isEmpty()) {
+            retryLater(
+                    leased, "no-credentials", "endpoint " + inquiry.endpoint() + " has no keys for its provider's API");
+            return;
+        }
+        Found found =
+                query.get().ask(StateQuery.Subject.of(inquiry.transaction(), inquiry.order()), providerClients.tools());
+        switch (found) {
+            case Found.Known(Standing standing, List<PaymentEvent> events) -> {
+                alerts.resolve(ALERT, inquiry.endpoint());
+                handleStatus(leased, standing, events);
+            }
+            case Found.NoSuch(String detail) -> {
+                alerts.resolve(ALERT, inquiry.endpoint());
+                retryLater(leased, "no-such", detail);
+            }
+            case Found.NotAskable(String detail) -> {
+                stores.inquiries().end(leased, Outcome.GIVEN_UP, "not-askable", detail);
+                open(inquiry, UNKNOWN, "The provider cannot be queried: " + detail);
+            }
+            case Found.Failed(String why, boolean isOurs, Optional<Duration> notBefore) -> {
+                if (isOurs) {
+                    alert(inquiry, why);
+                }
+                retryLater(leased, "no-answer", why, notBefore.orElse(Duration.ZERO));
+            }
+        }
+    }
+
+    private void handleStatus(Leased leased, Standing standing, List<PaymentEvent> events) {
+        Inquiry inquiry = leased.inquiry();
+        switch (standing) {
+            case PAID, PAID_THEN_REFUNDED -> {
+                Optional<String> otherAmount = otherAmount(inquiry, events);
+                if (otherAmount.isPresent()) {
+                    contradict(leased, otherAmount.get());
+                    return;
+                }
+                if (inquiry.isRefundMissingFrom(events)) {
+                    retryLater(leased, code(standing), "the provider does not report the refund as completed");
+                    return;
+                }
+                int recovered = recover(inquiry, events);
+                answered(leased, code(standing), recovered + " recovered");
+                if (inquiry.reason() == Inquiry.Reason.CALLBACK_MISSING && recovered > 0) {
+                    explain(inquiry, "the provider reports: " + code(standing));
+                }
+            }
+            case ENDED_UNPAID -> {
+                switch (inquiry.reason()) {
+                    case BANK_MISS -> {
+                        answered(leased, code(standing), "the provider says it was never paid");
+                        reportUnpaid(inquiry, "the provider's API says that it ended unpaid");
+                    }
+                    case CALLBACK_MISSING -> contradict(leased, "that it ended unpaid");
+                    case UNFINISHED, HELD -> answered(leased, code(standing), recover(inquiry, events) + " recovered");
+                }
+            }
+            case OPEN, IN_PROGRESS -> retryLater(leased, code(standing), "not final yet");
+        }
+    }
+
+    /** The provider's amount for this effect, if it differs from the expected one. */
+    private static Optional<String> otherAmount(Inquiry inquiry, List<PaymentEvent> events) {
+        return events.stream()
+                .filter(event -> event.effect()
+                        .map(effect -> effect.key().equals(inquiry.reference()))
+                        .orElse(false))
+                .filter(event -> inquiry.amountMinor().isPresent()
+                        && event.amountMinor().isPresent()
+                        && (inquiry.amountMinor().getAsLong()
+                                        != event.amountMinor().getAsLong()
+                                || !inquiry.currency().equals(event.currency())))
+                .map(event -> event.amountMinor().getAsLong() + " " + event.currency())
+                .findFirst();
+    }
+
+    private int recover(Inquiry inquiry, List<PaymentEvent> events) {
+        Optional<Account.Target> target = providerClients.target(inquiry.endpoint());
+        Map<String, LocalPayment> booked = stores.tasks()
+                .byEffects(
+                        inquiry.source(),
+                        events.stream()
+                                .flatMap(event -> event.effect().stream())
+                                .map(PaymentEvent.Effect::key)
+                                .collect(Collectors.toSet()));
+        int fresh = 0;
+        for (PaymentEvent event : target.isPresent() ? events : List.<PaymentEvent>of()) {
+            boolean exists = event.effect()
+                    .map(effect -> booked.containsKey(effect.key()))
+                    .orElse(false);
+            if (!exists
+                    && recovery.recover(inquiry.source(), target.get(), event, "query")
+                            instanceof Recovery.Result.Fresh(var task)) {
+                fresh++;
+                log.warn(
+                        "task={} account={} eventId={} reason={} recovered by a provider query",
+                        task,
+                        inquiry.source(),
+                        event.eventId(),
+                        inquiry.reason().code());
+            }
+        }
+        return fresh;
+    }
+
+    private void answered(Leased leased, String response, String detail) {
+        stores.inquiries().end(leased, Outcome.ANSWERED, response, detail);
+    }
+
+    private void retryLater(Leased leased, String response, String detail) {
+        retryLater(leased, response, detail, Duration.ZERO);
+    }
+
+    private void retryLater(Leased leased, String response, String detail, Duration notBefore) {
+        if (!leased.isLast()) {
+            Duration pause = schedule.get().after(leased.attempts());
+            stores.inquiries().reschedule(leased, pause.compareTo(notBefore) < 0 ? notBefore : pause, response, detail);
+            return;
+        }
+        if (!stores.inquiries().end(leased, Outcome.GIVEN_UP, response, detail)) {
+            return;
+        }
+        Inquiry inquiry = leased.inquiry();
+        if (inquiry.reason() == Inquiry.Reason.BANK_MISS && response.equals("no-such")) {
+            reportUnpaid(inquiry, "the provider says that there is no such payment: " + detail);
+        } else {
+            open(
+                    inquiry,
+                    UNKNOWN,
+                    "Asked " + leased.attempts() + " times; the last response was " + response + ": " + detail);
+        }
+    }
+
+    private void contradict(Leased leased, String theirs) {
+        Inquiry inquiry = leased.inquiry();
+        answered(leased, "other-amount", "the provider says " + theirs);
+        String ours = inquiry.amountMinor().orElse(0) + " " + inquiry.currency();
+        open(inquiry, "contradiction", "the provider's API says " + theirs + ", but the task or statement has " + ours);
+    }
+
+    private void reportUnpaid(Inquiry inquiry, String why) {
+        open(inquiry, "status-over", why + "; stop fulfilment and check how the callback was verified");
+        explain(inquiry, "now status-over: " + why);
+    }
+
+    private void explain(Inquiry inquiry, String how) {
+        stores.discrepancies().explain(inquiry.source(), inquiry.reference(), inquiry.kind(), how);
+    }
+
+    private void open(Inquiry inquiry, String kind, String detail) {
+        var finding = new DiscrepancyFinding(
+                kind,
+                inquiry.source(),
+                inquiry.reference(),
+                "inquiry: " + inquiry.reason().code(),
+                inquiry.task().map(task -> OptionalLong.of(task.value())).orElse(OptionalLong.empty()),
+                inquiry.order(),
+                inquiry.amountMinor(),
+                OptionalLong.empty(),
+                inquiry.currency(),
+                detail);
+        stores.discrepancies().open(finding);
+    }
+
+    private void alert(Inquiry inquiry, String why) {
+        alerts.raise(new Alert(
+                ALERT,
+                inquiry.endpoint(),
+                Alert.Severity.CRITICAL,
+                "The provider cannot be queried about payments of unknown outcome. The queries will be retried.",
+                Map.of("account", inquiry.source(), "error", why)));
+    }
+
+    private static String code(Standing standing) {
+        return standing.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,42 @@
+package tallygate.gateway.reconcile.recovery;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.EventList;
+import tallygate.callback.provider.QueryTools;
+import tallygate.callback.provider.StateQuery;
+import tallygate.gateway.reconcile.Account;
+import tallygate.signature.RawRequest;
+
+/** Provider API clients by endpoint. */
+public interface ProviderClients {
+    /** Empty if the provider has no status query or the endpoint lacks credentials. */
+    Optional<StateQuery> state(String endpoint);
+
+    /** Empty if the provider has no event list or the endpoint lacks credentials. */
+    Optional<EventList> events(String endpoint);
+
+    /** Parses a listed event like a callback. Empty if it is not meant for this endpoint. */
+    List<PaymentEvent> read(String endpoint, RawRequest request);
+
+    /** Whether the endpoint's secrets can turn a listed event into a webhook that a receiver verifies. */
+    default boolean canSign(String endpoint, byte[] body, Instant now) {
+        return false;
+    }
+
+    /** Where the endpoint's recovered events go. Empty if it is no longer configured. */
+    Optional<Account.Target> target(String endpoint);
+
+    /** The non-final event types of all endpoints that can be queried. */
+    Set<String> openTypes();
+
+    /** The event types that a {@link tallygate.callback.provider.CompanionRule} of some endpoint applies to. */
+    default Set<String> announcingTypes() {
+        return Set.of();
+    }
+
+    QueryTools tools();
+}

@@ -1,0 +1,156 @@
+package tallygate.gateway.reconcile.recovery;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tallygate.callback.PaymentEvent;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.Insertion;
+import tallygate.gateway.task.IntakeStore;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.TaskId;
+import tallygate.signature.RawRequest;
+
+/**
+ * Stores an event whose callback never arrived, with the same insert and effect key as a callback. If the callback
+ * arrives after all, only the first of the two is delivered.
+ */
+public final class Recovery {
+
+    /** The origin of statement rows whose delivery an operator has asked for. */
+    public static final String OPERATOR = "operator";
+
+    private static final Duration LEASE = Duration.ofSeconds(30);
+    private static final Duration MEMORY_MARGIN = Duration.ofDays(1);
+
+    private final IntakeStore store;
+    private final Supplier<TaskId> ids;
+    private final Duration dedupMemory;
+    private final InstantSource clock;
+    private final ImportedTasks imported;
+
+    /** @param store must not be shared with another caller */
+    public Recovery(
+            IntakeStore store,
+            Supplier<TaskId> ids,
+            Duration dedupMemory,
+            InstantSource clock,
+            ImportedTasks imported) {
+        this.store = store;
+        this.ids = ids;
+        this.dedupMemory = dedupMemory;
+        this.clock = clock;
+        this.imported = imported;
+    }
+
+    /** The committed outcome. */
+    public sealed interface Result {
+        /** The task that carries the event. */
+        TaskId task();
+
+        /** A new task. */
+        record Fresh(TaskId task) implements Result {}
+
+        /** The event or its effect was already stored. */
+        record Known(TaskId task) implements Result {}
+    }
+
+    /**
+     * Deduplicates by event id and effect key.
+     *
+     * @param origin where the event came from, at most 40 characters
+     */
+    public synchronized Result recover(String source, Account.Target target, PaymentEvent event, String origin) {
+        return insertAll(
+                target.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED),
+                target,
+                request(event.content(), target, RecoveredRequests.MARK + origin),
+                false,
+                !origin.equals(OPERATOR) && mayBeImported(source, event));
+    }
+
+    /**
+     * Recovers an event from the provider's event list, which is a complete copy of the webhook's.
+     *
+     * @param body what the webhook would have carried
+     * @param canBeSigned whether it can be forwarded to a route with {@code format: original}
+     */
+    synchronized Result recoverListed(
+            String source, Account.Target target, PaymentEvent event, byte[] body, boolean canBeSigned) {
+        return insertAll(
+                target.routing().route(source, event, EventRouting.Origin.SINGLE),
+                target,
+                request(body, target, RecoveredRequests.FROM_EVENT_LIST),
+                canBeSigned,
+                mayBeImported(source, event));
+    }
+
+    public boolean mayBeImported(String source, PaymentEvent event) {
+        return event.effect().isPresent()
+                && imported.mayHaveBooked(source, event, event.occurredAt().orElse(Instant.EPOCH));
+    }
+
+    private Result insertAll(
+            List<EventRouting.Routed> tasks,
+            Account.Target target,
+            RawRequest request,
+            boolean canBeSigned,
+            boolean isInDoubt) {
+        Function<EventRouting.Routed, NewTask.Start> start = task -> isInDoubt
+                ? new NewTask.Start.Held("an imported task may have booked it already")
+                : start(task, canBeSigned);
+        // The main route's task goes last: once it exists the event counts as known and is not recovered again.
+        tasks.subList(1, tasks.size()).forEach(task -> insert(task, target, request, start.apply(task)));
+        return insert(tasks.getFirst(), target, request, start.apply(tasks.getFirst()));
+    }
+
+    private Result insert(EventRouting.Routed routed, Account.Target target, RawRequest request, NewTask.Start start) {
+        NewTask task = new NewTask(
+                ids.get(),
+                routed.source(),
+                target.endpoint(),
+                target.provider(),
+                routed.route(),
+                routed.event(),
+                routed.effectKey(),
+                request,
+                start,
+                routed.payment());
+        return switch (store.insert(List.of(task), 0, LEASE).getFirst()) {
+            case Insertion.Fresh fresh -> new Result.Fresh(fresh.task());
+            case Insertion.Earlier earlier -> new Result.Fresh(earlier.task());
+            case Insertion.Unbooked waiting -> new Result.Fresh(waiting.task());
+            case Insertion.EffectTaken taken -> new Result.Known(taken.first());
+            case Insertion.Duplicate duplicate -> new Result.Known(duplicate.task());
+            case Insertion.Conflict conflict -> new Result.Known(conflict.task());
+            case Insertion.Quarantined quarantined -> new Result.Known(quarantined.task());
+        };
+    }
+
+    private NewTask.Start start(EventRouting.Routed routed, boolean canBeSigned) {
+        PaymentEvent event = routed.event();
+        Instant oldest = clock.instant().minus(dedupMemory).plus(MEMORY_MARGIN);
+        Optional<Instant> occurred = event.occurredAt();
+        if (!event.hold().isEmpty()) {
+            return new NewTask.Start.Held(event.hold());
+        }
+        if (occurred.isPresent() && occurred.get().isBefore(oldest)) {
+            return new NewTask.Start.Held("older than the dedup memory: ask the provider");
+        }
+        if (routed.payment().has(Flag.ORIGINAL_FORMAT) && !canBeSigned) {
+            return new NewTask.Start.Held("recovered by reconciliation, but this route needs the original callback");
+        }
+        return routed.hold().isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(routed.hold());
+    }
+
+    private static RawRequest request(byte[] body, Account.Target target, String mark) {
+        return new RawRequest("POST", "https", "", "/callbacks/" + target.endpoint(), List.of(), body, mark);
+    }
+}

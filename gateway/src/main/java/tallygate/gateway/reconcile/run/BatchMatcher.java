@@ -1,0 +1,116 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.OrderStore;
+import tallygate.gateway.reconcile.RelatedMovements;
+import tallygate.gateway.reconcile.ShopOrder;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.RowIds;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.TaskStatus;
+
+/** Loads what is known about a batch of statement rows and matches them. It changes nothing. */
+final class BatchMatcher {
+    record Match(StoredStatementRow stored, MatchResult result, RowMatcher.Context known) {
+        StatementRow row() {
+            return stored.row();
+        }
+
+        /** The task that the row lists, whatever the result. */
+        Optional<LocalPayment> listed() {
+            return row().kind().sign() == 0 || row().kind() == RowKind.NOT_CAPTURED
+                    ? Optional.empty()
+                    : RowMatcher.task(row(), known);
+        }
+    }
+
+    private final StatementStore store;
+    private final OrderStore shop;
+    private final Account account;
+    private final Instant now;
+
+    BatchMatcher(StatementStore store, OrderStore shop, Account account, Instant now) {
+        this.store = store;
+        this.shop = shop;
+        this.account = account;
+        this.now = now;
+    }
+
+    List<Match> match(List<StoredStatementRow> batch) {
+        Set<String> effects = new HashSet<>();
+        Set<String> orders = new HashSet<>();
+        for (StoredStatementRow stored : batch) {
+            effects.addAll(stored.row().ids().effects());
+            String original = stored.row().ids().original();
+            if (!original.isEmpty()) {
+                effects.addAll(List.of("paid:" + original, "captured:" + original, "authorised:" + original));
+            }
+            if (!stored.row().ids().order().isEmpty()) {
+                orders.add(stored.row().ids().order());
+            }
+        }
+        Map<String, LocalPayment> byEffect = new HashMap<>(store.byEffects(account.source(), effects));
+        List<String> formerNames = account.formerNames();
+        formerNames.forEach(former -> store.byEffects(former, effects).forEach(byEffect::putIfAbsent));
+        Map<String, LocalPayment> voided = new HashMap<>(byEffect);
+        voided.values().removeIf(local -> !local.isVoided());
+        byEffect.values().removeIf(LocalPayment::isVoided);
+        Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch, byEffect);
+        Map<String, ShopOrder> reported = shop.find(orders);
+        Map<String, OrderStore.Elsewhere> elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
+        elsewhere.values().removeIf(payment -> formerNames.contains(payment.source()));
+        List<RelatedMovements> related = store.relatedMovements(account.source(), batch);
+        PaymentLinks links = new PaymentLinks(store, account.source(), batch, byEffect, byOrder);
+        List<Match> matches = new ArrayList<>(batch.size());
+        for (int i = 0; i < batch.size(); i++) {
+            StoredStatementRow stored = batch.get(i);
+            RowMatcher.Context known = new RowMatcher.Context(
+                    byEffect, voided, byOrder, related.get(i), reported, elsewhere, links.link(stored, related.get(i)));
+            boolean isWaived = stored.row().kind().isNotUnderstood()
+                    && account.options().isNonPayment(stored.row().status());
+            // Batches always settle days later, so their rows are never late.
+            RowMatcher matcher = new RowMatcher(
+                    account.rules().orderPrefix(),
+                    account.rules().fees(),
+                    account.settlesInBatches()
+                            ? Instant.MIN
+                            : account.day(stored.day()).from(),
+                    now);
+            matches.add(
+                    new Match(stored, isWaived ? new MatchResult.Noted() : matcher.match(stored.row(), known), known));
+        }
+        return matches;
+    }
+
+    /** Only for the rows that no effect key matches. */
+    private Map<String, List<LocalPayment>> tasksByOrder(
+            List<StoredStatementRow> batch, Map<String, LocalPayment> byEffect) {
+        List<String> orders = batch.stream()
+                .map(stored -> stored.row().ids())
+                .filter(ids -> ids.effects().stream().noneMatch(byEffect::containsKey))
+                .map(RowIds::order)
+                .toList();
+        Map<String, List<LocalPayment>> tasks = new HashMap<>(store.byOrders(account.source(), orders));
+        if (!(account.format() instanceof StatementFormat.Mapped)) {
+            // For built-in providers, a finished event without an effect is a notice such as "processing", not the
+            // payment.
+            tasks.replaceAll((_, ofOrder) -> ofOrder.stream()
+                    .filter(task -> !task.effect().isEmpty() || task.status() == TaskStatus.PENDING)
+                    .toList());
+        }
+        return tasks;
+    }
+}

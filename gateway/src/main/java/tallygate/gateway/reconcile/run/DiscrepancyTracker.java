@@ -1,0 +1,145 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.statement.StatementRow;
+
+/** Opens and resolves an account's discrepancies during one run, within the account's limit. */
+final class DiscrepancyTracker {
+    private static final int PAGE = 1000;
+
+    /** An unresolved discrepancy as the run found it. */
+    private record Unsettled(Optional<LocalDate> day, boolean isOfRow, boolean isApproved) {}
+
+    private final DiscrepancyStore store;
+    private final Account account;
+
+    /** By reference and kind. */
+    private final Map<String, Map<String, Unsettled>> unsettled = new HashMap<>();
+
+    private final Set<String> seen = new HashSet<>();
+    private final Map<LocalDate, Long> opened = new HashMap<>();
+    private final Map<LocalDate, Long> notOpened = new HashMap<>();
+    private final Set<LocalDate> changedDays = new TreeSet<>();
+    private long openedTotal;
+
+    DiscrepancyTracker(DiscrepancyStore store, Account account) {
+        this.store = store;
+        this.account = account;
+        store.stream(DiscrepancyQuery.unsettled(PAGE).ofAccount(account.source()))
+                .map(DiscrepancyRow::finding)
+                .forEach(finding -> unsettled
+                        .computeIfAbsent(finding.reference(), _ -> new HashMap<>())
+                        .put(
+                                finding.kind(),
+                                new Unsettled(
+                                        finding.day(),
+                                        finding.statement().startsWith(Findings.OF_STATEMENT)
+                                                && MatchResults.CODES.contains(finding.kind()),
+                                        finding.delivery() == DiscrepancyFinding.Delivery.APPROVED)));
+    }
+
+    private Map<String, Unsettled> of(String reference) {
+        return unsettled.getOrDefault(reference, Map.of());
+    }
+
+    boolean isDeliveryApproved(StatementRow row) {
+        return of(Findings.reference(row)).values().stream().anyMatch(Unsettled::isApproved);
+    }
+
+    /** Resolves the row's discrepancies of other kinds than its current result. Kinds that other components open are left alone. */
+    void settle(StatementRow row, MatchResult now, LocalDate day) {
+        Stream.concat(
+                        Stream.of(Findings.reference(row)),
+                        row.ids().effects().stream().skip(1))
+                .forEach(reference -> settle(
+                        reference,
+                        kind -> !kind.equals(now.code())
+                                && MatchResults.CODES.contains(kind)
+                                && !seen.contains(kind + " " + reference),
+                        now.code(),
+                        day));
+    }
+
+    /** Resolves the reference's open discrepancies of the selected kinds. */
+    void settle(String reference, Predicate<String> which, String now, LocalDate day) {
+        of(reference).forEach((kind, found) -> {
+            if (which.test(kind)
+                    && store.explain(
+                            account.source(), reference, kind, "now " + now + ", by the statement of " + day)) {
+                found.day().ifPresent(changedDays::add);
+            }
+        });
+    }
+
+    /** Resolves the discrepancies of rows that the day no longer has, once all its rows are matched. */
+    void settleVanished(LocalDate day) {
+        unsettled.forEach((reference, kinds) -> kinds.forEach((kind, found) -> {
+            if (found.isOfRow() && found.day().equals(Optional.of(day)) && !seen.contains(kind + " " + reference)) {
+                store.explain(account.source(), reference, kind, "the statement of " + day + " no longer has this row");
+            }
+        }));
+    }
+
+    /** References that have an open discrepancy of this kind. */
+    Set<String> references(String kind) {
+        return unsettled.keySet().stream()
+                .filter(reference -> of(reference).containsKey(kind))
+                .collect(Collectors.toSet());
+    }
+
+    /** Known discrepancies are always updated. Only new ones count against the limit. */
+    void open(DiscrepancyFinding finding) {
+        LocalDate day = finding.day().orElseThrow();
+        if (of(finding.reference()).containsKey(finding.kind())) {
+            seen.add(finding.kind() + " " + finding.reference());
+        } else if (openedTotal >= account.rules().openedMax()) {
+            notOpened.merge(day, 1L, Long::sum);
+            return;
+        }
+        switch (store.open(finding)) {
+            case DiscrepancyStore.Opened.Fresh _, DiscrepancyStore.Opened.Reopened _ -> {
+                openedTotal++;
+                opened.merge(day, 1L, Long::sum);
+                changedDays.add(day);
+            }
+            case DiscrepancyStore.Opened.Known _, DiscrepancyStore.Opened.Settled _ -> {
+                // Already open, or resolved by an operator.
+            }
+        }
+    }
+
+    /** The days whose discrepancies this run has opened or resolved. */
+    Set<LocalDate> changedDays() {
+        return changedDays;
+    }
+
+    long opened(Predicate<LocalDate> days) {
+        return sum(opened, days);
+    }
+
+    long notOpened(Predicate<LocalDate> days) {
+        return sum(notOpened, days);
+    }
+
+    private static long sum(Map<LocalDate, Long> counts, Predicate<LocalDate> days) {
+        return counts.entrySet().stream()
+                .filter(count -> days.test(count.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+}

@@ -1,0 +1,185 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
+import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.TaskId;
+
+/** Turns match results into discrepancy findings. */
+final class Findings {
+    static final String PAYOUT_GAP = "payout-gap";
+
+    /** Starts the origin of every finding about a row. */
+    static final String OF_STATEMENT = "statement of ";
+
+    private final String source;
+    private final LocalDate day;
+
+    Findings(String source, LocalDate day) {
+        this.source = source;
+        this.day = day;
+    }
+
+    /** Identifies the discrepancy: by the row's effect key if it has one, so that a late callback can resolve it. */
+    static String reference(StatementRow row) {
+        return row.ids().effects().isEmpty()
+                ? row.kind() + ":" + row.ids().transaction()
+                : row.ids().effects().getFirst();
+    }
+
+    /**
+     * The finding about a row that does not match the ledger.
+     *
+     * @param why a second sentence that explains the first
+     * @param isDeliverable whether an operator may deliver the row as a missing payment
+     */
+    DiscrepancyFinding of(StatementRow row, MatchResult result, Optional<Sentence> why, boolean isDeliverable) {
+        OptionalLong ours = MatchResults.localMinor(result);
+        Sentence sentence = about(row.ids().order(), row.ids().transaction(), describe(row, result));
+        Sentence whole = why.map(sentence::then).orElse(sentence);
+        boolean isOfOurCurrency = !(result instanceof MatchResult.CurrencyOrUnit other)
+                || other.localCurrency().equals(row.currency());
+        return new DiscrepancyFinding(
+                result.code(),
+                source,
+                reference(row),
+                OF_STATEMENT + day + ", " + StatementRow.location(row.line()),
+                MatchResults.task(result).stream().mapToLong(TaskId::value).findAny(),
+                row.ids().order(),
+                isOfOurCurrency ? ours : OptionalLong.empty(),
+                OptionalLong.of(row.grossMinor()),
+                row.currency(),
+                whole.english(),
+                Optional.of(day),
+                whole,
+                isDeliverable ? DiscrepancyFinding.Delivery.AVAILABLE : DiscrepancyFinding.Delivery.UNAVAILABLE);
+    }
+
+    private static Sentence about(String order, String transaction, Sentence finding) {
+        return order.isEmpty()
+                ? Sentence.of("finding.of-transaction", transaction, finding)
+                : Sentence.of("finding.of-order", order, finding);
+    }
+
+    private static Sentence describe(StatementRow row, MatchResult result) {
+        String key = "finding." + result.code();
+        String currency = row.currency();
+        String theirs = Amounts.text(row.grossMinor(), currency);
+        return switch (result) {
+            case MatchResult.AmountShort(var _, long ours) -> Sentence.of(key, theirs, Amounts.text(ours, currency));
+            case MatchResult.AmountOver(var _, long ours) -> Sentence.of(key, theirs, Amounts.text(ours, currency));
+            case MatchResult.CurrencyOrUnit(var _, var ours, var ourCurrency) ->
+                Sentence.of(key, theirs, Amounts.text(ours.orElse(0), ourCurrency));
+            case MatchResult.PaidTwice(var first) -> Sentence.of(key, theirs, first);
+            case MatchResult.PaidElsewhere(var _, var account, var transaction) ->
+                Sentence.of(key, theirs, account, transaction);
+            case MatchResult.RefundedTooMuch(long paid, long refunded) ->
+                Sentence.of(key, Amounts.text(refunded, currency), Amounts.text(paid, currency));
+            case MatchResult.Contradiction(var other) -> Sentence.of(key, theirs, other);
+            case MatchResult.RefundUnknown _
+            when row.kind() == RowKind.PAY ->
+                Sentence.of(key, Amounts.text(row.details().refundedMinor(), currency));
+            case MatchResult.DisputeUnknown _
+            when row.kind() == RowKind.PAY ->
+                Sentence.of(key, Amounts.text(row.details().disputedMinor(), currency));
+            default -> Sentence.of(key, theirs, row.status());
+        };
+    }
+
+    /** A payout whose amount differs from the sum of its rows. */
+    DiscrepancyFinding payoutGap(Payout payout) {
+        long rowsMinor = Amounts.minor(payout.expected(), payout.currency());
+        return finding(
+                PAYOUT_GAP,
+                "payout:" + day + payoutSuffix(payout),
+                "payout of " + day,
+                OptionalLong.empty(),
+                "",
+                OptionalLong.of(rowsMinor),
+                payout.amount().stream()
+                        .mapToLong(amount -> Amounts.minor(amount, payout.currency()))
+                        .findAny(),
+                payout.currency(),
+                payout.sentence());
+    }
+
+    private DiscrepancyFinding finding(
+            String kind,
+            String reference,
+            String foundIn,
+            OptionalLong task,
+            String order,
+            OptionalLong ours,
+            OptionalLong theirs,
+            String currency,
+            Sentence sentence) {
+        return new DiscrepancyFinding(
+                kind,
+                source,
+                reference,
+                foundIn,
+                task,
+                order,
+                ours,
+                theirs,
+                currency,
+                sentence.english(),
+                Optional.of(day),
+                sentence,
+                DiscrepancyFinding.Delivery.UNAVAILABLE);
+    }
+
+    /** Ends the reference of a payout, whose day can change as rows arrive. */
+    static String payoutSuffix(Payout payout) {
+        return ":" + payout.id() + ":" + payout.currency();
+    }
+
+    /**
+     * A difference found in the fund statement, which lists the changes of its balance.
+     *
+     * @param name the order or transaction that it concerns
+     * @param booked the expected amount: from the trade statement, or the balance that the previous row leads to
+     * @param movedMinor according to the fund statement
+     */
+    record Fund(String reference, long line, String name, OptionalLong booked, long movedMinor, String currency) {}
+
+    DiscrepancyFinding fund(FundResult result, Fund difference) {
+        String moved = Amounts.text(difference.movedMinor(), difference.currency());
+        String booked = Amounts.text(difference.booked().orElse(0), difference.currency());
+        return finding(
+                result.code(),
+                difference.reference(),
+                "statements of " + day + ", " + StatementRow.location(difference.line()),
+                OptionalLong.empty(),
+                difference.name(),
+                difference.booked(),
+                OptionalLong.of(difference.movedMinor()),
+                difference.currency(),
+                about("", difference.name(), Sentence.of("finding." + result.code(), moved, booked)));
+    }
+
+    /** A payment in the ledger that no statement has listed. */
+    DiscrepancyFinding unlisted(UnlistedPayment payment, MatchResult miss) {
+        LocalPayment local = payment.local();
+        String amount = Amounts.text(local.amountMinor().orElse(0), local.currency());
+        Sentence detail = Sentence.of("finding." + miss.code(), amount, payment.statementCount());
+        return finding(
+                miss.code(),
+                local.effect(),
+                "statements since " + payment.day(),
+                OptionalLong.of(local.id().value()),
+                local.bizId(),
+                local.amountMinor(),
+                OptionalLong.empty(),
+                local.currency(),
+                about(local.bizId(), local.transaction(), detail));
+    }
+}

@@ -1,0 +1,233 @@
+package tallygate.gateway.reconcile.run;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.FundStore;
+import tallygate.gateway.reconcile.FundStore.Booked;
+import tallygate.gateway.reconcile.FundStore.Moved;
+import tallygate.gateway.reconcile.FundStore.Movement;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.RefundState;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.reconcile.statement.StatementRow;
+
+/**
+ * Compares a day's fund statement with its trade statement: settled amounts, fees and balance continuity. It changes
+ * no task.
+ */
+final class FundCheck {
+    private static final int CHUNK = 256;
+    private static final Moved NOTHING = new Moved(0, 0);
+
+    private final StatementStore statements;
+    private final FundStore funds;
+    private final Account account;
+    private final LocalDate day;
+    private final DiscrepancyTracker tracker;
+    private final Findings findings;
+    private final Consumer<String> counter;
+    private final boolean refundsByPayment;
+    private final Set<String> found = new HashSet<>();
+    private final Set<String> checked = new HashSet<>();
+
+    /** @param counter receives the result code of each comparison */
+    FundCheck(
+            StatementStore statements,
+            FundStore funds,
+            Account account,
+            LocalDate day,
+            DiscrepancyTracker tracker,
+            Findings findings,
+            Consumer<String> counter) {
+        this.statements = statements;
+        this.funds = funds;
+        this.account = account;
+        this.day = day;
+        this.tracker = tracker;
+        this.findings = findings;
+        this.counter = counter;
+        this.refundsByPayment = account.format() instanceof StatementFormat.Alipay;
+    }
+
+    void run() {
+        if (!hasStatement(day, true)) {
+            return;
+        }
+        checkMovements();
+        if (hasStatement(day, false)) {
+            checkTradeRows();
+        }
+        for (String code : FundResult.CODES) {
+            tracker.references(code).stream()
+                    .filter(reference -> checked.contains(reference) && !found.contains(code + reference))
+                    .forEach(reference -> tracker.settle(reference, code::equals, "agrees", day));
+        }
+    }
+
+    private boolean hasStatement(LocalDate which, boolean isFund) {
+        return statements.files(account.source(), which).stream()
+                .anyMatch(file -> file.isImported() && file.isFund() == isFund);
+    }
+
+    private void checkMovements() {
+        boolean hasTradeStatements = hasStatement(day, false) && hasStatement(day.minusDays(1), false);
+        BalanceChain chain = new BalanceChain(
+                hasStatement(day.minusDays(1), true)
+                        ? funds.lastBalance(account.source(), day.minusDays(1))
+                        : OptionalLong.empty());
+        long file = 0;
+        long line = 0;
+        List<Movement> chunk = funds.movements(account.source(), day, file, line, CHUNK);
+        while (!chunk.isEmpty()) {
+            for (Movement one : chunk) {
+                if (file != 0 && one.file() != file) {
+                    // The order of movements across files is unknown.
+                    chain.end().ifPresent(this::gap);
+                    chain = new BalanceChain(OptionalLong.empty());
+                }
+                checked.add("fund:" + one.flow());
+                chain.next(one).ifPresent(this::gap);
+                file = one.file();
+                line = one.line();
+            }
+            if (hasTradeStatements) {
+                reportUnlisted(chunk);
+            }
+            chunk = funds.movements(account.source(), day, file, line, CHUNK);
+        }
+        chain.end().ifPresent(this::gap);
+    }
+
+    private void gap(BalanceChain.Gap gap) {
+        Movement at = gap.at();
+        OptionalLong expected = OptionalLong.of(gap.expectedMinor());
+        var finding = new Findings.Fund(
+                "fund:" + at.flow(), at.line(), at.business(), expected, at.balanceMinor(), at.currency());
+        open(FundResult.BALANCE, finding);
+    }
+
+    /** Finds movements that no trade statement lists. */
+    private void reportUnlisted(List<Movement> chunk) {
+        List<Movement> ofAnOrder = chunk.stream()
+                .filter(one -> one.kind().isPaymentOrRefund() && !one.business().isEmpty())
+                .toList();
+        Map<String, Map<RowKind, Booked>> booked = funds.booked(
+                account.source(), ofAnOrder.stream().map(Movement::business).toList(), refundsByPayment);
+        for (Movement one : ofAnOrder) {
+            String reference = reference(one.kind(), one.business());
+            checked.add(reference);
+            if (!booked.getOrDefault(one.business(), Map.of()).containsKey(one.kind())) {
+                var finding = new Findings.Fund(
+                        reference, one.line(), one.business(), OptionalLong.empty(), one.amountMinor(), one.currency());
+                open(FundResult.UNKNOWN, finding);
+            }
+        }
+    }
+
+    /** Compares the day's trade rows with their balance movements of any day. */
+    private void checkTradeRows() {
+        boolean hasNextDay = hasStatement(day.plusDays(1), true);
+        long file = 0;
+        long line = 0;
+        List<StoredStatementRow> chunk = statements.rows(account.source(), day, file, line, CHUNK);
+        while (!chunk.isEmpty()) {
+            List<StatementRow> rows = chunk.stream()
+                    .map(StoredStatementRow::row)
+                    .filter(row -> row.kind().isPaymentOrRefund())
+                    .toList();
+            List<String> transactions =
+                    rows.stream().map(this::transaction).distinct().toList();
+            var moved = funds.moved(account.source(), transactions);
+            var booked = funds.booked(account.source(), transactions, refundsByPayment);
+            for (StatementRow row : rows) {
+                Map<RowKind, Moved> money = moved.getOrDefault(transaction(row), Map.of());
+                Optional.ofNullable(
+                                booked.getOrDefault(transaction(row), Map.of()).get(row.kind()))
+                        .ifPresent(stated -> compare(row, money, stated, hasNextDay));
+            }
+            file = chunk.getLast().file();
+            line = chunk.getLast().row().line();
+            chunk = statements.rows(account.source(), day, file, line, CHUNK);
+        }
+    }
+
+    private String transaction(StatementRow row) {
+        return refundsByPayment && row.kind() == RowKind.REFUND
+                ? row.ids().original()
+                : row.ids().transaction();
+    }
+
+    private static String reference(RowKind kind, String business) {
+        return "fund:" + (kind == RowKind.REFUND ? "refunded:" : "paid:") + business;
+    }
+
+    private void compare(StatementRow row, Map<RowKind, Moved> moved, Booked booked, boolean hasNextDay) {
+        Optional<BigDecimal> net = booked.net();
+        String reference = reference(row.kind(), transaction(row));
+        if (net.isEmpty() || !checked.add(reference + ":booked")) {
+            return;
+        }
+        checked.add(reference);
+        BigDecimal fee = booked.fee().orElse(BigDecimal.ZERO);
+        long settled = minor(net.get().add(fee));
+        Moved money = moved.getOrDefault(row.kind(), NOTHING);
+        Findings.Fund finding = new Findings.Fund(
+                reference, row.line(), row.ids().order(), OptionalLong.of(settled), money.sumMinor(), row.currency());
+        if (money.rows() == 0) {
+            boolean isDue = settled != 0 && RefundState.of(row.status()) == RefundState.COMPLETED;
+            if (isDue && hasNextDay) {
+                open(FundResult.MISSING, finding);
+            } else if (isDue) {
+                counter.accept("fund-pending");
+            }
+            return;
+        }
+        // Depending on the provider, a refunded fee is netted with the refund or is a separate movement.
+        boolean isSame = money.sumMinor() == settled
+                || row.kind() == RowKind.REFUND && Math.abs(money.sumMinor() - minor(net.get())) <= booked.rows();
+        if (!isSame) {
+            open(FundResult.DIFFERS, finding);
+        } else if (row.kind() == RowKind.PAY && booked.fee().isPresent() && !isFeeTaken(fee, moved, booked.rows())) {
+            long taken = moved.getOrDefault(RowKind.FEE, NOTHING).sumMinor();
+            OptionalLong stated = OptionalLong.of(-minor(fee));
+            open(
+                    FundResult.FEE,
+                    new Findings.Fund(reference, row.line(), row.ids().order(), stated, taken, row.currency()));
+        } else {
+            counter.accept("fund-matched");
+        }
+    }
+
+    /**
+     * Fees are stated with extra decimals, so each row may differ by one minor unit. Part of a fee may have been
+     * refunded.
+     */
+    private static boolean isFeeTaken(BigDecimal fee, Map<RowKind, Moved> moved, long rows) {
+        Moved charged = moved.getOrDefault(RowKind.FEE, NOTHING);
+        long stated = minor(fee);
+        boolean isGivenBack = charged.rows() > rows;
+        return isGivenBack ? -charged.sumMinor() <= stated + rows : Math.abs(stated + charged.sumMinor()) <= rows;
+    }
+
+    /** Fund statements are always in CNY. */
+    private static long minor(BigDecimal major) {
+        return major.movePointRight(2).setScale(0, RoundingMode.HALF_UP).longValueExact();
+    }
+
+    private void open(FundResult result, Findings.Fund finding) {
+        counter.accept(result.code());
+        found.add(result.code() + finding.reference());
+        tracker.open(findings.fund(result, finding));
+    }
+}

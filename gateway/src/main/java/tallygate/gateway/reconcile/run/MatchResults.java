@@ -1,0 +1,56 @@
+package tallygate.gateway.reconcile.run;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.recovery.InquiryProcessor;
+import tallygate.gateway.task.TaskId;
+
+/** Accessors across the {@link MatchResult} types. */
+final class MatchResults {
+    /** The discrepancy kinds that a run opens and may therefore resolve. */
+    static final Set<String> CODES = Set.of(
+            "callback-missing",
+            "task-failed",
+            "amount-short",
+            "amount-over",
+            "currency-or-unit",
+            "paid-twice",
+            "paid-elsewhere",
+            "paid-after-close",
+            "effect-missing",
+            "order-failed",
+            "refund-unknown",
+            "refund-without-payment",
+            "refund-under-way",
+            "refund-failed",
+            "refunded-too-much",
+            "status-over",
+            "dispute-unknown",
+            "contradiction",
+            "not-understood",
+            "bank-miss",
+            "refund-miss",
+            InquiryProcessor.UNKNOWN);
+
+    private MatchResults() {}
+
+    static Optional<TaskId> task(MatchResult match) {
+        return switch (match) {
+            case MatchResult.OfTask result -> Optional.of(result.task());
+            case MatchResult.OfOrder result -> result.task();
+            default -> Optional.empty();
+        };
+    }
+
+    /** The task's amount, for results about amounts. */
+    static OptionalLong localMinor(MatchResult result) {
+        return switch (result) {
+            case MatchResult.AmountShort differs -> OptionalLong.of(differs.localMinor());
+            case MatchResult.AmountOver differs -> OptionalLong.of(differs.localMinor());
+            case MatchResult.CurrencyOrUnit differs -> differs.localMinor();
+            default -> OptionalLong.empty();
+        };
+    }
+}

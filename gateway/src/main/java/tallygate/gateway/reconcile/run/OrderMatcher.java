@@ -1,0 +1,89 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.OrderStore;
+import tallygate.gateway.reconcile.ShopOrder;
+import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.TaskId;
+
+/** Checks a payment against its order: other payments, other accounts and the state that the shop reported. */
+final class OrderMatcher {
+    private OrderMatcher() {}
+
+    /**
+     * Detects a second payment of an order, unless the order total covers both. Partial captures count as one payment.
+     */
+    static Optional<MatchResult> duplicatePayment(StatementRow row, RowMatcher.Context known) {
+        String first = known.related().firstPayment();
+        if (first.isEmpty()
+                || first.equals(row.ids().payment())
+                || known.related().parts().isUndone()) {
+            return Optional.empty();
+        }
+        boolean isWanted = due(row, known)
+                .filter(due -> known.related().parts().orderMinor() <= due.amountMinor())
+                .isPresent();
+        return isWanted ? Optional.empty() : Optional.of(new MatchResult.PaidTwice(first));
+    }
+
+    /** Checks for an earlier payment through another account, the order's state, and whether it is paid in full. */
+    static Optional<MatchResult> checkOrder(
+            StatementRow row, RowMatcher.Context known, Optional<TaskId> local, Instant now) {
+        if (row.details().isRecurring()) {
+            return Optional.empty();
+        }
+        OrderStore.Elsewhere other = known.elsewhere().get(row.ids().order());
+        OptionalLong id = local.map(task -> OptionalLong.of(task.value())).orElse(OptionalLong.empty());
+        if (other != null && other.isBefore(id)) {
+            return Optional.of(new MatchResult.PaidElsewhere(local, other.source(), other.transaction()));
+        }
+        ShopOrder order = known.orders().get(row.ids().order());
+        if (order == null) {
+            return Optional.empty();
+        }
+        return switch (order.state()) {
+            case CLOSED ->
+                order.closedAt().isEmpty()
+                                || !row.occurredAt().isBefore(order.closedAt().get())
+                        ? Optional.of(new MatchResult.PaidAfterClose(local))
+                        : Optional.empty();
+            case FAILED -> Optional.of(new MatchResult.OrderFailed(local));
+            case OPEN -> checkTotal(row, known, local, now).or(() -> local.map(MatchResult.EffectMissing::new));
+            case PAID -> checkTotal(row, known, local, now);
+        };
+    }
+
+    /** Compares the sum of the order's payments with its total. */
+    private static Optional<MatchResult> checkTotal(
+            StatementRow row, RowMatcher.Context known, Optional<TaskId> local, Instant now) {
+        Optional<ShopOrder.Due> due = due(row, known);
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        long wanted = due.get().amountMinor();
+        long paid = known.related().parts().orderMinor();
+        if (paid == wanted) {
+            return Optional.empty();
+        }
+        if (paid < wanted && !due.get().isOver(now)) {
+            return Optional.of(new MatchResult.SplitIncomplete(local, wanted, paid));
+        }
+        return local.map(task ->
+                paid < wanted ? new MatchResult.AmountShort(task, wanted) : new MatchResult.AmountOver(task, wanted));
+    }
+
+    /** Whether the order still accepts further payments. */
+    static boolean acceptsMorePayments(StatementRow row, RowMatcher.Context known, Instant now) {
+        return due(row, known).filter(due -> !due.isOver(now)).isPresent();
+    }
+
+    /** The order total, if it is in the row's currency. */
+    private static Optional<ShopOrder.Due> due(StatementRow row, RowMatcher.Context known) {
+        return Optional.ofNullable(known.orders().get(row.ids().order()))
+                .flatMap(ShopOrder::due)
+                .filter(due -> due.currency().equals(row.currency()));
+    }
+}

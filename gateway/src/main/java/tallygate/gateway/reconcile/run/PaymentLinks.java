@@ -1,0 +1,150 @@
+package tallygate.gateway.reconcile.run;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.RelatedMovements;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.RowIds;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.TaskId;
+
+/**
+ * Finds the tasks of rows that do not carry their callback's id: Stripe exports that name only the charge, and disputes and
+ * reversals. It goes through the payment's other events and gives each task to one row only.
+ */
+final class PaymentLinks {
+    /** @param paymentTasks all tasks with an effect on the row's payment */
+    record Link(Optional<LocalPayment> task, List<LocalPayment> paymentTasks) {
+        static final Link NONE = new Link(Optional.empty(), List.of());
+
+        long refundedMinor() {
+            return sum(EffectKind.REFUNDED) - sum(EffectKind.REFUND_REVERSED);
+        }
+
+        long disputedMinor() {
+            return sum(EffectKind.CHARGED_BACK) - sum(EffectKind.CHARGEBACK_REVERSED);
+        }
+
+        private long sum(EffectKind kind) {
+            return paymentTasks.stream()
+                    .filter(task -> task.is(kind))
+                    .mapToLong(task -> task.amountMinor().orElse(0))
+                    .sum();
+        }
+    }
+
+    private record Position(long file, long line) {}
+
+    private final Map<String, LocalPayment> byEffect;
+    private final Map<String, List<LocalPayment>> byOrder;
+    private final Map<String, List<LocalPayment>> byPayment;
+    private final Map<TaskId, Position> owners = new HashMap<>();
+
+    PaymentLinks(
+            StatementStore store,
+            String source,
+            List<StoredStatementRow> batch,
+            Map<String, LocalPayment> byEffect,
+            Map<String, List<LocalPayment>> byOrder) {
+        this.byEffect = byEffect;
+        this.byOrder = byOrder;
+        List<StatementRow> rows = batch.stream()
+                .map(StoredStatementRow::row)
+                .filter(row -> needsLink(row)
+                        || row.details().refundedMinor() > 0
+                        || row.details().disputedMinor() > 0
+                        || (row.kind() == RowKind.REFUND && isUnmatched(row)))
+                .toList();
+        this.byPayment = rows.isEmpty()
+                ? Map.of()
+                : store.byPayments(
+                        source, rows.stream().map(PaymentLinks::paymentId).toList());
+        rows.stream()
+                .collect(Collectors.groupingBy(
+                        StatementRow::kind,
+                        Collectors.flatMapping(row -> candidates(row).map(LocalPayment::id), Collectors.toSet())))
+                .forEach((kind, tasks) -> store.matchesOf(kind, tasks)
+                        .forEach(match ->
+                                owners.put(match.task().orElseThrow(), new Position(match.file(), match.line()))));
+        for (StoredStatementRow stored : batch) {
+            stored.row().ids().effects().stream()
+                    .map(byEffect::get)
+                    .filter(Objects::nonNull)
+                    .forEach(task -> owners.put(
+                            task.id(), new Position(stored.file(), stored.row().line())));
+        }
+    }
+
+    Link link(StoredStatementRow stored, RelatedMovements related) {
+        StatementRow row = stored.row();
+        Position position = new Position(stored.file(), row.line());
+        Optional<LocalPayment> task = needsLink(row) && !related.parts().isUndone()
+                ? candidates(row)
+                        .filter(candidate ->
+                                owners.getOrDefault(candidate.id(), position).equals(position))
+                        .findFirst()
+                : Optional.empty();
+        task.ifPresent(found -> owners.put(found.id(), position));
+        return new Link(task, byPayment.getOrDefault(paymentId(row), List.of()));
+    }
+
+    static boolean fits(RowKind kind, LocalPayment task) {
+        return switch (kind) {
+            case PAY -> task.collects();
+            case REFUND -> task.is(EffectKind.REFUNDED);
+            case REFUND_REVERSED -> task.is(EffectKind.REFUND_REVERSED);
+            // PayPal's callbacks report a reversal as a chargeback.
+            case REVERSED -> task.is(EffectKind.PAYMENT_REVERSED) || task.is(EffectKind.CHARGED_BACK);
+            case CHARGEBACK -> task.is(EffectKind.CHARGED_BACK);
+            case CHARGEBACK_REVERSED -> task.is(EffectKind.CHARGEBACK_REVERSED);
+            default -> false;
+        };
+    }
+
+    /** A negative row of a table without a kind column. */
+    static boolean mayBeChargeback(StatementRow row) {
+        return row.kind() == RowKind.REFUND
+                && row.ids().effects().contains("charged-back:" + row.ids().transaction());
+    }
+
+    private boolean isUnmatched(StatementRow row) {
+        return row.ids().effects().stream().noneMatch(byEffect::containsKey);
+    }
+
+    private boolean needsLink(StatementRow row) {
+        return isUnmatched(row)
+                && switch (row.kind()) {
+                    case PAY -> RowIds.isStripeCharge(row.ids().transaction());
+                    // A custom table may list a refund under the id of its payment.
+                    case REFUND ->
+                        row.ids().effects().isEmpty() || row.ids().original().isEmpty();
+                    case REFUND_REVERSED -> row.ids().effects().isEmpty();
+                    case REVERSED, CHARGEBACK, CHARGEBACK_REVERSED -> true;
+                    default -> false;
+                };
+    }
+
+    private Stream<LocalPayment> candidates(StatementRow row) {
+        List<LocalPayment> ofPayment = byPayment.getOrDefault(paymentId(row), List.of());
+        // If no event names the charge, the same order and amount identify it.
+        boolean byOrderNumber = ofPayment.isEmpty() && RowIds.isStripeCharge(paymentId(row));
+        return (byOrderNumber ? byOrder.getOrDefault(row.ids().order(), List.of()) : ofPayment)
+                .stream()
+                        .filter(task ->
+                                (fits(row.kind(), task) || (mayBeChargeback(row) && task.is(EffectKind.CHARGED_BACK)))
+                                        && (task.hasAmountOf(row) || (row.kind() == RowKind.PAY && !byOrderNumber)));
+    }
+
+    private static String paymentId(StatementRow row) {
+        return row.kind() == RowKind.PAY ? row.ids().transaction() : row.ids().payment();
+    }
+}

@@ -1,0 +1,74 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.LocalDate;
+import java.util.List;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.FundStore;
+import tallygate.gateway.reconcile.OrderStore;
+import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.recovery.Inquiry;
+import tallygate.gateway.reconcile.recovery.ProviderClients;
+import tallygate.gateway.reconcile.recovery.Recovery;
+import tallygate.gateway.reconcile.statement.Period;
+
+/**
+ * Reconciles statement days of an account with the ledger. Runs are idempotent: a repeated run updates discrepancies
+ * and resolves those that newer data explains.
+ */
+public final class Reconciliation {
+
+    private final Stores stores;
+    private final Recovery recovery;
+    private final ProviderClients providerClients;
+    private final Listener listener;
+
+    public record Stores(
+            StatementStore statements,
+            ReportStore reports,
+            FundStore funds,
+            OrderStore orders,
+            DiscrepancyStore discrepancies) {}
+
+    /** Receives a run's follow-up work and alerts. */
+    public interface Listener {
+        /** Schedules a provider inquiry. */
+        void scheduleInquiry(Inquiry inquiry);
+
+        /** The run exceeded its discrepancy limit, which suggests wrong account settings. */
+        void limitExceeded(Account account, LocalDate day, long notOpened);
+
+        /** The account's run stayed within its limit. */
+        void withinLimit(Account account);
+
+        /** Reports the day's number of test rows, which may be 0. */
+        void testRowsFound(Account account, LocalDate day, long rows);
+    }
+
+    public Reconciliation(Stores stores, Recovery recovery, ProviderClients providerClients, Listener listener) {
+        this.stores = stores;
+        this.recovery = recovery;
+        this.providerClients = providerClients;
+        this.listener = listener;
+    }
+
+    /** @param dryRun match only, without writing or querying the provider */
+    public RunReport run(Account account, LocalDate day, boolean dryRun) throws InterruptedException {
+        return run(account, Period.of(day), dryRun, Progress.NONE).getFirst();
+    }
+
+    /** Reconciles the days as one run and returns a report for each. */
+    public List<RunReport> run(Account account, Period period, boolean dryRun, Progress progress)
+            throws InterruptedException {
+        return new ReconciliationRun(
+                        stores,
+                        account,
+                        period,
+                        new RowRecovery(account, recovery, providerClients),
+                        listener,
+                        providerClients.tools().clock().instant())
+                .execute(dryRun, progress);
+    }
+}

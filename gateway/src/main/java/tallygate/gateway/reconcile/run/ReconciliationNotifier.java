@@ -1,0 +1,70 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.recovery.Inquiry;
+import tallygate.gateway.reconcile.recovery.InquiryProcessor;
+import tallygate.gateway.reconcile.recovery.InquiryStore;
+
+/** Stores a run's inquiries and raises its alerts. */
+public record ReconciliationNotifier(
+        InquiryStore inquiries,
+        Alerts alerts,
+        Supplier<InquiryProcessor.Schedule> schedule,
+        BooleanSupplier isProduction)
+        implements Reconciliation.Listener {
+    private static final Logger log = LoggerFactory.getLogger(ReconciliationNotifier.class);
+    private static final String CAPPED = "discrepancies-capped";
+    private static final String TESTS = "statement-test-rows";
+
+    @Override
+    public void scheduleInquiry(Inquiry inquiry) {
+        InquiryProcessor.Schedule now = schedule.get();
+        inquiries.open(inquiry, now.first().getFirst(), now.until());
+    }
+
+    @Override
+    public void limitExceeded(Account account, LocalDate day, long notOpened) {
+        int max = account.rules().openedMax();
+        log.error(
+                "account={} day={} max={} notOpened={} discrepancy limit exceeded; check the account's settings and"
+                        + " the file, then run the day again",
+                account.source(),
+                day,
+                max,
+                notOpened);
+        alerts.raise(new Alert(
+                CAPPED,
+                account.source(),
+                Alert.Severity.WARNING,
+                "a run found " + notOpened + " discrepancies more than the " + max
+                        + " it may open; check the account's settings and the file",
+                Map.of("day", day.toString(), "not opened", Long.toString(notOpened))));
+    }
+
+    @Override
+    public void testRowsFound(Account account, LocalDate day, long rows) {
+        if (rows == 0 || !isProduction.getAsBoolean()) {
+            alerts.resolve(TESTS, account.source());
+            return;
+        }
+        alerts.raise(new Alert(
+                TESTS,
+                account.source(),
+                Alert.Severity.WARNING,
+                rows + " statement rows are test data; check that the account uses production credentials",
+                Map.of("day", day.toString(), "rows", Long.toString(rows))));
+    }
+
+    @Override
+    public void withinLimit(Account account) {
+        alerts.resolve(CAPPED, account.source());
+    }
+}

@@ -1,0 +1,428 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.CompletenessCertificate;
+import tallygate.gateway.reconcile.DayTotals;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.StatementStore.RowResult;
+import tallygate.gateway.reconcile.StatementStore.StoredFile;
+import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.recovery.Inquiry;
+import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.TaskId;
+
+/**
+ * One run over a period. Every day's rows are matched before anything is recovered or reported missing, because a movement can be
+ * listed on another day than its callback's, or under another id.
+ *
+ * <p>A booking that no statement lists waits in the <em>pool</em> for later statements. It is reported as missing once the
+ * account's {@code pool-bills} statements have passed without it.
+ */
+final class ReconciliationRun {
+    private static final int CHUNK = 256;
+    private static final int POOL_MAX = 10_000;
+    private static final Duration RECENT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final int POLLS_MAX = 20;
+
+    /** The stored result of a row without a callback, until recovery has been tried. */
+    private static final String UNDECIDED = "";
+
+    /** The rows of a day after a file and line. */
+    private record Page(LocalDate day, long afterFile, long afterLine) {}
+
+    private final Reconciliation.Stores stores;
+    private final StatementStore store;
+    private final Account account;
+    private final Period period;
+    private final RowRecovery recovery;
+    private final Reconciliation.Listener listener;
+    private final Instant now;
+    private final BatchMatcher matcher;
+    private final DiscrepancyTracker tracker;
+    private final Map<LocalDate, Map<String, Long>> counts = new HashMap<>();
+
+    private final Set<Page> pagesWithMissing = new LinkedHashSet<>();
+    private final Set<LocalDate> fullyRead = new HashSet<>();
+    private final Map<LocalDate, Long> unlisted = new HashMap<>();
+    private final Map<LocalDate, List<DayTotals.Booked>> unlistedSums = new HashMap<>();
+    private final Map<LocalDate, Long> pooled = new HashMap<>();
+    private @Nullable UnlistedAmounts unlistedAmounts;
+    /** Whether any row has matched by its effect key, which shows that statements and webhooks use the same ids. */
+    private boolean idsAgree;
+
+    ReconciliationRun(
+            Reconciliation.Stores stores,
+            Account account,
+            Period period,
+            RowRecovery recovery,
+            Reconciliation.Listener listener,
+            Instant now) {
+        this.stores = stores;
+        this.store = stores.statements();
+        this.account = account;
+        this.period = period;
+        this.recovery = recovery;
+        this.listener = listener;
+        this.now = now;
+        this.matcher = new BatchMatcher(store, stores.orders(), account, now);
+        this.tracker = new DiscrepancyTracker(stores.discrepancies(), account);
+    }
+
+    List<RunReport> execute(boolean dryRun, Progress progress) throws InterruptedException {
+        awaitRecentWebhooks();
+        matchRows(dryRun, progress);
+        Map<LocalDate, List<CompletenessCertificate>> certificates = new HashMap<>();
+        if (!dryRun) {
+            progress.update(Progress.Phase.CERTIFYING, 0, 0);
+            recoverMissing();
+            for (LocalDate day : reportDifferences()) {
+                checkInterrupt();
+                certificates.put(day, certify(day));
+            }
+            notifyListener();
+        }
+        return period.days().stream()
+                .map(day -> report(day, dryRun, certificates.getOrDefault(day, List.of())))
+                .toList();
+    }
+
+    /** Returns the days to certify: those of the period, and the certified days outside it that this run has changed. */
+    private SortedSet<LocalDate> reportDifferences() throws InterruptedException {
+        fullyRead.forEach(tracker::settleVanished);
+        SortedSet<LocalDate> days = unpoolCorrected();
+        for (LocalDate day : period.days()) {
+            checkInterrupt();
+            var findings = new Findings(account.source(), day);
+            new FundCheck(store, stores.funds(), account, day, tracker, findings, code -> count(day, code)).run();
+            pool(day);
+        }
+        days.addAll(store.removeMatchedFromPool(account.source()));
+        reportMisses();
+        new Payouts(store, stores.reports(), account).check(period, tracker);
+        days.addAll(tracker.changedDays());
+        days.removeIf(day -> store.certificates(day).stream()
+                .noneMatch(certificate -> certificate.source().equals(account.source())));
+        days.stream().filter(day -> !period.contains(day)).forEach(this::pool);
+        days.addAll(period.days());
+        stores.reports().dateDiscrepancies(account.source(), account::dayOf);
+        return days;
+    }
+
+    /** Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds it. */
+    private void awaitRecentWebhooks() throws InterruptedException {
+        for (int polls = 0;
+                polls < POLLS_MAX && store.hasUnfinishedTasks(account.source(), now.minus(RECENT), now.plusMillis(1));
+                polls++) {
+            Thread.sleep(POLL);
+        }
+    }
+
+    private static void checkInterrupt() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    private void matchRows(boolean dryRun, Progress progress) throws InterruptedException {
+        List<StoredFile> files = store.files(account.source(), period).stream()
+                .filter(file -> !file.isFund())
+                .toList();
+        // An unfinished import may still lack the row that reverses a payment, so its rows are left alone.
+        Set<Long> imported = files.stream()
+                .filter(StoredFile::isImported)
+                .map(StoredFile::id)
+                .collect(Collectors.toSet());
+        long total = files.stream().mapToLong(StoredFile::rowsNew).sum();
+        long done = 0;
+        for (var ofDay : files.stream()
+                .collect(Collectors.groupingBy(StoredFile::day, TreeMap::new, Collectors.toList()))
+                .entrySet()) {
+            long before = done;
+            Page page = new Page(ofDay.getKey(), 0, 0);
+            for (List<StoredStatementRow> rows = read(page); !rows.isEmpty(); rows = read(page)) {
+                checkInterrupt();
+                progress.update(Progress.Phase.MATCHING, done, total);
+                List<StoredStatementRow> complete = rows.stream()
+                        .filter(row -> imported.contains(row.file()))
+                        .toList();
+                matchPage(page, complete, dryRun);
+                done += rows.size();
+                page = new Page(
+                        page.day(), rows.getLast().file(), rows.getLast().row().line());
+            }
+            // Rows that retention has removed have not vanished from the statement.
+            if (ofDay.getValue().stream().allMatch(StoredFile::isImported)
+                    && (done > before || ofDay.getValue().stream().allMatch(file -> file.rowsNew() == 0))) {
+                fullyRead.add(ofDay.getKey());
+            }
+        }
+    }
+
+    private List<StoredStatementRow> read(Page page) {
+        return store.rows(account.source(), page.day(), page.afterFile(), page.afterLine(), CHUNK);
+    }
+
+    private void matchPage(Page page, List<StoredStatementRow> rows, boolean dryRun) {
+        List<RowResult> results = new ArrayList<>(rows.size());
+        for (BatchMatcher.Match match : matcher.match(rows)) {
+            idsAgree |=
+                    match.row().ids().effects().stream().anyMatch(match.known().byEffect()::containsKey);
+            if (dryRun) {
+                count(page.day(), match.result().code());
+            } else if (needsRecovery(match)) {
+                pagesWithMissing.add(page);
+                results.add(new RowResult(
+                        match.stored().file(),
+                        match.row().line(),
+                        UNDECIDED,
+                        match.listed().map(LocalPayment::id),
+                        Optional.empty()));
+            } else {
+                count(page.day(), match.result().code());
+                results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
+            }
+        }
+        store.saveResults(results);
+    }
+
+    private boolean needsRecovery(BatchMatcher.Match match) {
+        return match.result().action() == MatchResult.Action.ASK
+                || (match.result() instanceof MatchResult.DisputeUnknown && tracker.isDeliveryApproved(match.row()));
+    }
+
+    private void recoverMissing() throws InterruptedException {
+        for (Page page : pagesWithMissing) {
+            checkInterrupt();
+            Set<Long> imported = store.files(account.source(), page.day()).stream()
+                    .filter(StoredFile::isImported)
+                    .map(StoredFile::id)
+                    .collect(Collectors.toSet());
+            List<RowResult> results = new ArrayList<>();
+            for (BatchMatcher.Match match : matcher.match(read(page).stream()
+                    .filter(row -> row.result().equals(UNDECIDED) && imported.contains(row.file()))
+                    .toList())) {
+                RowRecovery.Outcome outcome = recovery.tryRecover(
+                        match.row(),
+                        match.result(),
+                        match.known(),
+                        this::unlistedAmounts,
+                        tracker.isDeliveryApproved(match.row()));
+                if (outcome.isInconclusive()) {
+                    listener.scheduleInquiry(recovery.inquiry(match.row(), Findings.reference(match.row())));
+                }
+                count(page.day(), outcome.result().code());
+                results.add(conclude(match, outcome));
+            }
+            store.saveResults(results);
+        }
+    }
+
+    private UnlistedAmounts unlistedAmounts() {
+        if (unlistedAmounts == null) {
+            UnlistedAmounts amounts = new UnlistedAmounts(idsAgree);
+            for (LocalDate day :
+                    period.widened(account.format().daysLate() + 1, 1).days()) {
+                store.unlisted(account.source(), account.day(day), batch -> batch.forEach(amounts::add));
+            }
+            unlistedAmounts = amounts;
+        }
+        return unlistedAmounts;
+    }
+
+    /** Opens and resolves the row's discrepancies. */
+    private RowResult conclude(BatchMatcher.Match match, RowRecovery.Outcome outcome) {
+        StatementRow row = match.row();
+        LocalDate day = match.stored().day();
+        MatchResult result = outcome.result();
+        // A pending refund needs no operator while an inquiry follows it.
+        boolean isFollowed = result instanceof MatchResult.RefundUnderWay && outcome.isInconclusive();
+        if (!isFollowed && (result.action() == MatchResult.Action.HOLD || result.action() == MatchResult.Action.ASK)) {
+            tracker.open(new Findings(account.source(), day)
+                    .of(row, result, outcome.why(), recovery.isDeliverable(row, result, match.known())));
+        }
+        tracker.settle(row, result, day);
+        Optional<LocalPayment> listed = match.listed();
+        listed.ifPresent(task -> tracker.settle(task.effect(), kind -> kind.endsWith("-miss"), result.code(), day));
+        if (Category.of(row.kind()) != Category.DISPUTED
+                && listed.filter(task -> task.is(EffectKind.CHARGED_BACK)).isPresent()) {
+            store.markChargeback(match.stored());
+        }
+        // A task that a row lists leaves the pool, whatever the result.
+        return new RowResult(
+                match.stored().file(),
+                row.line(),
+                result.code(),
+                MatchResults.task(result).or(() -> listed.map(LocalPayment::id)),
+                listed.flatMap(LocalPayment::delivered));
+    }
+
+    /** Ends the wait for the pooled bookings that the ledger has corrected, and returns their days. */
+    private SortedSet<LocalDate> unpoolCorrected() {
+        Map<String, LocalDate> removed = store.removeCorrectedFromPool(account.source(), POOL_MAX);
+        removed.forEach((effect, day) ->
+                tracker.settle(effect, kind -> kind.endsWith("-miss"), "corrected in the ledger", day));
+        return new TreeSet<>(removed.values());
+    }
+
+    /** Sums the day's bookings that no statement lists, and adds them to the pool if the day has a statement. */
+    private void pool(LocalDate day) {
+        boolean hasStatement =
+                store.files(account.source(), day).stream().anyMatch(StoredFile::isImportedTradeStatement);
+        store.unlisted(account.source(), account.day(day), batch -> {
+            for (int from = 0; from < batch.size(); from += CHUNK) {
+                List<LocalPayment> rest = batch.subList(from, Math.min(batch.size(), from + CHUNK));
+                if (hasStatement) {
+                    rest = notListedElsewhere(rest);
+                    unlisted.merge(day, (long) rest.size(), Long::sum);
+                    store.addToPool(account.source(), day, rest);
+                }
+                sumUnlisted(day, rest.stream().filter(LocalPayment::collects), RowKind.PAY);
+                sumUnlisted(day, rest.stream().filter(local -> local.is(EffectKind.REFUNDED)), RowKind.REFUND);
+            }
+        });
+    }
+
+    private void sumUnlisted(LocalDate day, Stream<LocalPayment> bookings, RowKind kind) {
+        bookings.flatMap(local -> local.delivered().stream())
+                .collect(Collectors.groupingBy(Money::currency, Collectors.summingLong(Money::minor)))
+                .forEach((currency, sum) -> unlistedSums
+                        .computeIfAbsent(day, _ -> new ArrayList<>())
+                        .add(new DayTotals.Booked(kind, currency, sum)));
+    }
+
+    /** Matches the rows of other days that name these tasks and have not been run, and returns the tasks that are left. */
+    private List<LocalPayment> notListedElsewhere(List<LocalPayment> tasks) {
+        List<StoredStatementRow> naming = store.rowsNaming(
+                account.source(),
+                tasks.stream()
+                        .flatMap(task -> Stream.of(
+                                task.transaction(),
+                                task.bizId(),
+                                task.effect().substring(task.effect().indexOf(':') + 1)))
+                        .distinct()
+                        .toList());
+        Set<TaskId> rest = tasks.stream().map(LocalPayment::id).collect(Collectors.toCollection(LinkedHashSet::new));
+        List<RowResult> results = new ArrayList<>();
+        for (BatchMatcher.Match match : matcher.match(naming.stream()
+                .filter(row -> row.row().details().disputedMinor() > 0
+                        || (row.task().isEmpty() && !period.contains(row.day())))
+                .toList())) {
+            if (match.row().details().disputedMinor() > 0) {
+                // The row of a payment stands for the chargebacks that it states.
+                match.known().link().paymentTasks().stream()
+                        .filter(task -> task.is(EffectKind.CHARGED_BACK))
+                        .map(LocalPayment::id)
+                        .forEach(rest::remove);
+            }
+            if (match.stored().task().isEmpty()
+                    && match.result().action() != MatchResult.Action.ASK
+                    && match.listed().filter(task -> rest.remove(task.id())).isPresent()) {
+                results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
+            }
+        }
+        store.saveResults(results);
+        return tasks.stream().filter(task -> rest.contains(task.id())).toList();
+    }
+
+    private void reportMisses() {
+        for (UnlistedPayment one : store.pooled(account.source(), POOL_MAX)) {
+            LocalDate reportDay = period.contains(one.day()) ? one.day() : period.last();
+            pooled.merge(reportDay, 1L, Long::sum);
+            if (one.statementCount() < account.rules().poolBills()) {
+                count(reportDay, new MatchResult.InPool().code());
+                continue;
+            }
+            MatchResult miss = one.local().collects()
+                    ? new MatchResult.BankMiss(one.statementCount())
+                    : new MatchResult.RefundMiss(one.statementCount());
+            count(reportDay, miss.code());
+            tracker.open(new Findings(account.source(), one.day()).unlisted(one, miss));
+            boolean hasEndpoint = !one.local().endpoint().isEmpty();
+            if (hasEndpoint && (one.local().collects() || one.local().is(EffectKind.REFUNDED))) {
+                listener.scheduleInquiry(Inquiry.notBooked(account.source(), one.local()));
+            }
+        }
+    }
+
+    private List<CompletenessCertificate> certify(LocalDate day) {
+        DayTotals totals = store.dayTotals(account.source(), day, account.day(day));
+        var facts = new CompletenessCertificate.Outstanding(
+                !now.isBefore(account.day(day).to()),
+                unlisted.getOrDefault(day, 0L),
+                unlistedSums.getOrDefault(day, List.of()),
+                stores.reports()
+                                .openDiscrepancies(account.source(), Period.of(day))
+                                .getOrDefault(day, 0L)
+                        + tracker.notOpened(day::equals));
+        List<CompletenessCertificate> certificates = account.endpoints().stream()
+                .map(target -> CompletenessCertificate.of(account, target.endpoint(), day, totals, facts))
+                .toList();
+        certificates.forEach(store::saveCertificate);
+        return certificates;
+    }
+
+    private void notifyListener() {
+        long notOpened = tracker.notOpened(_ -> true);
+        if (notOpened > 0) {
+            listener.limitExceeded(account, period.last(), notOpened);
+        } else {
+            listener.withinLimit(account);
+        }
+        String test = new MatchResult.Environment().code();
+        listener.testRowsFound(
+                account,
+                period.last(),
+                counts.values().stream()
+                        .mapToLong(ofDay -> ofDay.getOrDefault(test, 0L))
+                        .sum());
+    }
+
+    /** What the run did for days outside its period is reported with the last day. */
+    private RunReport report(LocalDate day, boolean dryRun, List<CompletenessCertificate> certificates) {
+        Predicate<LocalDate> reported =
+                other -> other.equals(day) || (day.equals(period.last()) && !period.contains(other));
+        Map<String, Long> rows = counts.getOrDefault(day, Map.of());
+        return new RunReport(
+                account.source(),
+                day,
+                dryRun,
+                rows,
+                rows.getOrDefault("recovered", 0L),
+                pooled.getOrDefault(day, 0L),
+                tracker.opened(reported),
+                tracker.notOpened(reported),
+                certificates);
+    }
+
+    private void count(LocalDate day, String code) {
+        counts.computeIfAbsent(day, _ -> new TreeMap<>()).merge(code, 1L, Long::sum);
+    }
+}

@@ -1,0 +1,316 @@
+package tallygate.gateway.reconcile.run;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.AgreedFee;
+import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.OrderStore;
+import tallygate.gateway.reconcile.RelatedMovements;
+import tallygate.gateway.reconcile.ShopOrder;
+import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.RefundState;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.TaskId;
+
+/**
+ * Matches a statement row without side effects. It checks contradictions, then currency and amount, then states, so
+ * that a wrong amount never counts as paid.
+ */
+final class RowMatcher {
+    /**
+     * The data needed to match one row.
+     *
+     * @param byEffect bookings by effect key without the account
+     * @param voided the effects that the ledger has taken back, in the same way
+     * @param orders the states reported by the shop
+     * @param elsewhere payments through other accounts, by order number
+     */
+    record Context(
+            Map<String, LocalPayment> byEffect,
+            Map<String, LocalPayment> voided,
+            Map<String, List<LocalPayment>> byOrder,
+            RelatedMovements related,
+            Map<String, ShopOrder> orders,
+            Map<String, OrderStore.Elsewhere> elsewhere,
+            PaymentLinks.Link link) {
+
+        Optional<LocalPayment> voided(StatementRow row) {
+            return row.ids().effects().stream()
+                    .map(voided::get)
+                    .filter(Objects::nonNull)
+                    .findFirst();
+        }
+    }
+
+    private final String orderPrefix;
+    private final Optional<AgreedFee> fees;
+    private final Instant from;
+    private final Instant now;
+
+    /** @param from the start of the statement day; earlier rows were booked late */
+    RowMatcher(String orderPrefix, Optional<AgreedFee> fees, Instant from, Instant now) {
+        this.orderPrefix = orderPrefix;
+        this.fees = fees;
+        this.from = from;
+        this.now = now;
+    }
+
+    MatchResult match(StatementRow row, Context known) {
+        return switch (row.kind()) {
+            case PAY -> payment(row, known);
+            case REFUND -> refund(row, known);
+            case REVERSED -> reversed(row, known);
+            case CHARGEBACK, CHARGEBACK_REVERSED ->
+                task(row, known)
+                        .map(local -> compare(row, local, row.grossMinor()))
+                        .orElseGet(
+                                () -> isOwnOrder(row) ? new MatchResult.DisputeUnknown() : new MatchResult.Foreign());
+            case NOT_CAPTURED ->
+                isOwnOrder(row) || original(row, known).isPresent()
+                        ? new MatchResult.Noted()
+                        : new MatchResult.Foreign();
+            case FEE, PAYOUT, OTHER -> new MatchResult.Noted();
+            case UNKNOWN, UNREAD_FILE -> new MatchResult.NotUnderstood(row.status());
+            case REFUND_REVERSED ->
+                task(row, known)
+                        .map(local -> compare(row, local, row.grossMinor()))
+                        .orElseGet(() -> new MatchResult.RefundFailed(row.status()));
+            case TEST -> new MatchResult.Environment();
+        };
+    }
+
+    private MatchResult payment(StatementRow row, Context known) {
+        if (known.related().otherAmount().isPresent()) {
+            return contradiction(row, known.related());
+        }
+        Optional<LocalPayment> local = task(row, known);
+        if (local.isEmpty() && known.related().parts().isUndone()) {
+            return new MatchResult.Reversed();
+        }
+        Optional<MatchResult> twice = OrderMatcher.duplicatePayment(row, known);
+        if (twice.isPresent()) {
+            return twice.get();
+        }
+        Optional<MatchResult> orderProblem = OrderMatcher.checkOrder(row, known, local.map(LocalPayment::id), now);
+        if (local.isPresent()) {
+            MatchResult compared = captured(row, known, local.get());
+            return compared instanceof MatchResult.Matched(TaskId task)
+                    ? orderProblem.orElseGet(
+                            () -> missingAfterPayment(row, known).orElseGet(() -> matched(row, known, task)))
+                    : compared;
+        }
+        return isOwnOrder(row) ? orderProblem.orElseGet(MatchResult.CallbackMissing::new) : new MatchResult.Foreign();
+    }
+
+    /** A payment's row may state what was refunded and charged back since. */
+    private static Optional<MatchResult> missingAfterPayment(StatementRow row, Context known) {
+        if (known.link().refundedMinor() < row.details().refundedMinor()) {
+            return Optional.of(new MatchResult.RefundUnknown());
+        }
+        return known.link().disputedMinor() < row.details().disputedMinor()
+                ? Optional.of(new MatchResult.DisputeUnknown())
+                : Optional.empty();
+    }
+
+    /** Partial captures of an authorisation are summed, and more may follow. */
+    private MatchResult captured(StatementRow row, Context known, LocalPayment local) {
+        RelatedMovements.Parts parts = known.related().parts();
+        boolean isPart = local.effect().startsWith("authorised:") && parts.capturedMinor() > row.grossMinor();
+        long statementMinor = isPart ? parts.capturedMinor() : row.grossMinor() - parts.notCapturedMinor();
+        MatchResult compared = compare(row, local, statementMinor);
+        return compared instanceof MatchResult.AmountShort
+                        && local.effect().startsWith("authorised:")
+                        && OrderMatcher.acceptsMorePayments(row, known, now)
+                ? new MatchResult.SplitIncomplete(
+                        Optional.of(local.id()), local.amountMinor().orElse(0), statementMinor)
+                : compared;
+    }
+
+    private static MatchResult contradiction(StatementRow row, RelatedMovements related) {
+        return new MatchResult.Contradiction(Sentence.of(
+                "contradiction.row", Amounts.text(related.otherAmount().orElse(0), row.currency())));
+    }
+
+    private MatchResult matched(StatementRow row, Context known, TaskId task) {
+        if (fees.isEmpty()) {
+            return matched(row, task);
+        }
+        if (row.fee().amount().isEmpty()) {
+            return new MatchResult.FeeUnknown(task);
+        }
+        BigDecimal charged = row.fee().amount().get();
+        long gross = row.grossMinor() - known.related().parts().notCapturedMinor();
+        boolean isMet =
+                !row.fee().currency().equals(row.currency()) || fees.get().isMet(charged, gross, row.currency());
+        return isMet
+                ? matched(row, task)
+                : new MatchResult.FeeMismatch(
+                        task,
+                        charged.toPlainString(),
+                        fees.get()
+                                .of(gross, row.currency())
+                                .map(BigDecimal::toPlainString)
+                                .orElse(""));
+    }
+
+    private MatchResult matched(StatementRow row, TaskId task) {
+        return row.occurredAt().isBefore(from) ? new MatchResult.LateBooked(task) : new MatchResult.Matched(task);
+    }
+
+    private MatchResult refund(StatementRow row, Context known) {
+        RelatedMovements related = known.related();
+        if (related.otherAmount().isPresent()) {
+            return contradiction(row, related);
+        }
+        if (related.paidMinor().isPresent()
+                && related.refundedMinor() > related.paidMinor().getAsLong()) {
+            return new MatchResult.RefundedTooMuch(related.paidMinor().getAsLong(), related.refundedMinor());
+        }
+        Optional<LocalPayment> local = task(row, known);
+        if (local.isPresent()) {
+            MatchResult compared = compare(row, local.get(), row.grossMinor());
+            return compared instanceof MatchResult.Matched(TaskId task) ? done(row, task) : compared;
+        }
+        if (!isOwnOrder(row)) {
+            return new MatchResult.Foreign();
+        }
+        if (related.parts().isUndone()) {
+            return new MatchResult.Reversed();
+        }
+        return switch (RefundState.of(row.status())) {
+            case PENDING -> new MatchResult.RefundUnderWay(row.status());
+            case CLOSED -> new MatchResult.Reversed();
+            case FAILED -> new MatchResult.RefundFailed(row.status());
+            case COMPLETED ->
+                related.paidMinor().isPresent() || original(row, known).isPresent()
+                        ? new MatchResult.RefundUnknown()
+                        : new MatchResult.RefundWithoutPayment();
+        };
+    }
+
+    /** For a delivered refund. The row's status is a snapshot. */
+    private MatchResult done(StatementRow row, TaskId task) {
+        return switch (RefundState.of(row.status())) {
+            case COMPLETED -> matched(row, task);
+            case PENDING -> new MatchResult.RefundSnapshot(task, row.status());
+            case CLOSED, FAILED -> new MatchResult.StatusOver(task);
+        };
+    }
+
+    private MatchResult reversed(StatementRow row, Context known) {
+        Optional<LocalPayment> reversal = known.link().task();
+        if (reversal.isPresent()) {
+            return state(reversal.get());
+        }
+        Optional<LocalPayment> payment = original(row, known);
+        if (payment.isEmpty()) {
+            if (known.related().paidMinor().isPresent()) {
+                return new MatchResult.Reversed();
+            }
+            return isOwnOrder(row) ? new MatchResult.RefundWithoutPayment() : new MatchResult.Foreign();
+        }
+        return switch (payment.get().status()) {
+            case SUCCESS -> new MatchResult.StatusOver(payment.get().id());
+            case PENDING, PROCESSING -> new MatchResult.TaskOpen(payment.get().id());
+            case FAILED, COMPENSATED -> new MatchResult.Reversed();
+        };
+    }
+
+    /** The payment that a refund or a reversal belongs to. */
+    private static Optional<LocalPayment> original(StatementRow row, Context known) {
+        for (String kind : new String[] {"paid:", "captured:", "authorised:"}) {
+            LocalPayment local = known.byEffect().get(kind + row.ids().original());
+            if (local != null) {
+                return Optional.of(local);
+            }
+        }
+        return Stream.concat(
+                        known.link().paymentTasks().stream().filter(LocalPayment::collects),
+                        known.byOrder().getOrDefault(row.ids().order(), List.of()).stream())
+                .filter(local -> !local.effect().startsWith("refunded:"))
+                .findFirst();
+    }
+
+    /**
+     * Finds the row's task by effect key, by order and transaction id, or through its payment. An order number alone
+     * is not enough, because an order can be paid twice.
+     */
+    static Optional<LocalPayment> task(StatementRow row, Context known) {
+        // A capture or payment takes precedence over its authorisation.
+        for (String effect : row.ids().effects().reversed().stream()
+                .sorted(Comparator.comparing(key -> key.startsWith("authorised:")))
+                .toList()) {
+            LocalPayment local = known.byEffect().get(effect);
+            if (local != null) {
+                return Optional.of(local);
+            }
+        }
+        return known.byOrder().getOrDefault(row.ids().order(), List.of()).stream()
+                .filter(local -> local.transaction().equals(row.ids().transaction()))
+                .filter(local -> local.effect().isEmpty() || PaymentLinks.fits(row.kind(), local))
+                .findFirst()
+                .or(() -> known.link().task());
+    }
+
+    private static MatchResult compare(StatementRow row, LocalPayment local, long statementMinor) {
+        if (local.amountMinor().isEmpty() || local.currency().isEmpty()) {
+            return state(local);
+        }
+        long minor = local.amountMinor().getAsLong();
+        if (!local.currency().equals(row.currency()) || isOtherUnit(minor, statementMinor)) {
+            return new MatchResult.CurrencyOrUnit(local.id(), local.amountMinor(), local.currency());
+        }
+        if (statementMinor < minor) {
+            return new MatchResult.AmountShort(local.id(), minor);
+        }
+        if (statementMinor > minor) {
+            return new MatchResult.AmountOver(local.id(), minor);
+        }
+        return state(local);
+    }
+
+    private static MatchResult state(LocalPayment local) {
+        return switch (local.status()) {
+            case SUCCESS, COMPENSATED -> new MatchResult.Matched(local.id());
+            case FAILED -> new MatchResult.TaskFailed(local.id());
+            case PENDING, PROCESSING -> new MatchResult.TaskOpen(local.id());
+        };
+    }
+
+    /** Whether the amounts differ by a power of ten. */
+    private static boolean isOtherUnit(long one, long other) {
+        long more = Math.max(one, other);
+        long less = Math.min(one, other);
+        if (less <= 0 || more == less || more % less != 0) {
+            return false;
+        }
+        long ratio = more / less;
+        while (ratio % 10 == 0) {
+            ratio /= 10;
+        }
+        return ratio == 1;
+    }
+
+    private boolean isOwnOrder(StatementRow row) {
+        // A row without an order number cannot be ruled out.
+        return row.ids().order().isEmpty() || row.ids().order().startsWith(orderPrefix);
+    }
+
+    static String bizType(RowKind kind) {
+        return switch (Category.of(kind)) {
+            case REFUNDED -> "refund";
+            case DISPUTED -> "dispute";
+            default -> "payment";
+        };
+    }
+}
