@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The stored state of a leased saga.
  *
- * @param age since it was created, by the database's clock
+ * @param age since it was created or, if it takes a lock, since it got that; by the database's clock
  * @param crashes leases lost in a row without anything written
  * @param sequence sends of this saga so far
  * @param entries by request id

@@ -9,7 +9,7 @@ import tallygate.callback.saga.Reply;
 final class MemorySaga {
     final long id;
     final NewSaga saga;
-    final long createdNanos;
+    long beganNanos;
     final Map<String, Stored> entries = new LinkedHashMap<>();
     SagaStatus status = SagaStatus.CREATED;
     long dueNanos;
@@ -24,7 +24,7 @@ final class MemorySaga {
     MemorySaga(long id, NewSaga saga, long now) {
         this.id = id;
         this.saga = saga;
-        this.createdNanos = now;
+        this.beganNanos = now;
         this.dueNanos = now;
     }
 

@@ -133,7 +133,9 @@ public final class MemorySagas implements SagaStore {
                 row.saga.bizId(),
                 row.status,
                 row.saga.payload(),
-                Duration.ofNanos(now.getAsLong() - row.createdNanos),
+                row.saga.takesLock() && row.status == SagaStatus.CREATED
+                        ? Duration.ZERO
+                        : Duration.ofNanos(now.getAsLong() - row.beganNanos),
                 row.crashes,
                 row.marks,
                 entries);
@@ -197,6 +199,7 @@ public final class MemorySagas implements SagaStore {
     private void write(MemorySaga row, Transition transition) {
         if (transition.from() == SagaStatus.CREATED && transition.to() != SagaStatus.CREATED) {
             row.hasLock = row.saga.takesLock();
+            row.beganNanos = row.hasLock ? now.getAsLong() : row.beganNanos;
         }
         boolean isTurn = row.status == SagaStatus.RUNNING && transition.to() == SagaStatus.COMPENSATING;
         boolean isLegal = row.status == transition.to() || row.status.next().contains(transition.to());

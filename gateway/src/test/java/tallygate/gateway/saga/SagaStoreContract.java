@@ -189,6 +189,25 @@ public interface SagaStoreContract {
     }
 
     @Test
+    default void waitingForTheLockDoesNotCountAgainstTheTimeLimit() {
+        SagaExecutionState holder = executionState(start("slow-1", "order-79"));
+        Plan plan = begin(holder);
+        SagaSnapshot second = start("slow-2", "order-79");
+        assertThat(rig().sagas()
+                        .apply(executionState(second).plan(Duration.ZERO).transition()))
+                .isEqualTo(TransitionResult.LOCKED);
+        rig().advance(ORDER.timeLimit().multipliedBy(2));
+        while (!plan.after().status().isEnded()) {
+            holder.onReply(plan.calls().getFirst(), new Reply.Done("{}"), Duration.ZERO);
+            plan = begin(holder);
+        }
+        assertThat(begin(executionState(claim().getFirst())).calls()).hasSize(1);
+
+        rig().advance(ORDER.timeLimit().dividedBy(2));
+        assertThat(claim().getFirst().age()).isBetween(ORDER.timeLimit().dividedBy(2), ORDER.timeLimit());
+    }
+
+    @Test
     default void refuseLockRejectsSecondSaga() {
         SagaDefinition refuse = Sagas.of(SagaDefinition.Lock.REFUSE, "order", "stock");
         StartResult first = rig().sagas().start(Sagas.saga("refuse-1", refuse, "order-78"), Optional.empty());

@@ -23,6 +23,7 @@ import tallygate.gateway.saga.StartResult;
 import tallygate.gateway.saga.Transition;
 import tallygate.gateway.saga.TransitionResult;
 import tallygate.gateway.task.Lease;
+import tallygate.gateway.task.StoreException;
 import tallygate.signature.HashAlgorithm;
 
 /** Starts and leases sagas and stores step results. {@link SagaTransition} writes transitions. */
@@ -59,11 +60,9 @@ public final class MySqlSagaStore implements SagaStore {
 
     private static StartResult start(JdbcSession session, NewSaga saga, Optional<Lease> task) throws SQLException {
         Optional<StartResult> before = known(session, saga);
-        if (before.isEmpty() && saga.lock() == SagaDefinition.Lock.REFUSE && saga.takesLock()) {
-            Optional<SagaId> other = findBlocker(session, lockKey(saga.bizId()), 0);
-            if (other.isPresent()) {
-                throw new RolledBack(new StartResult.Busy(other.get()));
-            }
+        if (before.isEmpty() && refuses(saga)) {
+            // The unique key does not see a saga of another type that is still queued for the lock.
+            refuseIfBlocked(session, saga);
         }
         StartResult started = before.isPresent() ? before.get() : create(session, saga, task);
         if (task.isPresent()
@@ -89,6 +88,7 @@ public final class MySqlSagaStore implements SagaStore {
                         IdColumns.column(saga.bizId()),
                         saga.payload(),
                         saga.takesLock() ? lockKey(saga.bizId()) : null,
+                        refuses(saga) ? lockKey(saga.bizId()) : null,
                         saga.holder().map(NewSaga.Holder::owner).orElse(0L),
                         isHeld,
                         isHeld,
@@ -98,8 +98,12 @@ public final class MySqlSagaStore implements SagaStore {
         } catch (SQLException e) {
             if (SqlErrorClassifier.isDuplicateKey(e)) {
                 // A concurrent start won. It is committed, since this insert waited for its lock.
-                return known(session, saga)
-                        .orElseThrow(() -> new SQLException("the conflicting saga no longer exists", e));
+                Optional<StartResult> same = known(session, saga);
+                if (same.isPresent()) {
+                    return same.get();
+                }
+                refuseIfBlocked(session, saga);
+                throw new StoreException(StoreException.Kind.TRANSIENT, "the conflicting saga has just ended");
             }
             throw e;
         }
@@ -111,8 +115,17 @@ public final class MySqlSagaStore implements SagaStore {
         return HashAlgorithm.SHA256.of(bizId);
     }
 
-    private static Optional<SagaId> findBlocker(JdbcSession session, byte[] lock, long ownRow) throws SQLException {
-        return session.prepare(SagaSql.OLDEST_OF_LOCK, lock, ownRow).first(row -> new SagaId(row.getString("saga_id")));
+    private static boolean refuses(NewSaga saga) {
+        return saga.lock() == SagaDefinition.Lock.REFUSE && saga.takesLock();
+    }
+
+    private static void refuseIfBlocked(JdbcSession session, NewSaga saga) throws SQLException {
+        Optional<SagaId> other = session.prepare(SagaSql.OLDEST_OF_LOCK, lockKey(saga.bizId()), 0)
+                .first(row -> new SagaId(row.getString("saga_id")))
+                .filter(id -> !id.equals(saga.id()));
+        if (other.isPresent()) {
+            throw new RolledBack(new StartResult.Busy(other.get()));
+        }
     }
 
     @Override

@@ -9,9 +9,9 @@ public final class SagaSql {
         """;
 
     static final String CREATE = """
-        INSERT INTO saga_instance (saga_id, saga_type, version, task_id, biz_id, status, payload, lock_key, lease_owner,
-                                   lease_epoch, attempts, next_retry_time)
-        VALUES (?, ?, ?, ?, ?, {saga.created}, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)
+        INSERT INTO saga_instance (saga_id, saga_type, version, task_id, biz_id, status, payload, lock_key, held_lock,
+                                   lease_owner, lease_epoch, attempts, next_retry_time)
+        VALUES (?, ?, ?, ?, ?, {saga.created}, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND)
         """;
 
     static final String END_TASK = """
@@ -53,10 +53,14 @@ public final class SagaSql {
          WHERE id = ?
         """;
 
+    /** A saga with a lock ages from its first request, which is written in the transaction that takes the lock. */
     static final String READ = """
-        SELECT id, lease_epoch, saga_id, saga_type, version, biz_id, status, payload,
-               TIMESTAMPDIFF(MICROSECOND, created_at, UTC_TIMESTAMP(3)) AS age_micros, crashes, marks
-          FROM saga_instance
+        SELECT id, lease_epoch, saga_id, saga_type, version, biz_id, status, payload, crashes, marks,
+               COALESCE(TIMESTAMPDIFF(MICROSECOND,
+                                      IF(lock_key IS NULL, created_at,
+                                         (SELECT MIN(l.created_at) FROM saga_log l WHERE l.saga_id = s.saga_id)),
+                                      UTC_TIMESTAMP(3)), 0) AS age_micros
+          FROM saga_instance s
          WHERE id = ?
         """;
 
@@ -109,7 +113,7 @@ public final class SagaSql {
         """;
 
     static final String LOCK_KEY = """
-        SELECT lock_key
+        SELECT lock_key, held_lock IS NOT NULL AS is_held
           FROM saga_instance
          WHERE id = ?
         """;

@@ -79,7 +79,11 @@ final class SagaTransition {
 
     /** @return false if another saga holds the lock or is ahead in the queue */
     private boolean tryLock() throws SQLException {
-        byte[] key = lockKey();
+        byte[] key;
+        try (Row saga = session.prepare(SagaSql.LOCK_KEY, row()).rows()) {
+            // Under lock: refuse, the insert has taken the lock.
+            key = saga.next() && !saga.getBoolean("is_held") ? saga.getBytes("lock_key") : null;
+        }
         if (key == null) {
             return true;
         }

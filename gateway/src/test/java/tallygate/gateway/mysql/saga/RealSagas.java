@@ -33,7 +33,7 @@ final class RealSagas implements SagaRig {
         String back = " - INTERVAL " + time.toMillis() * 1000 + " MICROSECOND";
         real.execute("UPDATE saga_instance SET next_retry_time = next_retry_time" + back + ", created_at = created_at"
                 + back);
-        real.execute("UPDATE saga_log SET next_try_time = next_try_time" + back);
+        real.execute("UPDATE saga_log SET next_try_time = next_try_time" + back + ", created_at = created_at" + back);
     }
 
     @Override
