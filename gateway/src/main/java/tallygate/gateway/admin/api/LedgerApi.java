@@ -211,10 +211,10 @@ public final class LedgerApi {
     }
 
     public AdminResponse export(LedgerQuery query, Actor actor) {
-        String name = "ledger-" + query.from() + "-" + query.through() + (isComplete() ? "" : "-incomplete") + ".csv";
-        var export = new LedgerExport(ledger, filter(query), query.zone());
+        String name = "ledger-" + query.from() + "-" + query.through() + (isComplete() ? "" : "-incomplete");
+        AdminResponse export = LedgerExport.of(name, ledger, filter(query), query.zone());
         audit.audit(actor, "ledger-export", "ledger", query.address(""), "");
-        return AdminResponse.download(name, "text/csv; charset=utf-8", export);
+        return export;
     }
 
     private AdminResponse assign(AdminRequest call) {

@@ -1,5 +1,9 @@
 package tallygate.gateway.admin.api;
 
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.dataformat.csv.CsvGenerator;
+import com.fasterxml.jackson.dataformat.csv.CsvMapper;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,7 +20,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.dhatim.fastexcel.Workbook;
@@ -63,6 +68,11 @@ public final class Spreadsheets {
                 ? download(name + ".csv", "text/csv; charset=utf-8", new Chunks(sheets, new Csv(out), out))
                 : download(
                         name + ".zip", "application/zip", new Chunks(sheets, new Csv(new ZipOutputStream(out)), out));
+    }
+
+    /** One CSV file with these comma-separated column names. The rows are read as the response is sent. */
+    public static AdminResponse csv(String name, String heads, Stream<List<Object>> rows) {
+        return csv(name, List.of(new Sheet(name, name, List.of(heads.split(",", -1)), List.of(), rows::iterator)));
     }
 
     private static AdminResponse download(String name, String type, Chunks chunks) {
@@ -212,6 +222,15 @@ public final class Spreadsheets {
     }
 
     private static final class Csv implements Format {
+        private static final ObjectWriter CSV = CsvMapper.builder()
+                .enable(CsvGenerator.Feature.STRICT_CHECK_FOR_QUOTING)
+                .build()
+                .writer(CsvSchema.emptySchema().withLineSeparator("\r\n"));
+
+        /** What a spreadsheet would run as a formula, or change by reading it as a number. */
+        private static final Pattern NOT_TEXT =
+                Pattern.compile("[=+\\-@\\t\\r].*|0\\d+|\\d{12,}|\\d+[eE][+-]?\\d+", Pattern.DOTALL);
+
         private final OutputStream out;
 
         Csv(OutputStream out) {
@@ -229,21 +248,16 @@ public final class Spreadsheets {
 
         @Override
         public void row(List<Object> cells) throws IOException {
-            out.write(cells.stream()
-                    .map(Csv::cell)
-                    .collect(Collectors.joining(",", "", "\r\n"))
-                    .getBytes(StandardCharsets.UTF_8));
+            out.write(CSV.writeValueAsBytes(cells.stream().map(Csv::cell).toArray(String[]::new)));
         }
 
-        /** What begins like a formula gets an apostrophe (OWASP CSV injection). */
+        /** An apostrophe keeps text from being interpreted (OWASP CSV injection). */
         private static String cell(Object value) {
             return switch (value) {
                 case BigDecimal amount -> amount.toPlainString();
                 case LocalDateTime time ->
                     DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time).replace('T', ' ');
-                case String text
-                when !text.isEmpty() ->
-                    "\"" + ("=+-@\t\r".indexOf(text.charAt(0)) >= 0 ? "'" : "") + text.replace("\"", "\"\"") + "\"";
+                case String text when NOT_TEXT.matcher(text).matches() -> "'" + text;
                 default -> value.toString();
             };
         }

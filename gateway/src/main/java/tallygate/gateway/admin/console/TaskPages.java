@@ -14,7 +14,6 @@ import tallygate.gateway.admin.console.view.ConfigSummary;
 import tallygate.gateway.admin.console.view.JsonIndenter;
 import tallygate.gateway.admin.console.view.OrderView;
 import tallygate.gateway.admin.console.view.PageContext;
-import tallygate.gateway.admin.console.view.TaskExport;
 import tallygate.gateway.admin.console.view.TaskList;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -160,11 +159,8 @@ public final class TaskPages {
                 context,
                 500); // Fail now, because the status cannot change once streaming starts.
         store.audit(call.actor(), "task-export", "tasks", filters.address("/tasks", ""), "");
-        return AdminResponse.download(
-                "tasks.csv",
-                "text/csv; charset=utf-8",
-                new TaskExport(
-                        after -> operations.search(after.isEmpty() ? first : search(filters, after, context, 500))));
+        return TaskExport.of(
+                after -> operations.search(after.isEmpty() ? first : search(filters, after, context, 500)));
     }
 
     private TaskRow find(AdminRequest call) {

@@ -65,11 +65,13 @@ public final class NodeSql {
          WHERE node = ? AND incarnation = ?
         """;
 
+    /** A command leases a node number only while it runs, so it is not a node that went down. */
     static final String LIST = """
         SELECT node, incarnation, name, version, config_digest, clock_skew_millis, started_at, heartbeat_at,
                lease_until > UTC_TIMESTAMP(3) AS is_live, lanes
           FROM node
          WHERE heartbeat_at > UTC_TIMESTAMP(3) - INTERVAL 1 DAY
+           AND (lease_until > UTC_TIMESTAMP(3) OR name NOT LIKE 'command/%')
          ORDER BY lease_until > UTC_TIMESTAMP(3) DESC, node
         """;
 
