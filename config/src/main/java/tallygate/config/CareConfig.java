@@ -50,7 +50,7 @@ public record CareConfig(
             Group.Branch.one("order", OrderConfig.GROUP),
             Group.Branch.one("probe", ProbeConfig.GROUP));
 
-    static CareConfig from(Section route) {
+    static CareConfig from(Section route, boolean sendsOriginal) {
         return new CareConfig(
                 route.value(PRIORITY),
                 route.value(LEAST),
@@ -58,7 +58,7 @@ public record CareConfig(
                 route.value(POISON),
                 route.optional(VERSION),
                 route.one("breaker", BreakerConfig::from),
-                route.optional("order", order -> Optional.of(OrderConfig.from(order))),
+                OrderConfig.of(route, sendsOriginal),
                 route.optional("probe", ProbeConfig::from));
     }
 }

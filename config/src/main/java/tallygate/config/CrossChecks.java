@@ -47,6 +47,7 @@ record CrossChecks(Section root, ServerConfig server) {
         List<Conflict> conflicts = new ArrayList<>();
         routes.forEach((name, route) -> route.care()
                 .order()
+                .filter(order -> !order.isImplied())
                 .flatMap(order ->
                         requireAboveResponseDeadline(server, "routes." + name + ".order.settle", order.settle()))
                 .ifPresent(conflicts::add));

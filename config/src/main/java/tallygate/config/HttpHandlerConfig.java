@@ -21,6 +21,7 @@ import tallygate.config.value.StatusSet;
  * @param alreadyDone statuses that mean the effect was already applied
  * @param permanent additional statuses that fail the task at once
  * @param retry additional statuses that are retried
+ * @param hasProfileTimeout the timeout is not written, but implied by {@code format: original}
  */
 public record HttpHandlerConfig(
         URI url,
@@ -34,7 +35,8 @@ public record HttpHandlerConfig(
         StatusSet retry,
         HttpClientConfig client,
         ResignConfig resign,
-        Optional<String> body)
+        Optional<String> body,
+        boolean hasProfileTimeout)
         implements HandlerConfig {
     /** The request format. */
     public enum Format {
@@ -127,13 +129,34 @@ public record HttpHandlerConfig(
         return timeout;
     }
 
+    /** An implied timeout gives way to the route's {@code run-max}. */
+    HttpHandlerConfig within(Duration runMax) {
+        return hasProfileTimeout && runMax.compareTo(timeout) < 0 && runMax.compareTo(connectTimeout) >= 0
+                ? new HttpHandlerConfig(
+                        url,
+                        runMax,
+                        connectTimeout,
+                        secrets,
+                        format,
+                        success,
+                        alreadyDone,
+                        permanent,
+                        retry,
+                        client,
+                        resign,
+                        body,
+                        true)
+                : this;
+    }
+
     static Optional<HandlerConfig> from(Section section) {
         section.required(KIND);
         Optional<URI> url = section.required(URL);
-        Duration timeout = section.value(TIMEOUT);
+        Format format = section.value(FORMAT);
+        boolean hasProfileTimeout = format == Format.ORIGINAL && !section.isWritten("timeout");
+        Duration timeout = hasProfileTimeout ? section.value(TIMEOUT, "30s") : section.value(TIMEOUT);
         Duration connectTimeout = section.optional(CONNECT_TIMEOUT, () -> shorter(DEFAULT_CONNECT_TIMEOUT, timeout));
         List<Secret> secrets = section.optional(SECRET).orElse(List.of());
-        Format format = section.value(FORMAT);
         SuccessConfig success = section.one("success-when", SuccessConfig::from);
         StatusSet alreadyDone = section.value(ALREADY_DONE);
         StatusSet permanent = section.value(PERMANENT);
@@ -155,7 +178,8 @@ public record HttpHandlerConfig(
                         retry,
                         client,
                         resign,
-                        body)),
+                        body,
+                        hasProfileTimeout)),
                 Optional::empty);
     }
 
@@ -178,7 +202,7 @@ public record HttpHandlerConfig(
                         + " success=%s, alreadyDone=%s, permanent=%s, retry=%s%s%s%s]")
                 .formatted(
                         url,
-                        timeout,
+                        hasProfileTimeout ? Duration.ofSeconds(5) : timeout,
                         connectTimeout,
                         secrets,
                         format,

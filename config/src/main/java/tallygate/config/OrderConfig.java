@@ -1,6 +1,7 @@
 package tallygate.config;
 
 import java.time.Duration;
+import java.util.Optional;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
@@ -8,11 +9,23 @@ import tallygate.config.key.Section;
 import tallygate.config.key.Words;
 
 /**
- * Runs tasks with the same business id one at a time.
+ * Runs related tasks one at a time.
  *
  * @param settle the minimum age of a task before it runs
+ * @param isImplied no {@code order} is written, and {@code format: original} implies it
  */
-public record OrderConfig(Duration settle, WhenFailed whenFailed) {
+public record OrderConfig(Duration settle, WhenFailed whenFailed, By by, boolean isImplied) {
+    private static final OrderConfig FOR_PLUGINS = new OrderConfig(Duration.ZERO, WhenFailed.GO_ON, By.PAYMENT, true);
+
+    /** What makes tasks related. */
+    public enum By {
+        /** The same business id. */
+        ORDER,
+        /** The same business id, or an id of the same payment. */
+        PAYMENT,
+        NONE
+    }
+
     /** Whether a failed task blocks later tasks with its business id. */
     public enum WhenFailed {
         /** They wait until an operator retries or resolves it. */
@@ -26,9 +39,24 @@ public record OrderConfig(Duration settle, WhenFailed whenFailed) {
                     "when-failed", Kinds.choice(WhenFailed.class), Words.of("order.when-failed"))
             .or("wait");
 
-    static final Group GROUP = Group.of("order", Words.of("order.section"), SETTLE, WHEN_FAILED);
+    private static final Key<By> BY = Key.of("by", Kinds.choice(By.class), Words.of("order.by"))
+            .or("order")
+            .since("0.4.0");
 
-    static OrderConfig from(Section section) {
-        return new OrderConfig(section.value(SETTLE), section.value(WHEN_FAILED));
+    static final Group GROUP = Group.of("order", Words.of("order.section"), BY, SETTLE, WHEN_FAILED);
+
+    /** Empty if the route's tasks may run in any order. */
+    static Optional<OrderConfig> of(Section route, boolean sendsOriginal) {
+        if (!route.isWritten("order")) {
+            return sendsOriginal ? Optional.of(FOR_PLUGINS) : Optional.empty();
+        }
+        OrderConfig written = route.one(
+                "order",
+                section -> new OrderConfig(
+                        section.value(SETTLE),
+                        section.value(WHEN_FAILED),
+                        sendsOriginal ? section.value(BY, "payment") : section.value(BY),
+                        false));
+        return written.by == By.NONE ? Optional.empty() : Optional.of(written);
     }
 }

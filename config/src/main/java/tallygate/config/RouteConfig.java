@@ -19,6 +19,7 @@ import tallygate.config.value.DurationText;
  * A destination for tasks, with its delivery settings.
  *
  * @param concurrency concurrent calls per node
+ * @param rate calls per second and node; 0 for no limit
  * @param waiting leased tasks that may wait for a slot, so that claims can be batched
  * @param runMax interrupts a call if the handler's own timeouts fail
  * @param events event type patterns and {@code effect:KIND} entries; empty selects every event
@@ -33,6 +34,7 @@ public record RouteConfig(
         String name,
         HandlerConfig handler,
         int concurrency,
+        int rate,
         int waiting,
         Duration runMax,
         Effects effects,
@@ -55,6 +57,10 @@ public record RouteConfig(
     private static final Key<Integer> CONCURRENCY = Key.of(
                     "concurrency", Kinds.integer(1, 10_000), Words.of("route.concurrency"))
             .or("64");
+    private static final Key<Integer> RATE = Key.of(
+                    "requests-per-second", Kinds.integer(1, 10_000), Words.of("route.requests-per-second"))
+            .orAbsent(Words.of("route.requests-per-second.default"))
+            .since("0.4.0");
     private static final Key<Integer> WAITING = Key.of("waiting", Kinds.integer(0, 10_000), Words.of("route.waiting"))
             .or("192");
     private static final Key<Duration> RUN_MAX = Key.of(
@@ -91,6 +97,7 @@ public record RouteConfig(
                     "routes.NAME",
                     Words.of("route.section"),
                     CONCURRENCY,
+                    RATE,
                     WAITING,
                     RUN_MAX,
                     EFFECTS,
@@ -121,6 +128,10 @@ public record RouteConfig(
     }
 
     public boolean sendsOriginal() {
+        return sendsOriginal(handler);
+    }
+
+    private static boolean sendsOriginal(HandlerConfig handler) {
         return handler instanceof HttpHandlerConfig http && http.format() == HttpHandlerConfig.Format.ORIGINAL;
     }
 
@@ -134,10 +145,15 @@ public record RouteConfig(
             section.problem("is not a valid route name; allowed: "
                     + Kinds.name().allowed().english());
         }
-        Optional<HandlerConfig> handler = HandlerConfig.from(section);
-        int concurrency = section.value(CONCURRENCY);
+        Optional<HandlerConfig> written = HandlerConfig.from(section);
+        Duration runMax = section.optional(RUN_MAX, () -> runMax(written));
+        Optional<HandlerConfig> handler =
+                written.map(one -> one instanceof HttpHandlerConfig http ? http.within(runMax) : one);
+        // A shop's plugin has few workers, and cannot ask for an event to be sent later.
+        boolean isPlugin = handler.filter(one -> sendsOriginal(one)).isPresent();
+        int concurrency = isPlugin ? section.value(CONCURRENCY, "4") : section.value(CONCURRENCY);
+        int rate = section.optional(RATE).orElse(0);
         int waiting = section.value(WAITING);
-        Duration runMax = section.optional(RUN_MAX, () -> runMax(handler));
         Effects effects = section.value(EFFECTS);
         List<String> events = section.optional(EVENTS).orElse(List.of());
         Optional<String> select = section.optional(SELECT);
@@ -145,7 +161,7 @@ public record RouteConfig(
         boolean isSaga = handler.filter(SagaHandlerConfig.class::isInstance).isPresent();
         Duration orderWait = section.optional(ORDER_WAIT, () -> isSaga ? SAGA_ORDER_WAIT : Duration.ZERO);
         Duration siblingWait = isSaga ? orderWait : section.optional(ORDER_WAIT).orElse(SIBLING_WAIT);
-        CareConfig care = CareConfig.from(section);
+        CareConfig care = CareConfig.from(section, isPlugin);
         RetryConfig retry = section.one("retry", RetryConfig::from);
         EarlyConfig early = section.one("early", EarlyConfig::from);
         Map<String, BizTypeConfig> bizTypes =
@@ -155,6 +171,7 @@ public record RouteConfig(
                         name,
                         h,
                         concurrency,
+                        rate,
                         waiting,
                         runMax,
                         effects,

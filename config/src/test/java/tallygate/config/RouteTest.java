@@ -188,17 +188,47 @@ class RouteTest {
                                 assertThat(rules.retry().backoff().retriesMax()).isZero());
     }
 
+    private static RouteConfig original(String routeKeys, String handlerKeys) {
+        return Yaml.config("server: { callbacks: { limits: { answer-deadline: 8s } } }\nroutes: { r: { " + routeKeys
+                        + " handler: { " + handlerKeys + " kind: http, url: 'http://shop/', format: original } } }")
+                .routes()
+                .get("r");
+    }
+
+    @Test
+    void originalImpliesAProfileForPlugins() {
+        RouteConfig route = original("", "");
+        assertThat(route.handler().longestCall()).hasSeconds(30);
+        assertThat(route.concurrency()).isEqualTo(4);
+        assertThat(route.care().order())
+                .contains(new OrderConfig(Duration.ZERO, OrderConfig.WhenFailed.GO_ON, OrderConfig.By.PAYMENT, true));
+    }
+
+    @Test
+    void writtenSettingsWinOverTheProfile() {
+        RouteConfig route = original("concurrency: 20, order: { by: none },", "timeout: 2s,");
+        assertThat(route.handler().longestCall()).hasSeconds(2);
+        assertThat(route.concurrency()).isEqualTo(20);
+        assertThat(route.care().order()).isEmpty();
+        assertThat(original("run-max: 10s,", "").handler().longestCall()).hasSeconds(10);
+        assertThat(original("order: { settle: 9s },", "").care().order())
+                .contains(new OrderConfig(
+                        Duration.ofSeconds(9), OrderConfig.WhenFailed.WAIT, OrderConfig.By.PAYMENT, false));
+    }
+
     @Test
     void orderingRequiresSettleAboveTheResponseDeadline() {
         String route = "routes: { r: { " + LOG + "order: %s } }";
         assertThat(Yaml.config(route.formatted("{}")).routes().get("r").care().order())
-                .contains(new OrderConfig(Duration.ofSeconds(4), OrderConfig.WhenFailed.WAIT));
+                .contains(new OrderConfig(
+                        Duration.ofSeconds(4), OrderConfig.WhenFailed.WAIT, OrderConfig.By.ORDER, false));
         assertThat(Yaml.config(route.formatted("{ settle: 10s, when-failed: go-on }"))
                         .routes()
                         .get("r")
                         .care()
                         .order())
-                .contains(new OrderConfig(Duration.ofSeconds(10), OrderConfig.WhenFailed.GO_ON));
+                .contains(new OrderConfig(
+                        Duration.ofSeconds(10), OrderConfig.WhenFailed.GO_ON, OrderConfig.By.ORDER, false));
         assertThat(Yaml.problems(route.formatted("{ settle: 3s }")))
                 .containsExactly("routes.r.order.settle (line 1): routes.r.order.settle (3s) must be above"
                         + " server.callbacks.limits.answer-deadline (3s)");

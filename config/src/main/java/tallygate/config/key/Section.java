@@ -69,6 +69,11 @@ public final class Section {
         return keys.written(key).orElseGet(() -> keys.fallback(key, text));
     }
 
+    /** Returns the value, or the default of a profile in place of the key's own. */
+    public <T> T value(Key<T> key, String profileDefault) {
+        return keys.written(key).orElseGet(() -> keys.fallback(key, profileDefault));
+    }
+
     /** Returns the value of an optional key. */
     public <T> Optional<T> optional(Key<T> key) {
         if (!(key.fallback() instanceof Key.Fallback.Absent)) {

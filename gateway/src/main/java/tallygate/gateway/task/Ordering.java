@@ -8,8 +8,14 @@ import java.time.Duration;
  * @param settle minimum age before a task runs; must exceed the response deadline, so that every older acknowledged row
  *     is committed by then
  * @param isFailureBlocking whether a failed task blocks later ones with its key until an operator resolves it
+ * @param isByPayment tasks that share an id of a payment are related too, with or without a business key
+ * @param bindsOtherNodes the lane is marked as ordered, so that nodes without ordering skip it
  */
-public record Ordering(Duration settle, boolean isFailureBlocking) {
+public record Ordering(Duration settle, boolean isFailureBlocking, boolean isByPayment, boolean bindsOtherNodes) {
+    public Ordering(Duration settle, boolean isFailureBlocking) {
+        this(settle, isFailureBlocking, false, true);
+    }
+
     public Ordering {
         if (settle.isNegative()) {
             throw new IllegalArgumentException("settle must not be below 0, was " + settle);

@@ -36,6 +36,12 @@ public interface WorkStore {
     void wakeNext(String route, String bizId);
 
     /**
+     * In a lane that is ordered by payment, makes the parked tasks that are related to this one due now. A store that does not
+     * order by payment has none.
+     */
+    default void wakeRelated(TaskId ended) {}
+
+    /**
      * Applies transitions in one transaction. Idempotent: one that the same lease already committed counts as applied.
      *
      * @param transitions at most 256, each lease once

@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.TaskTransition;
@@ -31,15 +32,24 @@ final class OrderedTaskWaker {
     void onCommitted(WorkRoute route, LeasedTask task, TaskTransition transition) {
         String bizId = task.bizId();
         TaskStatus end = transition.target();
-        if (route.rules().order().isEmpty() || bizId.isEmpty() || end == TaskStatus.PENDING) {
+        if (route.rules().order().isEmpty()) {
             return;
         }
-        if (end == TaskStatus.FAILED && route.rules().order().get().isFailureBlocking()) {
+        Ordering ordering = route.rules().order().get();
+        // Ordered by payment, a task that is to be retried may have stopped blocking.
+        if (!ordering.isByPayment() && (bizId.isEmpty() || end == TaskStatus.PENDING)) {
+            return;
+        }
+        if (end == TaskStatus.FAILED && ordering.isFailureBlocking()) {
             alertBlocked(task);
             return;
         }
         try {
-            store.wakeNext(route.name(), bizId);
+            if (ordering.isByPayment()) {
+                store.wakeRelated(task.lease().id());
+            } else {
+                store.wakeNext(route.name(), bizId);
+            }
         } catch (StoreException e) {
             metrics.storeFailed("turns", e.kind());
             log.debug(

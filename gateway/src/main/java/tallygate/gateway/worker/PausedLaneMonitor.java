@@ -13,6 +13,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.LaneStore;
+import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.StoreException;
 
 /**
@@ -76,7 +77,16 @@ final class PausedLaneMonitor {
             boolean isKnown = inFlightTasks.inspect(lane.route(), routeQueue -> !routeQueue.isRemoved, false);
             boolean keepsOrder = inFlightTasks.inspect(
                     lane.route(), routeQueue -> routeQueue.route.rules().order().isPresent(), false);
-            if (isKnown && keepsOrder && !lane.isOrdered()) {
+            boolean bindsOthers = inFlightTasks.inspect(
+                    lane.route(),
+                    routeQueue -> routeQueue
+                            .route
+                            .rules()
+                            .order()
+                            .filter(Ordering::bindsOtherNodes)
+                            .isPresent(),
+                    false);
+            if (isKnown && bindsOthers && !lane.isOrdered()) {
                 store.order(lane.route(), true, GATEWAY, "a node is configured for ordered delivery");
             } else if (isKnown && lane.isOrdered() && !keepsOrder) {
                 orderMismatches.add(lane.route());

@@ -36,6 +36,7 @@ final class RouteQueue {
     void reconfigure(WorkRoute next, LongSupplier nanos) {
         boolean hasSameLimits = next.rules().breaker().equals(route.rules().breaker())
                 && next.rules().minConcurrency() == route.rules().minConcurrency()
+                && next.limits().rate() == route.limits().rate()
                 && next.limits().concurrency() == route.limits().concurrency();
         route = next;
         limiter = hasSameLimits ? limiter : new RouteLimiter(next, nanos);

@@ -77,7 +77,7 @@ public final class WorkRouteFactory {
                         route.early(),
                         byBizType,
                         roundingStep(scan, route.care().scan())),
-                new WorkRoute.Limits(route.concurrency(), route.waiting(), route.runMax()),
+                new WorkRoute.Limits(route.concurrency(), route.waiting(), route.runMax(), route.rate()),
                 rules(route.care(), tools).scannedEvery(scan));
     }
 
@@ -154,6 +154,10 @@ public final class WorkRouteFactory {
     }
 
     private static Ordering order(OrderConfig order) {
-        return new Ordering(order.settle(), order.whenFailed() == OrderConfig.WhenFailed.WAIT);
+        return new Ordering(
+                order.settle(),
+                order.whenFailed() == OrderConfig.WhenFailed.WAIT,
+                order.by() == OrderConfig.By.PAYMENT,
+                !order.isImplied());
     }
 }

@@ -171,6 +171,18 @@ public final class CompletionTransaction {
         });
     }
 
+    /** Each update waits for a claim that is parking its row, so that no wake-up is lost. */
+    void wakeRelated(TaskId ended) {
+        connection.run("wake related", Transactor.Mode.AUTOCOMMIT, session -> {
+            List<TaskId> waiting = session.prepare(TaskOrderingSql.PENDING_RELATED, TaskOrderingSql.related(ended))
+                    .list(row -> row.taskId("id"));
+            for (TaskId task : waiting) {
+                session.update(TaskOrderingSql.WAKE, task);
+            }
+            return waiting.size();
+        });
+    }
+
     Set<Lease> renew(List<Lease> leases, Duration lease) {
         if (leases.size() > MultiRowSql.MAX) {
             throw new IllegalArgumentException("at most 256 leases, got " + leases.size());

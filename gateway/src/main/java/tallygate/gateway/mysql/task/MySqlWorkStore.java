@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.http.codec.Scan;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.Ordering;
@@ -51,6 +52,11 @@ public final class MySqlWorkStore implements WorkStore {
     @Override
     public void wakeNext(String route, String bizId) {
         completions.wakeNext(route, bizId);
+    }
+
+    @Override
+    public void wakeRelated(TaskId ended) {
+        completions.wakeRelated(ended);
     }
 
     @Override

@@ -38,11 +38,11 @@ final class OrderedClaimFilter {
             if (position == null) {
                 throw new IllegalStateException("task " + id + " vanished under its lock");
             }
-            if (row.task().bizId().isEmpty()) {
+            if (row.task().bizId().isEmpty() && !ordering.isByPayment()) {
                 heads.add(row);
             } else if (position.hasOlder()) {
                 behind.add(id);
-            } else if (position.age() < settle) {
+            } else if (settle > 0 && position.age() < settle) {
                 young.add(id);
             } else {
                 heads.add(row);
@@ -63,7 +63,8 @@ final class OrderedClaimFilter {
         Map<Long, Position> positions = new HashMap<>();
         Row.Handler collect = row ->
                 positions.put(row.getLong("id"), new Position(row.getLong("age_micros"), row.getBoolean("has_older")));
-        Batches.forEach(session, TaskOrderingSql.POSITION, ids, collect, blocking.code());
+        MultiRowSql query = ordering.isByPayment() ? TaskOrderingSql.POSITION_BY_PAYMENT : TaskOrderingSql.POSITION;
+        Batches.forEach(session, query, ids, collect, blocking.code());
         return positions;
     }
 

@@ -1,8 +1,12 @@
 package tallygate.gateway.mysql.task;
 
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.task.TaskId;
 
-/** SQL for ordered lanes. It finds a key's tasks through k_biz and updates locked rows by primary key. */
+/** SQL for ordered lanes. It finds a key's tasks through k_biz, a payment's through k_txn and k_payment, and updates locked rows by primary key. */
 public final class TaskOrderingSql {
     /**
      * Age in microseconds, and whether an older task of the key is unfinished: pending, processing, or the given status. A held
@@ -21,6 +25,46 @@ public final class TaskOrderingSql {
           FROM async_task c
          WHERE c.id IN ((…))
         """, "?");
+
+    /** The tasks {@code o} of the same route that share the order or a payment id with task {@code c}, by one index each. */
+    private static final List<String> RELATIONS = List.of(
+            "FORCE INDEX (k_biz) WHERE o.biz_id = c.biz_id AND c.biz_id <> ''",
+            "FORCE INDEX (k_txn) WHERE o.provider_txn_id = c.provider_txn_id AND c.provider_txn_id <> ''",
+            "FORCE INDEX (k_txn) WHERE o.provider_txn_id = c.payment_ref AND c.payment_ref <> ''",
+            "FORCE INDEX (k_payment) WHERE o.payment_ref = c.provider_txn_id AND c.provider_txn_id <> ''",
+            "FORCE INDEX (k_payment) WHERE o.payment_ref = c.payment_ref AND c.payment_ref <> ''");
+
+    /**
+     * A related task blocks while it runs, or if it is older and unfinished. A held one does not, since it may never be
+     * released. Nor does a refund or dispute that the receiver has turned down block the payment that it may be waiting for.
+     */
+    private static final String BLOCKS = """
+        AND o.route = c.route AND o.id <> c.id
+        AND (o.status = {task.processing}
+             OR (o.status IN ({task.pending}, p.blocking)
+                 AND NOT (o.status = {task.pending} AND o.wait_reason = {wait.held})
+                 AND NOT (o.biz_type IN ('refund', 'dispute') AND c.biz_type = 'payment'
+                          AND (o.retry_count > 0 OR o.wait_reason = {wait.early}))
+                 AND (o.created_at < c.created_at OR (o.created_at = c.created_at AND o.id < c.id))))
+        """;
+
+    /** As {@link #POSITION}, for a lane that is ordered by payment. */
+    static final MultiRowSql POSITION_BY_PAYMENT = MultiRowSql.of(
+            """
+            SELECT c.id, TIMESTAMPDIFF(MICROSECOND, c.created_at, UTC_TIMESTAMP(3)) AS age_micros, %s AS has_older
+              FROM (SELECT ? AS blocking) p, async_task c FORCE INDEX (PRIMARY)
+             WHERE c.id IN ((…))
+            """.formatted(RELATIONS.stream()
+                    .map(relation -> "EXISTS (SELECT 1 FROM async_task o " + relation + " " + BLOCKS + ")")
+                    .collect(Collectors.joining(" OR ", "(", ")"))),
+            "?");
+
+    /** The oldest waiting tasks of each relation. Its parameters are {@link #related}. */
+    static final String PENDING_RELATED = RELATIONS.stream()
+            .map(relation -> "(SELECT o.id FROM async_task c STRAIGHT_JOIN async_task o " + relation
+                    + " AND c.id = ? AND o.route = c.route AND o.status = {task.pending}"
+                    + " AND o.wait_reason IN ({wait.none}, {wait.order}) ORDER BY o.id LIMIT 16)")
+            .collect(Collectors.joining(" UNION ", "", " ORDER BY id"));
 
     public static final MultiRowSql LET_SETTLE = MultiRowSql.of("""
         UPDATE async_task FORCE INDEX (PRIMARY)
@@ -54,4 +98,8 @@ public final class TaskOrderingSql {
         """;
 
     private TaskOrderingSql() {}
+
+    static Object[] related(TaskId task) {
+        return Collections.nCopies(RELATIONS.size(), task).toArray();
+    }
 }

@@ -12,7 +12,7 @@ import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /**
- * Adapts a route's load to its receiver with a concurrency limit, a circuit breaker and a recovery ramp. Guarded by the
+ * Adapts a route's load to its receiver with a concurrency limit, a rate limit, a circuit breaker and a recovery ramp. Guarded by the
  * lock of {@code InFlightTasks}.
  */
 public final class RouteLimiter {
@@ -20,6 +20,7 @@ public final class RouteLimiter {
     private final Optional<CircuitBreaker> breaker;
     private final AimdLimit limit;
     private final RecoveryRamp ramp;
+    private final RateWindow window;
     private final LongSupplier nanos;
     private int trips;
     private long openUntilNanos;
@@ -46,6 +47,7 @@ public final class RouteLimiter {
         this.limit =
                 new AimdLimit(route.rules().minConcurrency(), route.limits().concurrency());
         this.ramp = new RecoveryRamp(rules.ramp());
+        this.window = new RateWindow(route.limits().rate(), nanos.getAsLong());
         this.breaker = route.rules().breaker().map(_ -> CircuitBreaker.of(route.name(), config()));
     }
 
@@ -88,11 +90,16 @@ public final class RouteLimiter {
 
     /** Acquires a permit for one call. Report its result to {@link #onResult}. */
     public boolean tryAcquire(int running) {
-        if (isBlocked() || running >= calls()) {
+        long now = nanos.getAsLong();
+        if (isBlocked() || running >= calls() || !window.hasRoom(now)) {
             return false;
         }
-        boolean isWithinRate = !isClosed() || ramp.take(nanos.getAsLong());
-        return isWithinRate && breaker.map(CircuitBreaker::tryAcquirePermission).orElse(true);
+        boolean isPermitted = (!isClosed() || ramp.take(now))
+                && breaker.map(CircuitBreaker::tryAcquirePermission).orElse(true);
+        if (isPermitted) {
+            window.record(now);
+        }
+        return isPermitted;
     }
 
     /**

@@ -38,11 +38,16 @@ public record WorkRoute(
      * @param concurrency calls at the same time, 1..10,000
      * @param waiting leased tasks that may queue for a slot, 0..10,000; allows larger claims
      * @param runMax after this a call is interrupted and its slot reused, in case the handler's own timeouts fail
+     * @param rate calls that may start in any one second; 0 for no limit
      */
-    public record Limits(int concurrency, int waiting, Duration runMax) {
+    public record Limits(int concurrency, int waiting, Duration runMax, int rate) {
         public static final Limits DEFAULT = new Limits(64, 192, Duration.ofMinutes(1));
 
         private static final int BOUND = 10_000;
+
+        public Limits(int concurrency, int waiting, Duration runMax) {
+            this(concurrency, waiting, runMax, 0);
+        }
 
         public Limits {
             if (concurrency < 1 || concurrency > BOUND) {

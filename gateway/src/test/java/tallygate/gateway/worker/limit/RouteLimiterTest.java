@@ -3,6 +3,8 @@ package tallygate.gateway.worker.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,21 @@ class RouteLimiterTest {
             assertThat(call(limiter, ReceiverSignal.OVERLOADED, 1)).isEqualTo(RouteLimiter.BreakerChange.NONE);
         }
         assertThat(call(limiter, ReceiverSignal.OVERLOADED, 1)).isEqualTo(RouteLimiter.BreakerChange.OPENED);
+    }
+
+    @Test
+    void startsNoMoreThanTheRateInAnySecond() {
+        var limits = new WorkRoute.Limits(CONCURRENCY, 0, Duration.ofMinutes(1), 3);
+        var limited =
+                new RouteLimiter(new WorkRoute("orders", StubHandler.done(), RetryPolicy.DEFAULT, limits), nanos::get);
+        List<Integer> startedAtTenth = new ArrayList<>();
+        for (int tenth = 0; tenth < 25; tenth++) {
+            if (limited.tryAcquire(0)) {
+                startedAtTenth.add(tenth);
+            }
+            tick(Duration.ofMillis(100));
+        }
+        assertThat(startedAtTenth).containsExactly(0, 1, 2, 10, 11, 12, 20, 21, 22);
     }
 
     @Test
