@@ -167,4 +167,44 @@ public record PaymentEvent(
                 hold,
                 other);
     }
+
+    /** Replaces the order and keeps the original digest. */
+    public PaymentEvent withOrder(String order, int rank) {
+        return new PaymentEvent(
+                eventId,
+                eventType,
+                bizType,
+                order,
+                providerTxnId,
+                amount,
+                amountMinor,
+                currency,
+                status,
+                occurredAt,
+                effect,
+                digest,
+                content,
+                hold,
+                facts.withOrderRank(rank));
+    }
+
+    /** Adds an effect and keeps the original digest. */
+    public PaymentEvent withEffect(EffectKind kind, String reference) {
+        return new PaymentEvent(
+                eventId,
+                eventType,
+                bizType,
+                bizId,
+                providerTxnId,
+                amount,
+                amountMinor,
+                currency,
+                status,
+                occurredAt,
+                Optional.of(new Effect(kind.code(), reference)),
+                digest,
+                content,
+                hold,
+                facts);
+    }
 }

@@ -43,6 +43,12 @@ public record PaymentFacts(
     /** The rank of the provider's first order reference. */
     public static final int FIRST_RANK = 1;
 
+    /**
+     * The rank of an order that is missing or is the provider's own id, where a related event usually brings the shop's. Any
+     * other reference outranks it, even that of another payment of the same subscription.
+     */
+    public static final int PROVISIONAL_RANK = 99;
+
     public static final PaymentFacts NONE =
             new PaymentFacts("", List.of(), false, Basis.INCREMENT, "", 0, Mode.UNKNOWN, "", "");
 

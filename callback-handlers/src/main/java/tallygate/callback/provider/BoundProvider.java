@@ -73,6 +73,16 @@ public interface BoundProvider {
         return EndpointOptions.Environment.ANY;
     }
 
+    /** The URL that is registered with the provider, if a proxy rewrites it. */
+    default Optional<String> publicUrl() {
+        return Optional.empty();
+    }
+
+    /** The event types that booking needs a subscription to. Empty if the provider has no selection. */
+    default List<String> bookingTypes() {
+        return List.of();
+    }
+
     /** Formats an ISO 4217 code as the provider's payloads and reports write it, for example in lower case. */
     default String asWritten(String currency) {
         return currency;

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import tallygate.callback.PaymentEvent;
 
 /** Lists a provider's events for a time range. Blocking and thread-safe. */
 public interface EventList {
@@ -17,6 +19,26 @@ public interface EventList {
      * @throws InterruptedException when the thread was interrupted
      */
     Listed page(Span span, String cursor, QueryTools tools) throws InterruptedException;
+
+    /** Reads the account's webhooks, with the event types that each is subscribed to. */
+    default Webhooks webhooks(QueryTools tools) throws InterruptedException {
+        return new Webhooks.Unknown("the provider does not list its webhooks");
+    }
+
+    /** The types that count as subscribed whatever the account's webhooks say. A trailing {@code *} matches any ending. */
+    default Set<String> assumedTypes() {
+        return Set.of();
+    }
+
+    /** This list for the given types. A provider that cannot filter returns the others too. */
+    default EventList ofTypes(Set<String> types) {
+        return this;
+    }
+
+    /** Reads the body of a listed event that does not have the form of a callback. Empty if it has. */
+    default Optional<List<PaymentEvent>> read(byte[] body) {
+        return Optional.empty();
+    }
 
     /**
      * A range of event creation times.

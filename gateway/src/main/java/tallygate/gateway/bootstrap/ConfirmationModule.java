@@ -14,7 +14,9 @@ import tallygate.config.value.Jitter;
 import tallygate.gateway.confirm.ConfirmationHandler;
 import tallygate.gateway.ingest.CallbackIntake;
 import tallygate.gateway.ingest.UnsignedNotifications;
+import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.AccountOpenings;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
@@ -47,12 +49,12 @@ final class ConfirmationModule {
 
     private final ConfirmationHandler handler;
 
-    ConfirmationModule(CallbackIntake intake, RuntimeContext runtime) {
+    ConfirmationModule(CallbackIntake intake, AccountOpenings openings, RuntimeContext runtime) {
         handler = new ConfirmationHandler(
                 intake::endpoint,
                 intake.confirmedEventWriter(),
-                runtime.queryTools(),
-                runtime.alerts(),
+                new ProviderClient(runtime.queryTools(), runtime.alerts()),
+                openings,
                 runtime.meters());
     }
 

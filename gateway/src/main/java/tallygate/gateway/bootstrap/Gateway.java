@@ -127,7 +127,7 @@ public final class Gateway {
                 EndpointFactory.rejectionLimits(config),
                 EndpointFactory.table(config, certificates.addCertificates(config.endpoints(), bindings)));
 
-        this.confirmations = new ConfirmationModule(intake, runtime);
+        this.confirmations = new ConfirmationModule(intake, stores.gaps(), runtime);
     }
 
     /** Starts listening. Callbacks get a retry response until {@link #open()} has leased a node number. */

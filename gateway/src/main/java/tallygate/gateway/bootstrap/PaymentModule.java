@@ -14,6 +14,7 @@ import tallygate.gateway.bootstrap.factory.SelectionFactory;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.payment.DeliveryPreparer;
 import tallygate.gateway.payment.ProviderAmounts;
+import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.PaymentSelection;
 import tallygate.gateway.task.TaskId;
@@ -36,7 +37,7 @@ final class PaymentModule {
         var preparer = new DeliveryPreparer(
                 stores.payments(context, newIds),
                 stores.admin(),
-                new ProviderAmounts(context.providers(), runtime.queryTools()),
+                new ProviderAmounts(context.providers(), new ProviderClient(runtime.queryTools(), runtime.alerts())),
                 stores.discrepancies(),
                 runtime.alerts());
         PaymentSelection selection = SelectionFactory.selection(() -> config, stores);

@@ -6,24 +6,25 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.provider.Judgement;
-import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
-import tallygate.gateway.alert.Alert;
-import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.confirm.ConfirmMetrics.Result;
 import tallygate.gateway.ingest.ConfirmedEventWriter;
 import tallygate.gateway.ingest.ConfirmedEventWriter.WriteResult;
 import tallygate.gateway.ingest.UnsignedNotifications;
 import tallygate.gateway.ingest.endpoint.Endpoint;
+import tallygate.gateway.provider.ProviderClient;
+import tallygate.gateway.provider.ProviderClient.Reply;
+import tallygate.gateway.task.AccountOpenings;
+import tallygate.gateway.task.OpeningFacts;
 import tallygate.signature.RawRequest;
 
 /**
@@ -33,23 +34,20 @@ import tallygate.signature.RawRequest;
  * <p>An inquiry also covers all notifications for the same id that arrived before it was sent.
  */
 public final class ConfirmationHandler implements Handler {
-    /** A notification can arrive before the provider's API knows the object, so "unknown" is retried once. */
-    static final Duration UNKNOWN_PAUSE = Duration.ofSeconds(10);
 
     /** Allows for skew: notifications are timed by the database's clock, inquiries by this node's. */
     private static final Duration CLOCKS_MARGIN = Duration.ofSeconds(1);
 
-    private static final String ALERT = "provider-not-asked";
     private static final int REMEMBERED_MAX = 50_000;
 
     private record InquiryKey(String account, String hint) {}
 
     private final Function<String, Optional<Endpoint>> endpoints;
     private final ConfirmedEventWriter eventWriter;
-    private final QueryTools tools;
-    private final Alerts alerts;
+    private final ProviderClient client;
+    private final AccountOpenings openings;
     private final ConfirmMetrics metrics;
-    private final InquiryRateLimiter rateLimiter;
+
     private final Cache<InquiryKey, Instant> answered = Caffeine.newBuilder()
             .executor(Runnable::run)
             .maximumSize(REMEMBERED_MAX)
@@ -58,15 +56,14 @@ public final class ConfirmationHandler implements Handler {
     public ConfirmationHandler(
             Function<String, Optional<Endpoint>> endpoints,
             ConfirmedEventWriter eventWriter,
-            QueryTools tools,
-            Alerts alerts,
+            ProviderClient client,
+            AccountOpenings openings,
             MeterRegistry meters) {
         this.endpoints = endpoints;
         this.eventWriter = eventWriter;
-        this.tools = tools;
-        this.alerts = alerts;
+        this.client = client;
+        this.openings = openings;
         this.metrics = new ConfirmMetrics(meters);
-        this.rateLimiter = new InquiryRateLimiter(tools.clock());
     }
 
     @Override
@@ -93,8 +90,9 @@ public final class ConfirmationHandler implements Handler {
             throws InterruptedException {
         Optional<StateQuery> query = endpoint.bound().stateQuery();
         if (query.isEmpty()) {
-            return alertMisconfigured(
-                    endpoint, "no credentials for the API of " + endpoint.provider() + " are configured");
+            String why = "no credentials for the API of " + endpoint.provider() + " are configured";
+            client.reportMisconfigured(endpoint.name(), why);
+            return misconfigured(endpoint, why);
         }
         InquiryKey key = new InquiryKey(endpoint.account(), hint.hintId());
         Instant answeredFor = answered.getIfPresent(key);
@@ -104,13 +102,13 @@ public final class ConfirmationHandler implements Handler {
             metrics.count(endpoint.name(), Result.SHARED);
             return new Outcome.Done("covered by a later inquiry");
         }
-        Optional<Duration> pause = rateLimiter.acquireOrDelay(endpoint.name());
-        if (pause.isPresent()) {
-            return new Outcome.Park("this node's rate limit for provider inquiries is reached", pause.get());
-        }
-        Instant queriedAt = tools.clock().instant();
-        Found found = query.get().ask(subject(delivery.request(), hint), tools);
-        Outcome outcome = toOutcome(found, delivery, endpoint);
+        Instant queriedAt = client.tools().clock().instant();
+        StateQuery.Subject subject = subject(delivery.request(), hint);
+        Outcome outcome = switch (client.ask(
+                endpoint.name(), delivery.attempt() < 2, tools -> query.get().ask(subject, tools))) {
+            case Reply.Wait(String why, Duration pause) -> new Outcome.Park(why, pause);
+            case Reply.Answered(Found found) -> toOutcome(found, delivery, endpoint, hint);
+        };
         if (outcome instanceof Outcome.Done) {
             answered.put(key, queriedAt);
         }
@@ -128,20 +126,21 @@ public final class ConfirmationHandler implements Handler {
                 hint.claimed());
     }
 
-    private Outcome toOutcome(Found found, Delivery delivery, Endpoint endpoint) throws InterruptedException {
-        if (!(found instanceof Found.Failed)) {
-            alerts.resolve(ALERT, endpoint.name());
-        }
+    private Outcome toOutcome(Found found, Delivery delivery, Endpoint endpoint, Judgement.NeedsConfirmation hint)
+            throws InterruptedException {
         return switch (found) {
-            case Found.Known(var _, var events) -> storeEvents(delivery, endpoint, events);
-            case Found.NoSuch(String detail)
-            when delivery.attempt() < 2 -> new Outcome.Park(detail + "; will query once more", UNKNOWN_PAUSE);
+            case Found.Known(var _, var events) -> {
+                Instant opening =
+                        openings.openedAt(endpoint.account(), endpoint.routing().formerAccounts());
+                Predicate<PaymentEvent> isNotified = NotifiedEvents.of(hint.claimed(), delivery.receivedAt(), events);
+                yield storeEvents(delivery, endpoint, OpeningFacts.mark(events, opening, isNotified));
+            }
             case Found.NoSuch(String detail) -> {
                 metrics.count(endpoint.name(), Result.UNKNOWN_ID);
                 yield new Outcome.Done(detail);
             }
             case Found.NotAskable(String detail) -> fail(endpoint, Result.NOT_ASKABLE, detail);
-            case Found.Failed(String why, boolean isOurs, var _) when isOurs -> alertMisconfigured(endpoint, why);
+            case Found.Failed(String why, boolean isOurs, var _) when isOurs -> misconfigured(endpoint, why);
             case Found.Failed(String why, boolean _, Optional<Duration> notBefore) -> {
                 metrics.count(endpoint.name(), Result.NO_ANSWER);
                 yield new Outcome.Retry(why, notBefore);
@@ -151,7 +150,7 @@ public final class ConfirmationHandler implements Handler {
 
     private Outcome storeEvents(Delivery delivery, Endpoint endpoint, List<PaymentEvent> events)
             throws InterruptedException {
-        Instant now = tools.clock().instant();
+        Instant now = client.tools().clock().instant();
         return switch (eventWriter.store(endpoint, delivery.request(), events, now)) {
             case WriteResult.Stored(var tasks) -> {
                 metrics.count(endpoint.name(), Result.CONFIRMED);
@@ -167,15 +166,9 @@ public final class ConfirmationHandler implements Handler {
         return new Outcome.Permanent(detail);
     }
 
-    private Outcome alertMisconfigured(Endpoint endpoint, String why) {
+    private Outcome misconfigured(Endpoint endpoint, String why) {
         metrics.count(endpoint.name(), Result.NO_ANSWER);
-        alerts.raise(new Alert(
-                ALERT,
-                endpoint.name(),
-                Alert.Severity.CRITICAL,
-                "Unsigned notifications cannot be confirmed because the provider cannot be queried. They will be"
-                        + " retried.",
-                Map.of("provider", endpoint.provider(), "error", why)));
+
         return new Outcome.Misconfigured("the provider cannot be queried: " + why);
     }
 }

@@ -11,6 +11,7 @@ import tallygate.callback.provider.read.BusinessDigest;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.HoldRules;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.signature.RawRequest;
 
@@ -22,10 +23,6 @@ import tallygate.signature.RawRequest;
  * @param hold why all events are held for an operator; empty if they are not
  */
 record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) {
-    /** Allows for provider clock skew and for dedup keys being deleted daily. */
-    private static final Duration MEMORY_MARGIN = Duration.ofDays(1);
-
-    private static final String TOO_OLD = "older than the dedup memory: ask the provider";
 
     /** Up to this size in total, each task of a batch keeps its own copy of the request. */
     private static final int COPIED_BYTES_MAX = 32 << 10;
@@ -57,7 +54,7 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
                     + event.content().length / (sharesContent ? count : 1);
             for (EventRouting.Routed routed : endpoint.routing().route(endpoint.account(), event, origin)) {
                 (routed.payment().has(Flag.ADDITIONAL_ROUTE) ? additional : rows)
-                        .add(new PendingEvent.Row(routed, request, hold(event), false, bytes));
+                        .add(new PendingEvent.Row(routed, request, hold(routed), false, bytes));
             }
         }
         rows.addAll(additional);
@@ -71,11 +68,7 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
         return HexFormat.of().formatHex(digest.bytes());
     }
 
-    private String hold(PaymentEvent event) {
-        if (!hold.isEmpty() || !event.hold().isEmpty()) {
-            return hold.isEmpty() ? event.hold() : hold;
-        }
-        Instant oldest = at.minus(memory).plus(MEMORY_MARGIN);
-        return event.occurredAt().isPresent() && event.occurredAt().get().isBefore(oldest) ? TOO_OLD : "";
+    private String hold(EventRouting.Routed task) {
+        return hold.isEmpty() ? HoldRules.reason(task, at, memory) : hold;
     }
 }

@@ -108,7 +108,7 @@ public final class DeliveryPreparer {
             return park(
                     "the provider could not be asked for the amount: "
                             + lookup.failure().get(),
-                    Duration.ZERO);
+                    lookup.pause());
         }
         Optional<PaymentTask.Booking> booked = store.bookAttempt(task.lease(), lookup.event());
         if (booked.isEmpty()) {
@@ -128,7 +128,7 @@ public final class DeliveryPreparer {
             String reason = "the provider could not be asked for the order: "
                     + lookup.failure().get();
             if (task.age().compareTo(ORDER_DEADLINE) < 0) {
-                return park(reason, Duration.ZERO);
+                return park(reason, lookup.pause());
             }
             log.warn("task={} account={} {}", task.lease().id(), task.source(), reason);
         }

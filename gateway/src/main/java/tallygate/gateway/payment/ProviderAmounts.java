@@ -1,5 +1,6 @@
 package tallygate.gateway.payment;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -8,9 +9,10 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.read.EventDraft;
+import tallygate.gateway.provider.ProviderClient;
+import tallygate.gateway.provider.ProviderClient.Reply;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -22,18 +24,19 @@ public final class ProviderAmounts {
      *
      * @param event what the provider has supplied
      * @param failure why there was no response, if asking again may help
+     * @param pause before asking again; zero for the usual one
      */
-    record Lookup(Optional<PaymentEvent> event, Optional<String> failure) {
-        static final Lookup NOTHING = new Lookup(Optional.empty(), Optional.empty());
+    record Lookup(Optional<PaymentEvent> event, Optional<String> failure, Duration pause) {
+        static final Lookup NOTHING = new Lookup(Optional.empty(), Optional.empty(), Duration.ZERO);
     }
 
     private final Function<String, Optional<BoundProvider>> providers;
-    private final QueryTools tools;
+    private final ProviderClient client;
 
     /** @param providers by endpoint name */
-    public ProviderAmounts(Function<String, Optional<BoundProvider>> providers, QueryTools tools) {
+    public ProviderAmounts(Function<String, Optional<BoundProvider>> providers, ProviderClient client) {
         this.providers = providers;
-        this.tools = tools;
+        this.client = client;
     }
 
     boolean areLeftToReceiver(String endpoint) {
@@ -48,12 +51,8 @@ public final class ProviderAmounts {
         if (query.isEmpty() || task.amountMinor().isPresent()) {
             return Lookup.NOTHING;
         }
-        return switch (query.get().ask(StateQuery.Subject.of(transactionId, task.bizId()), tools)) {
-            case StateQuery.Found.Known known ->
-                new Lookup(match(task, transactionId, known.events()), Optional.empty());
-            case StateQuery.Found.Failed failed -> new Lookup(Optional.empty(), Optional.of(failed.why()));
-            case StateQuery.Found.NoSuch _, StateQuery.Found.NotAskable _ -> Lookup.NOTHING;
-        };
+        var subject = StateQuery.Subject.of(transactionId, task.bizId());
+        return lookup(task, tools -> query.get().ask(subject, tools), events -> match(task, transactionId, events));
     }
 
     /** Finds the order of the task's payment. The resulting event names nothing else. */
@@ -62,10 +61,27 @@ public final class ProviderAmounts {
         if (query.isEmpty()) {
             return Lookup.NOTHING;
         }
-        return switch (query.get().queryOrderReferences(task.payment().paymentId(), tools)) {
-            case StateQuery.Found.Known known -> new Lookup(bestOrder(known.events()), Optional.empty());
-            case StateQuery.Found.Failed failed -> new Lookup(Optional.empty(), Optional.of(failed.why()));
-            case StateQuery.Found.NoSuch _, StateQuery.Found.NotAskable _ -> Lookup.NOTHING;
+        return lookup(
+                task,
+                tools -> query.get().queryOrderReferences(task.payment().paymentId(), tools),
+                ProviderAmounts::bestOrder);
+    }
+
+    private Lookup lookup(
+            LeasedTask task, ProviderClient.Call call, Function<List<PaymentEvent>, Optional<PaymentEvent>> choose)
+            throws InterruptedException {
+        boolean isFirstTry = task.age().compareTo(ProviderClient.UNKNOWN_PAUSE) < 0;
+        return switch (client.ask(task.endpoint(), isFirstTry, call)) {
+            case Reply.Wait(String why, Duration pause) -> new Lookup(Optional.empty(), Optional.of(why), pause);
+            case Reply.Answered(StateQuery.Found.Known known) ->
+                new Lookup(choose.apply(known.events()), Optional.empty(), Duration.ZERO);
+            case Reply.Answered(StateQuery.Found.Failed failed) ->
+                new Lookup(
+                        Optional.empty(),
+                        Optional.of(failed.why()),
+                        failed.notBefore().orElse(Duration.ZERO));
+            case Reply.Answered(StateQuery.Found.NoSuch _), Reply.Answered(StateQuery.Found.NotAskable _) ->
+                Lookup.NOTHING;
         };
     }
 

@@ -2,6 +2,7 @@ package tallygate.gateway.task;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -56,6 +57,15 @@ public record EventRouting(
         return main.originalFormat() || additional.stream().anyMatch(Subscription::originalFormat);
     }
 
+    /** For an event that the provider would not have sent as a webhook: a route that expects webhooks ignores it. */
+    public EventRouting withoutOriginals() {
+        UnaryOperator<Subscription> closed = route -> route.originalFormat()
+                ? new Subscription(route.route(), EventSelector.NONE, route.everyEvent(), true)
+                : route;
+        return new EventRouting(
+                closed.apply(main), additional.stream().map(closed).toList(), statesEnvironment, formerAccounts);
+    }
+
     /** Whether a route's type patterns ask for the event. */
     public boolean selectsByName(PaymentEvent event) {
         return Stream.concat(Stream.of(main), additional.stream())
@@ -66,10 +76,12 @@ public record EventRouting(
     /** The tasks for an event, that of the main route first. */
     public List<Routed> route(String account, PaymentEvent received, Origin origin) {
         PaymentEvent event = received.facts().inheritsOrder() ? withIds(received, received.eventId(), "") : received;
-        boolean selected = main.events().selects(event);
+        boolean isNews = !OpeningFacts.isOpeningFact(event.eventId());
+        boolean selected = isNews && main.events().selects(event);
         // A reconstructed payment lacks the webhook's event type, so type patterns cannot tell whether the route wants
         // it.
-        boolean undecided = !selected
+        boolean undecided = isNews
+                && !selected
                 && origin.equals(Origin.RECONSTRUCTED)
                 && event.effect().isPresent()
                 && main.events().hasTypePatterns();
@@ -81,7 +93,7 @@ public record EventRouting(
         tasks.add(new Routed(
                 account, main.route(), event, key, info(main, event, key, origin, Flag.IGNORED.when(ignored)), hold));
         for (Subscription route : additional) {
-            if (route.events().selects(event)) {
+            if (isNews && route.events().selects(event)) {
                 String scope = EffectKeys.routeScope(account, route.route());
                 String routeKey = effectKey(scope, event);
                 tasks.add(new Routed(

@@ -12,6 +12,9 @@ public final class EventSelector {
     public static final String EFFECT_PREFIX = "effect:";
     public static final EventSelector ALL = new EventSelector(List.of());
 
+    /** No effect has an empty kind. */
+    static final EventSelector NONE = new EventSelector(List.of(EFFECT_PREFIX));
+
     private final List<Pattern> types = new ArrayList<>();
     private final List<Pattern> effects = new ArrayList<>();
 

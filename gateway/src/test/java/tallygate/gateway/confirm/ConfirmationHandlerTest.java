@@ -41,8 +41,10 @@ import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
+import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.DuplicateStore;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.LeasedTask;
@@ -72,6 +74,7 @@ class ConfirmationHandlerTest {
     private final CallbackIntake intake = intake();
     private final ConfirmationHandler confirmer = confirmer("live_key");
     private int inquiries;
+    private Instant opening = Instant.EPOCH;
 
     private static final class FakeClock extends Clock {
         private Instant now = START;
@@ -136,14 +139,16 @@ class ConfirmationHandlerTest {
         return new ConfirmationHandler(
                 name -> name.equals("mollie") ? Optional.of(endpoint) : Optional.empty(),
                 intake.confirmedEventWriter(),
-                new QueryTools(
-                        _ -> {
-                            inquiries++;
-                            return answers.remove();
-                        },
-                        clock,
-                        new SplittableRandom(1)),
-                recordingAlerts,
+                new ProviderClient(
+                        new QueryTools(
+                                _ -> {
+                                    inquiries++;
+                                    return answers.remove();
+                                },
+                                clock,
+                                new SplittableRandom(1)),
+                        recordingAlerts),
+                (_, _) -> opening,
                 meters);
     }
 
@@ -211,6 +216,44 @@ class ConfirmationHandlerTest {
         assertThat(counted("confirmed")).isEqualTo(1);
     }
 
+    private static OutboundAnswer paidAt(Duration before, String refunds) {
+        return new Answered(
+                200,
+                List.of(),
+                ("{\"id\":\"tr_1\",\"status\":\"paid\",\"amount\":{\"value\":\"1.00\",\"currency\":\"EUR\"},\"paidAt\":\""
+                                + START.minus(before) + "\",\"_embedded\":{\"refunds\":[" + refunds + "]}}")
+                        .getBytes(StandardCharsets.UTF_8));
+    }
+
+    private List<String> news() {
+        return store.rows().stream()
+                .filter(row -> !row.effectKey().startsWith(EffectKeys.ignoredScope("acc")))
+                .map(TaskRow::eventId)
+                .toList();
+    }
+
+    @Test
+    void aRefundDoesNotDeliverItsPaymentFromBeforeTheOpening() throws InterruptedException {
+        opening = START.minusSeconds(60);
+        answers.add(paidAt(
+                Duration.ofHours(2),
+                "{\"id\":\"re_1\",\"status\":\"refunded\",\"amount\":{\"value\":\"0.40\",\"currency\":\"EUR\"},"
+                        + "\"createdAt\":\"" + START + "\"}"));
+        handle(1);
+        assertThat(news()).containsExactly("re_1:refunded");
+        assertThat(store.rows()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT2H, true", "P20D, false"})
+    void aPaymentFromBeforeTheOpeningIsNewsOnlyIfItCanHaveCausedTheNotification(Duration age, boolean isNews)
+            throws InterruptedException {
+        opening = START.minusSeconds(60);
+        answers.add(paidAt(age, ""));
+        handle(1);
+        assertThat(news()).hasSize(isNews ? 1 : 0);
+    }
+
     @Test
     void storesEachStateOnce() throws InterruptedException {
         for (String state : List.of("open", "open", "paid", "open", "paid")) {
@@ -229,8 +272,7 @@ class ConfirmationHandlerTest {
         answers.add(new Answered(404, List.of(), error));
         assertThat(handle(1))
                 .isInstanceOfSatisfying(
-                        Outcome.Park.class,
-                        park -> assertThat(park.delay()).isEqualTo(ConfirmationHandler.UNKNOWN_PAUSE));
+                        Outcome.Park.class, park -> assertThat(park.delay()).isEqualTo(ProviderClient.UNKNOWN_PAUSE));
         assertThat(handle(2)).isInstanceOf(Outcome.Done.class);
         assertThat(store.rows()).isEmpty();
         assertThat(counted("unknown-id")).isEqualTo(1);

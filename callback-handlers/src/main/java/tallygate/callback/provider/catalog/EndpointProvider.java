@@ -25,6 +25,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StatementSource;
 import tallygate.callback.provider.explain.Trial;
 import tallygate.callback.provider.query.Queries;
+import tallygate.callback.provider.recipe.ProviderNotes;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
@@ -48,12 +49,12 @@ final class EndpointProvider implements BoundProvider {
     /**
      * Settings other than keys.
      *
-     * @param retriesFor the provider's retry period
+     * @param notes the provider's documentation
      */
     record Rules(
             EndpointOptions options,
             KeyValidity validity,
-            Duration retriesFor,
+            ProviderNotes notes,
             EventSettings events,
             List<String> warnings) {}
 
@@ -168,7 +169,17 @@ final class EndpointProvider implements BoundProvider {
 
     @Override
     public Duration retriesFor() {
-        return rules.retriesFor();
+        return rules.notes().retriesFor();
+    }
+
+    @Override
+    public Optional<String> publicUrl() {
+        return rules.options().publicUrl();
+    }
+
+    @Override
+    public List<String> bookingTypes() {
+        return rules.notes().eventsToSubscribe();
     }
 
     @Override
@@ -213,7 +224,10 @@ final class EndpointProvider implements BoundProvider {
 
     @Override
     public List<PaymentEvent> readProven(RawRequest request) {
-        return rules.events().apply(provider.readProven(request));
+        return rules.events()
+                .apply(queries.events()
+                        .flatMap(list -> list.read(request.body()))
+                        .orElseGet(() -> provider.readProven(request)));
     }
 
     @Override

@@ -175,8 +175,7 @@ public final class Providers {
                 yield unknownKeys.isEmpty()
                         ? new Binding.Bound(new EndpointProvider(
                                 bound.provider(),
-                                new EndpointProvider.Rules(
-                                        options, validity, notes(definition).retriesFor(), events, warnings),
+                                new EndpointProvider.Rules(options, validity, notes(definition), events, warnings),
                                 queries,
                                 slots -> bindWithout(definition, credentials, options, slots)))
                         : new Binding.Refused(unknownKeys);

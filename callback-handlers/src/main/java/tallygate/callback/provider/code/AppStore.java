@@ -3,14 +3,12 @@ package tallygate.callback.provider.code;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.Signature;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,11 +28,14 @@ import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.Resigner;
 import tallygate.callback.provider.read.CompactJws;
+import tallygate.callback.provider.read.Es256;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.Header;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -49,9 +50,9 @@ import tallygate.signature.WireText;
  *
  * @param roots by serial number
  */
-record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, EndpointOptions options) implements Scheme {
+record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, EndpointOptions options)
+        implements Scheme, Resigner {
     private static final Responses RESPONSES = Responses.statusOnly();
-    private static final String ES256 = "SHA256withECDSAinP1363Format";
 
     /** Any developer has a certificate under Apple's root. Only the App Store's chain has these extensions. */
     private static final String SIGNER_EXTENSION = "1.2.840.113635.100.6.11.1";
@@ -133,6 +134,18 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
                 List.of(event), new String(event.content(), StandardCharsets.UTF_8), root, RESPONSES.success());
     }
 
+    /** The notification history holds the signed notifications themselves. */
+    @Override
+    public List<PaymentEvent> readProven(RawRequest request) throws VerificationException, UnreadableException {
+        return verify(request, Optional.empty()) instanceof Judgement.Genuine genuine ? genuine.events() : List.of();
+    }
+
+    @Override
+    public Optional<RawRequest> webhookOf(byte[] body, Instant now) {
+        return Optional.of(new RawRequest(
+                "POST", "https", "", "/", List.of(new Header("Content-Type", "application/json")), body, ""));
+    }
+
     /** Apple signs every developer's notifications with the same key, so a missing bundle id is rejected too. */
     private void checkApp(JsonValue payload) throws VerificationException {
         if (!bundleIds.contains(payload.scalarAt("/bundleId"))) {
@@ -162,7 +175,7 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
                     .or(() -> at)
                     .orElse(chain.getFirst().getNotBefore().toInstant());
             String root = rootOf(chain, signedAt);
-            Signature signature = Signature.getInstance(ES256);
+            Signature signature = Signature.getInstance(Es256.ALGORITHM);
             signature.initVerify(chain.getFirst().getPublicKey());
             signature.update(jws.signingInput());
             Require.signatureMatches(
@@ -218,18 +231,11 @@ record AppStore(Map<String, X509Certificate> roots, List<String> bundleIds, Endp
     }
 
     static String sign(String payload, List<ProviderCertificate> chain, SigningKey key) {
-        String unsigned = CompactJws.unsigned(
+        return Es256.sign(
                 chain.stream()
                         .map(certificate -> TestRequests.quoted(WireText.BASE64.encode(certificate.der())))
                         .collect(Collectors.joining(",", "{\"alg\":\"ES256\",\"x5c\":[", "]}")),
-                payload);
-        try {
-            Signature signature = Signature.getInstance(ES256);
-            signature.initSign(KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key.pkcs8())));
-            signature.update(unsigned.getBytes(StandardCharsets.US_ASCII));
-            return unsigned + "." + CompactJws.encode(signature.sign());
-        } catch (GeneralSecurityException e) {
-            throw new UnusableKeyException("test-private-key must be a P-256 key");
-        }
+                payload,
+                key);
     }
 }

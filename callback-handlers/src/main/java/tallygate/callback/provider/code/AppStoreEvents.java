@@ -62,6 +62,12 @@ final class AppStoreEvents {
                                 ? subject.scalarAt("/externalPurchaseId").startsWith("SANDBOX")
                                 : !environment.equals("Production"))
                 .hold(type.equals("TEST") ? Judgement.Genuine.PROBE : "");
+        // The payments of a subscription share this id, so one that lacks the token takes it from another.
+        String original = transaction.scalarAt("/originalTransactionId");
+        draft.freezeDigest()
+                .reference(original)
+                .order(transaction.scalarAt("/appAccountToken"))
+                .orProvisionalOrder(original);
         if (transaction.scalarAt("/inAppOwnershipType").equals("FAMILY_SHARED")) {
             draft.movesNoMoneyIf(true);
         } else if (isCharge) {

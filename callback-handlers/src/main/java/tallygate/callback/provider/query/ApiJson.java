@@ -2,6 +2,8 @@ package tallygate.callback.provider.query;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
@@ -19,6 +21,13 @@ final class ApiJson {
             throw missing(name);
         }
         return list.elements();
+    }
+
+    /** The values at a pointer in each element of an array; the empty pointer gives the elements themselves. */
+    static Set<String> texts(JsonValue list, String pointer) {
+        return list.elements().stream()
+                .map(element -> pointer.isEmpty() ? element.scalar() : element.scalarAt(pointer))
+                .collect(Collectors.toSet());
     }
 
     static UnreadableException missing(String name) {

@@ -30,6 +30,7 @@ public final class ApiQueries {
                     AlipayApiKeys.DEFINITION,
                     GoCardlessQuery.DEFINITION,
                     GooglePlayQuery.DEFINITION,
+                    AppStoreHistory.DEFINITION,
                     AdyenReports.DEFINITION)
             .collect(Collectors.toUnmodifiableMap(QueryDefinition::provider, d -> d));
 

@@ -10,6 +10,7 @@ import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery.Found;
+import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
@@ -77,6 +78,12 @@ sealed interface ApiResult {
         Found read(Response response) throws UnreadableException;
     }
 
+    /** Reads a list of webhooks. */
+    @FunctionalInterface
+    interface WebhookReader {
+        List<Webhooks.Webhook> read(JsonValue list) throws UnreadableException;
+    }
+
     /** Reads a page of events. */
     @FunctionalInterface
     interface PageReader {
@@ -118,6 +125,23 @@ sealed interface ApiResult {
                     yield reader.read(response);
                 } catch (UnreadableException e) {
                     yield new EventList.Failed(unreadable(response), true, Optional.empty());
+                }
+            }
+        };
+    }
+
+    /** Reads one page of an account's webhooks. */
+    static Webhooks queryWebhooks(OutboundRequest request, QueryTools tools, WebhookReader reader)
+            throws InterruptedException {
+        return switch (send(request, tools)) {
+            case Failure failure -> new Webhooks.Unknown(failure.why());
+            case Response response
+            when !response.isSuccess() -> new Webhooks.Unknown("the provider returned HTTP " + response.status());
+            case Response response -> {
+                try {
+                    yield new Webhooks.Listed(reader.read(response.json()));
+                } catch (UnreadableException e) {
+                    yield new Webhooks.Unknown(unreadable(response));
                 }
             }
         };

@@ -15,12 +15,14 @@ import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Completes Authorize.Net's refund and void webhooks. A refund's webhook does not name its payment, and a void's does not
- * say whether a payment or a refund was voided.
+ * Completes Authorize.Net's webhooks. A refund's does not name its payment, a void's does not say whether a payment or a
+ * refund was voided, and an approval after a fraud review does not say whether it is a sale.
  */
 record AuthorizeNetQuery(Api api, String loginId, String transactionKey) implements StateQuery {
     private static final String REFUND = "net.authorize.payment.refund.created";
     private static final String VOID = "net.authorize.payment.void.created";
+
+    private static final String APPROVED = "net.authorize.payment.fraud.approved";
 
     /** Invalid credentials, an inactive account, and a disabled Transaction Details API. */
     private static final Set<String> ACCESS_DENIED = Set.of("E00005", "E00006", "E00007", "E00008", "E00011");
@@ -41,7 +43,8 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
     @Override
     public boolean completes(PaymentEvent signed) {
         return signed.effect().isPresent()
-                && (signed.eventType().equals(REFUND) || signed.eventType().equals(VOID));
+                ? signed.eventType().equals(REFUND) || signed.eventType().equals(VOID)
+                : signed.eventType().equals(APPROVED) && signed.status().equals("1");
     }
 
     @Override
@@ -73,8 +76,13 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
                     : Found.Failed.later("Authorize.Net returned HTTP " + response.status() + " " + code
                             + " without the transaction");
         }
-        boolean isRefund = details.scalarAt("/transaction/transactionType").equals("refundTransaction");
-        return isRefund
+        String type = details.scalarAt("/transaction/transactionType");
+        if (webhook.eventType().equals(APPROVED)) {
+            return type.equals("authCaptureTransaction") || type.equals("captureOnlyTransaction")
+                    ? new Found.Known(Standing.PAID, List.of(webhook.withEffect(EffectKind.PAID, id)))
+                    : new Found.Known(Standing.IN_PROGRESS, List.of(webhook));
+        }
+        return type.equals("refundTransaction")
                 ? new Found.Known(
                         Standing.PAID_THEN_REFUNDED,
                         List.of(refund(webhook, details.scalarAt("/transaction/refTransId"))))

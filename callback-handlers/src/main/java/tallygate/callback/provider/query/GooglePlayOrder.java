@@ -2,11 +2,18 @@ package tallygate.callback.provider.query;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
@@ -24,6 +31,57 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
     private static final String FULL_REFUND = "/orderHistory/refundEvent";
     private static final int NANO_DIGITS = 9;
 
+    /** The first order of a subscription is {@code GPA.1}, and its renewals are {@code GPA.1..0}, {@code GPA.1..1} and so on. */
+    private static final Pattern RENEWAL = Pattern.compile("(.+)\\.\\.([0-9]{1,6})");
+
+    /** Google notifies well within this time of a charge. */
+    private static final Duration NOTIFICATION_DELAY = Duration.ofHours(1);
+
+    /** Reads the content of one of its own events. */
+    static GooglePlayOrder ofContent(JsonValue content) {
+        return new GooglePlayOrder(content, content.member("purchase"));
+    }
+
+    private String id() {
+        return order.scalarAt("/orderId");
+    }
+
+    /** The order of the subscription's previous period; empty for the first. */
+    Optional<String> previousId() {
+        Matcher renewal = RENEWAL.matcher(id());
+        if (!renewal.matches()) {
+            return Optional.empty();
+        }
+        int number = Integer.parseInt(renewal.group(2));
+        return Optional.of(number == 0 ? renewal.group(1) : renewal.group(1) + ".." + (number - 1));
+    }
+
+    String nextId() {
+        Matcher renewal = RENEWAL.matcher(id());
+        return renewal.matches() ? renewal.group(1) + ".." + (Integer.parseInt(renewal.group(2)) + 1) : id() + "..0";
+    }
+
+    /** Whether the order was charged too long before a notification to be its subject. */
+    boolean isFromBefore(Instant notifiedAt) {
+        return chargedAt()
+                .filter(time -> time.plus(NOTIFICATION_DELAY).isBefore(notifiedAt))
+                .isPresent();
+    }
+
+    private Optional<Instant> chargedAt() {
+        return Moments.iso(order.firstScalar("/orderHistory/processedEvent/eventTime", "/createTime"));
+    }
+
+    /** A notification with the app's reference from its purchase, so that an expiry names the user who loses access. */
+    static PaymentEvent withUser(PaymentEvent notification, JsonValue purchase) {
+        List<String> references = references(purchase);
+        return references.stream()
+                .filter(reference -> !reference.isEmpty())
+                .findFirst()
+                .map(user -> notification.withOrder(user, PaymentFacts.FIRST_RANK + references.indexOf(user)))
+                .orElse(notification);
+    }
+
     String state() {
         return order.scalarAt("/state");
     }
@@ -39,15 +97,14 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
 
     /** The payment and all its refunds, so that any notification makes up for a missed one. */
     List<PaymentEvent> events() {
-        if (state().equals("PENDING") || state().equals("CANCELED")) {
+        if (state().isEmpty() || state().equals("PENDING") || state().equals("CANCELED")) {
             return List.of();
         }
         String id = order.scalarAt("/orderId");
         String total = amount(order, "/total");
         List<EventDraft> drafts = new ArrayList<>();
-        drafts.add(draft(id, "order.processed", total)
-                .effect(EffectKind.PAID, id)
-                .occurredAt(Moments.iso(order.firstScalar("/orderHistory/processedEvent/eventTime", "/createTime"))));
+        drafts.add(
+                draft(id, "order.processed", total).effect(EffectKind.PAID, id).occurredAt(chargedAt()));
         long refundedMinor = 0;
         for (JsonValue refund : partialRefunds()) {
             if (isProcessed(refund)) {
@@ -92,14 +149,22 @@ record GooglePlayOrder(JsonValue order, JsonValue purchase) {
                 .payment(id)
                 .amount(amount, AMOUNTS, currency())
                 .freezeDigest()
-                .firstOrder(reference("obfuscatedExternalProfileId"), reference("obfuscatedExternalAccountId"), id);
+                .firstOrder(references(purchase).toArray(String[]::new))
+                .orProvisionalOrder(id)
+                .reference(RENEWAL.matcher(id).replaceFirst("$1"));
         boolean isTest = purchase.members().containsKey("testPurchase")
                 || purchase.members().containsKey("testPurchaseContext");
         return purchase.members().isEmpty() ? draft : draft.test(isTest);
     }
 
-    private String reference(String name) {
-        return purchase.firstScalar("/" + name, "/externalAccountIdentifiers/" + name);
+    /** A resubscription in the Play Store names its user only as that of the expired subscription. */
+    private static List<String> references(JsonValue purchase) {
+        return Stream.of("obfuscatedExternalProfileId", "obfuscatedExternalAccountId")
+                .map(name -> purchase.firstScalar(
+                        "/" + name,
+                        "/externalAccountIdentifiers/" + name,
+                        "/outOfAppPurchaseContext/expiredExternalAccountIdentifiers/" + name))
+                .toList();
     }
 
     private List<JsonValue> partialRefunds() {

@@ -1,23 +1,27 @@
 package tallygate.callback.provider.query;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
-import tallygate.callback.outbound.OutboundRequest;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.query.GooglePlayApi.QueryFailure;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Completes a Google Play notification with its purchase and orders from the Play Developer API. */
-record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
+record GooglePlayQuery(GooglePlayApi api) implements StateQuery {
     private static final String KEY = "service-account-key";
     private static final String SCOPE = "https://www.googleapis.com/auth/androidpublisher";
     private static final String VOIDED = "/voidedPurchaseNotification";
+
+    /** How far back a notification makes up for renewals whose own notifications were queried too late. */
+    private static final int RENEWALS_MAX = 12;
 
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "google-play",
@@ -26,17 +30,6 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
                             KEY, "the JSON key of a service account that may view financial data in the Play Console"),
                     QueryDefinition.DOWNLOAD),
             GooglePlayQuery::bind);
-
-    /** Aborts a query that consists of several API calls. */
-    private static final class QueryFailure extends Exception {
-        private static final long serialVersionUID = 1;
-        private final transient Found.Failed result;
-
-        QueryFailure(Found.Failed result) {
-            super(result.why(), null, false, false);
-            this.result = result;
-        }
-    }
 
     private static Queries bind(ApiKeys keys) {
         Optional<CertificateSource> certificates = keys.downloadsCertificates()
@@ -49,7 +42,10 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
         Api tokenApi = keys.api(GoogleServiceAccount.TOKEN_HOST);
         return keys.read(KEY, () -> GoogleServiceAccount.read(keys.text(KEY)))
                 .map(account -> new AccessTokenCache(now -> account.tokenRequest(tokenApi, SCOPE, now)))
-                .map(tokens -> Queries.of(new GooglePlayQuery(api, tokens)))
+                .map(tokens -> new GooglePlayApi(api, tokens))
+                .map(play -> Queries.of(
+                        new GooglePlayQuery(play),
+                        new GooglePlayVoidedPurchases(play, keys.credentials().texts("package-name"))))
                 .orElse(Queries.NONE)
                 .with(certificates);
     }
@@ -67,7 +63,7 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
         try {
             return complete(subject.claimed().getFirst(), tools);
         } catch (QueryFailure e) {
-            return e.result;
+            return e.result();
         } catch (UnreadableException _) {
             return Found.Failed.later("Google Play's response cannot be read");
         }
@@ -80,16 +76,19 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
     private Found complete(PaymentEvent event, QueryTools tools)
             throws InterruptedException, QueryFailure, UnreadableException {
         JsonValue notification = JsonReader.read(event.content());
-        String app = "/androidpublisher/v3/applications/" + Api.encoded(notification.scalarAt("/packageName"));
-        JsonValue purchase = get(app + purchasePath(notification), tools);
+        String app = notification.scalarAt("/packageName");
+        JsonValue purchase = purchase(app, notification, tools);
         String voidedOrder = notification.scalarAt(VOIDED + "/orderId");
         List<String> orderIds = voidedOrder.isEmpty() ? orderIds(purchase) : List.of(voidedOrder);
         boolean movesMoney = event.facts().unbooked();
         // A purchase without an order, such as one with a promo code, is free.
         boolean isAccountedFor = !orderIds.isEmpty() || !purchase.members().isEmpty();
         List<PaymentEvent> events = new ArrayList<>();
+        List<GooglePlayOrder> orders = new ArrayList<>();
         for (String id : orderIds) {
-            var order = new GooglePlayOrder(get(app + "/orders/" + Api.encoded(id), tools), purchase);
+            orders.add(new GooglePlayOrder(api.order(app, id, tools), purchase));
+        }
+        for (GooglePlayOrder order : orders) {
             if (order.state().isEmpty()) {
                 isAccountedFor = false;
                 continue;
@@ -107,18 +106,43 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
         Standing standing = events.isEmpty()
                 ? Standing.IN_PROGRESS
                 : events.size() == orderIds.size() ? Standing.PAID : Standing.PAID_THEN_REFUNDED;
-        events.add(event.withFacts(event.facts().withUnbooked(movesMoney && !isAccountedFor)));
+        if (event.eventType().matches("subscription\\.(renewed|recovered|purchased)")) {
+            for (GooglePlayOrder latest : orders) {
+                events.addAll(0, otherRenewals(app, latest, event.occurredAt().orElse(Instant.MAX), tools));
+            }
+        }
+        PaymentEvent completed = event.withFacts(event.facts().withUnbooked(movesMoney && !isAccountedFor));
+        events.add(GooglePlayOrder.withUser(completed, purchase));
         return new Found.Known(standing, events);
     }
 
-    private static String purchasePath(JsonValue notification) {
+    /**
+     * A purchase names only its latest order, but renewals are numbered. The notification may be about an earlier one if it
+     * has waited, or about the next one if the purchase lags behind.
+     */
+    private List<PaymentEvent> otherRenewals(String app, GooglePlayOrder latest, Instant notifiedAt, QueryTools tools)
+            throws InterruptedException, QueryFailure, UnreadableException {
+        List<PaymentEvent> events = new ArrayList<>();
+        GooglePlayOrder order = latest;
+        for (int i = 0; i < RENEWALS_MAX && order.previousId().isPresent() && !order.isFromBefore(notifiedAt); i++) {
+            order = new GooglePlayOrder(api.order(app, order.previousId().orElseThrow(), tools), latest.purchase());
+            events.addAll(0, order.events());
+        }
+        if (latest.isFromBefore(notifiedAt)) {
+            events.addAll(new GooglePlayOrder(api.order(app, latest.nextId(), tools), latest.purchase()).events());
+        }
+        return events;
+    }
+
+    private JsonValue purchase(String app, JsonValue notification, QueryTools tools)
+            throws InterruptedException, QueryFailure, UnreadableException {
         String token = notification.firstScalar(
                 "/subscriptionNotification/purchaseToken",
                 "/oneTimeProductNotification/purchaseToken",
                 VOIDED + "/purchaseToken");
         boolean isSubscription = notification.members().containsKey("subscriptionNotification")
                 || notification.scalarAt(VOIDED + "/productType").equals("1");
-        return "/purchases/" + (isSubscription ? "subscriptionsv2" : "productsv2") + "/tokens/" + Api.encoded(token);
+        return api.purchase(app, token, isSubscription, tools);
     }
 
     private static List<String> orderIds(JsonValue purchase) {
@@ -129,43 +153,5 @@ record GooglePlayQuery(Api api, AccessTokenCache tokens) implements StateQuery {
                 .filter(id -> !id.isEmpty())
                 .distinct()
                 .toList();
-    }
-
-    /** Returns an empty value if Google itself says that the object is unknown or expired. */
-    private JsonValue get(String resource, QueryTools tools)
-            throws InterruptedException, QueryFailure, UnreadableException {
-        String token = switch (tokens.current(tools)) {
-            case AccessTokenCache.Grant.None none ->
-                throw new QueryFailure(none.why().asStateResult());
-            case AccessTokenCache.Grant.Token granted -> granted.text();
-        };
-        OutboundRequest request = api.withBearer(token).get(resource);
-        return switch (ApiResult.send(request, tools)) {
-            case ApiResult.Failure failure -> {
-                if (failure.needsOperator()) {
-                    tokens.invalidate();
-                }
-                throw new QueryFailure(failure.asStateResult());
-            }
-            case ApiResult.Response response -> response.isSuccess() ? response.json() : requireUnknownObject(response);
-        };
-    }
-
-    /** Only a not-found response with Google's own reason proves that the object is unknown; any other error fails the query. */
-    private static JsonValue requireUnknownObject(ApiResult.Response response) throws QueryFailure {
-        String reason;
-        try {
-            reason = ApiJson.errorCode(response.json().scalarAt("/error/errors/0/reason"));
-        } catch (UnreadableException _) {
-            reason = "";
-        }
-        if (response.isMissing() && !reason.isEmpty() && !reason.equals("applicationNotFound")) {
-            return new JsonValue.Nothing();
-        }
-        String why = ("Google Play returned HTTP " + response.status() + " " + reason).strip();
-        throw new QueryFailure(
-                response.isMissing()
-                        ? Found.Failed.misconfigured(why + "; check package-name, api-url and the proxy")
-                        : Found.Failed.later(why));
     }
 }

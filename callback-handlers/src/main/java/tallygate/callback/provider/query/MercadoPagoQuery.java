@@ -129,6 +129,8 @@ record MercadoPagoQuery(Api api, Optional<String> collectorId) implements StateQ
         // Every later state includes the payment, in case its own notification was missed.
         drafts.add(draft(payment, "payment", id, wasPaid ? APPROVED : status)
                 .amount(payment.scalarAt("/transaction_amount"), AMOUNTS, currency(payment))
+                .freezeDigest()
+                .amount(total(payment), AMOUNTS, currency(payment))
                 .effectIf(wasPaid, EffectKind.PAID, id)
                 .occurredAt(Moments.iso(payment.firstScalar("/date_approved", "/date_created"))));
         drafts.addAll(refundsAndChargebacks(payment, id, status));
@@ -142,7 +144,7 @@ record MercadoPagoQuery(Api api, Optional<String> collectorId) implements StateQ
 
     private static List<EventDraft> refundsAndChargebacks(JsonValue payment, String id, String status) {
         List<EventDraft> drafts = new ArrayList<>();
-        long unrefunded = minor(payment, payment.scalarAt("/transaction_amount"));
+        long unrefunded = minor(payment, total(payment));
         for (JsonValue refund : payment.member("refunds").elements()) {
             drafts.add(refund(payment, refund));
             unrefunded -= isApproved(refund) ? minor(payment, refund.scalarAt("/amount")) : 0;
@@ -160,6 +162,17 @@ record MercadoPagoQuery(Api api, Optional<String> collectorId) implements StateQ
                     .amount(AMOUNTS.text(unrefunded, currency(payment)), AMOUNTS, currency(payment)));
         }
         return drafts;
+    }
+
+    /** Checkout Pro charges shipping beside the items. {@code total_paid_amount} would add the buyer's instalment interest. */
+    private static String total(JsonValue payment) {
+        String items = payment.scalarAt("/transaction_amount");
+        long shipping = minor(payment, payment.scalarAt("/shipping_amount"));
+        return AMOUNTS.minor(items, currency(payment)).stream()
+                .filter(_ -> shipping > 0)
+                .mapToObj(minor -> AMOUNTS.text(minor + shipping, currency(payment)))
+                .findFirst()
+                .orElse(items);
     }
 
     private static boolean isApproved(JsonValue refund) {

@@ -136,7 +136,11 @@ record MollieQuery(Api api) implements StateQuery {
             drafts.add(refund(payment, refund));
         }
         for (JsonValue chargeback : embedded(payment, "chargebacks")) {
-            drafts.add(chargeback(payment, chargeback));
+            // A reversal comes with its chargeback, which may be older than the account's opening.
+            drafts.add(chargeback(payment, chargeback, "charged-back", "/createdAt"));
+            if (!chargeback.scalarAt("/reversedAt").isEmpty()) {
+                drafts.add(chargeback(payment, chargeback, "reversed", "/reversedAt"));
+            }
         }
         order.filter(event -> !event.bizId().isEmpty())
                 .ifPresent(event -> drafts.forEach(draft ->
@@ -208,15 +212,15 @@ record MollieQuery(Api api) implements StateQuery {
         };
     }
 
-    private static EventDraft chargeback(JsonValue payment, JsonValue chargeback) {
+    private static EventDraft chargeback(JsonValue payment, JsonValue chargeback, String status, String time) {
         String id = chargeback.scalarAt("/id");
-        String status = chargeback.scalarAt("/reversedAt").isEmpty() ? "charged-back" : "reversed";
+
         EventDraft draft = draft(payment, id + ":" + status, "chargeback." + status)
                 .bizType("dispute")
                 .transaction(id)
                 .status(status)
                 .digestField("payment", payment.scalarAt("/id"))
-                .occurredAt(Moments.iso(chargeback.scalarAt("/createdAt")));
+                .occurredAt(Moments.iso(chargeback.scalarAt(time)));
         amount(draft, chargeback, "/amount");
         return status.equals("charged-back")
                 ? draft.effect(EffectKind.CHARGED_BACK, id)

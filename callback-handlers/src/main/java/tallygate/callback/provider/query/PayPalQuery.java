@@ -18,6 +18,7 @@ import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
@@ -190,6 +191,24 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
                 }
                 yield listed;
             }
+        };
+    }
+
+    @Override
+    public Webhooks webhooks(QueryTools tools) throws InterruptedException {
+        return switch (tokens.current(tools)) {
+            case AccessTokenCache.Grant.None none ->
+                new Webhooks.Unknown(none.why().why());
+            case AccessTokenCache.Grant.Token token ->
+                ApiResult.queryWebhooks(
+                        api.withBearer(token.text()).get("/v1/notifications/webhooks"),
+                        tools,
+                        list -> ApiJson.list(list, "webhooks").stream()
+                                .map(webhook -> new Webhooks.Webhook(
+                                        webhook.scalarAt("/url"),
+                                        true,
+                                        ApiJson.texts(webhook.member("event_types"), "/name")))
+                                .toList());
         };
     }
 

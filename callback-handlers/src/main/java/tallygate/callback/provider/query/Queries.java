@@ -19,6 +19,10 @@ public record Queries(
         return new Queries(Optional.of(state), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
+    static Queries ofList(EventList events) {
+        return new Queries(Optional.empty(), Optional.of(events), Optional.empty(), Optional.empty());
+    }
+
     static Queries of(StateQuery state, EventList events) {
         return new Queries(Optional.of(state), Optional.of(events), Optional.empty(), Optional.empty());
     }

@@ -11,6 +11,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
@@ -105,6 +106,19 @@ record SquareQuery(Api api, Optional<String> merchantId) implements StateQuery, 
                 + "\",\"end_at\":\"" + span.until() + "\"}}},\"limit\":100";
         String body = "{" + (cursor.isEmpty() ? "" : "\"cursor\":" + JsonWriter.quoted(cursor) + ",") + filter + "}";
         return ApiResult.queryPage(api.postJson("/v2/events", body), tools, SquareQuery::events);
+    }
+
+    @Override
+    public Webhooks webhooks(QueryTools tools) throws InterruptedException {
+        return ApiResult.queryWebhooks(
+                api.get("/v2/webhooks/subscriptions?include_disabled=true&limit=100"),
+                tools,
+                list -> list.member("subscriptions").elements().stream()
+                        .map(webhook -> new Webhooks.Webhook(
+                                webhook.scalarAt("/notification_url"),
+                                webhook.scalarAt("/enabled").equals("true"),
+                                ApiJson.texts(webhook.member("event_types"), "")))
+                        .toList());
     }
 
     private static Listed events(ApiResult.Response response) throws UnreadableException {

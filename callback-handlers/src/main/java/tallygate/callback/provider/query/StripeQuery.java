@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 import tallygate.callback.provider.read.EventDraft;
@@ -25,9 +27,10 @@ import tallygate.callback.provider.read.UnreadableException;
  * Queries Stripe for PaymentIntents and refunds, and lists its events of the last 30 days, newest first
  * (docs.stripe.com/api).
  *
+ * @param assumedTypes the setting {@code event-types}, which limits the list too
  * @param eventTypes the types that are listed; a trailing {@code *} matches any ending
  */
-record StripeQuery(Api api, List<String> eventTypes) implements StateQuery, EventList {
+record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) implements StateQuery, EventList {
     /** For these three currencies, Stripe's number of decimals differs from ISO 4217. */
     private static final Amounts AMOUNTS = new Amounts(AmountUnit.MINOR, Map.of("ISK", 2, "UGX", 2, "MGA", 0));
 
@@ -50,33 +53,17 @@ record StripeQuery(Api api, List<String> eventTypes) implements StateQuery, Even
     /** Stripe filters by at most this many types, none of them a pattern. */
     private static final int TYPES_MAX = 20;
 
-    /** The events that move money or name its order. Stripe lists all events of the account, subscribed or not. */
-    private static final List<String> BOOKING_TYPES = List.of(
-            "payment_intent.succeeded",
-            "charge.succeeded",
-            "charge.captured",
-            "checkout.session.completed",
-            "checkout.session.async_payment_succeeded",
-            "refund.created",
-            "refund.updated",
-            "refund.failed",
-            "charge.refund.updated",
-            "charge.dispute.funds_withdrawn",
-            "charge.dispute.funds_reinstated",
-            "invoice.paid",
-            "invoice_payment.paid");
-
     static final QueryDefinition DEFINITION = new QueryDefinition(
             "stripe",
             List.of(
                     QueryDefinition.secret(
                             "api-key",
-                            "a restricted key (rk_…) that may read PaymentIntents, Refunds and Events, and write"
-                                    + " reports where statements are fetched: for reconciliation"),
+                            "a restricted key (rk_…) that may read PaymentIntents, Refunds, Events and Webhook"
+                                    + " Endpoints, and write reports where statements are fetched: for reconciliation"),
                     QueryDefinition.plain(
                             EVENT_TYPES,
-                            "the event types that gap checks recover; a trailing * matches any ending. Default: the"
-                                    + " events to subscribe to")),
+                            "the event types that gap checks recover; a trailing * matches any ending. Default: those"
+                                    + " that the webhook is subscribed to, and those that booking needs")),
             StripeQuery::bind);
 
     private static Queries bind(ApiKeys keys) {
@@ -84,8 +71,8 @@ record StripeQuery(Api api, List<String> eventTypes) implements StateQuery, Even
         if (!keys.has("api-key")) {
             return Queries.NONE;
         }
-        List<String> types = keys.credentials().texts(EVENT_TYPES);
-        var query = new StripeQuery(api, types.isEmpty() ? BOOKING_TYPES : types);
+        Set<String> types = new TreeSet<>(keys.credentials().texts(EVENT_TYPES));
+        var query = new StripeQuery(api, types, types.isEmpty() ? Set.of("*") : types);
         return Queries.of(query, query)
                 .with(new StripeReports(api, keys.credentials().texts("order-field")));
     }
@@ -93,6 +80,25 @@ record StripeQuery(Api api, List<String> eventTypes) implements StateQuery, Even
     @Override
     public Duration retention() {
         return Duration.ofDays(30);
+    }
+
+    @Override
+    public EventList ofTypes(Set<String> types) {
+        return assumedTypes.isEmpty() ? new StripeQuery(api, assumedTypes, new TreeSet<>(types)) : this;
+    }
+
+    /** An account has at most 16 webhooks, so one page holds them all. */
+    @Override
+    public Webhooks webhooks(QueryTools tools) throws InterruptedException {
+        return ApiResult.queryWebhooks(
+                api.get("/v1/webhook_endpoints?limit=" + PAGE),
+                tools,
+                list -> ApiJson.list(list, "data").stream()
+                        .map(webhook -> new Webhooks.Webhook(
+                                webhook.scalarAt("/url"),
+                                webhook.scalarAt("/status").equals("enabled"),
+                                ApiJson.texts(webhook.member("enabled_events"), "")))
+                        .toList());
     }
 
     @Override
@@ -253,10 +259,7 @@ record StripeQuery(Api api, List<String> eventTypes) implements StateQuery, Even
     }
 
     private boolean isSelected(ListedEvent event) {
-        return eventTypes.stream()
-                .anyMatch(type -> type.endsWith("*")
-                        ? event.type().startsWith(type.substring(0, type.length() - 1))
-                        : event.type().equals(type));
+        return Webhooks.matches(eventTypes, event.type());
     }
 
     private static long ceiling(Instant until) {

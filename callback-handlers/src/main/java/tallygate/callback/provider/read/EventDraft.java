@@ -86,6 +86,11 @@ public final class EventDraft {
         return order("");
     }
 
+    /** If the event has no order, takes the provider's own id until a related event names the shop's. */
+    public EventDraft orProvisionalOrder(String id) {
+        return order.isEmpty() ? order(id, PaymentFacts.PROVISIONAL_RANK) : this;
+    }
+
     /** The provider's id of the payment, refund or dispute. */
     public EventDraft transaction(String id) {
         transaction = clean(id);

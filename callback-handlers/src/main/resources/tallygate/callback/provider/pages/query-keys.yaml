@@ -1,6 +1,6 @@
 # Chinese descriptions of keys that several providers share. A provider's own description takes precedence.
 page:
-  key-event-types-zh: "漏单检查要补回的事件类型，末尾的 * 匹配任意后缀；默认为需要订阅的事件"
+  key-event-types-zh: "漏单检查要补回的事件类型，末尾的 * 匹配任意后缀；默认为 webhook 已订阅的类型及入账所需的类型"
   key-sub-merchant-ids-zh: "服务商模式：查询订单时依次尝试的子商户号"
   key-capture-zh: "账户的请款方式：automatic 按 AUTHORISATION 入账；manual（默认）按 CAPTURE 入账；mixed 另对 operations（未签名）仅含 REFUND 的 AUTHORISATION 入账，如 iDEAL"
   key-trust-unsigned-fields-zh: "设为 true 后，即使签名未覆盖状态、类型或金额也入账；默认 false"

@@ -2,11 +2,17 @@ package tallygate.callback.provider.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,8 +29,9 @@ import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Standing;
 import tallygate.callback.provider.StateQuery.Subject;
-import tallygate.callback.provider.catalog.Providers;
+import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.query.ApiSimulator.Reply;
+import tallygate.callback.provider.read.CompactJws;
 import tallygate.signature.RawRequest;
 
 /** Event list paging and status queries. */
@@ -40,7 +47,10 @@ class EventListsTest {
     }
 
     private static List<ListedEvent> all(BoundProvider provider) throws InterruptedException {
-        EventList list = provider.eventList().orElseThrow();
+        return all(provider.eventList().orElseThrow());
+    }
+
+    private static List<ListedEvent> all(EventList list) throws InterruptedException {
         List<ListedEvent> events = new ArrayList<>();
         Optional<String> cursor = Optional.of("");
         while (cursor.isPresent()) {
@@ -81,7 +91,8 @@ class EventListsTest {
                 got.resource().contains("starting_after=evt_2")
                         ? "{\"data\":[" + stripeEvent("evt_3") + "],\"has_more\":false}"
                         : "{\"data\":[" + stripeEvent("evt_1") + "," + stripeEvent("evt_2") + "],\"has_more\":true}"));
-        List<ListedEvent> events = all(stripe());
+        List<ListedEvent> events =
+                all(stripe().eventList().orElseThrow().ofTypes(Set.of("payment_intent.succeeded", "refund.created")));
         assertThat(events).extracting(ListedEvent::eventId).containsExactly("evt_1", "evt_2", "evt_3");
         assertThat(api.questions().getFirst().resource())
                 .startsWith(
@@ -91,6 +102,70 @@ class EventListsTest {
         assertThat(event.eventId()).isEqualTo("evt_1");
         assertThat(event.effect()).contains(new PaymentEvent.Effect("paid", "pi_1"));
         assertThat(event.amountMinor()).hasValue(1099);
+    }
+
+    @Test
+    void readsStripeWebhooks() throws InterruptedException {
+        api.answering(_ -> Reply.of("{\"object\":\"list\",\"data\":[{\"id\":\"we_1\",\"status\":\"disabled\","
+                + "\"url\":\"https://shop.example/hook\",\"enabled_events\":[\"charge.succeeded\"]}]}"));
+        EventList list = stripe().eventList().orElseThrow();
+        assertThat(list.webhooks(ApiSimulator.tools()))
+                .isEqualTo(new Webhooks.Listed(
+                        List.of(new Webhooks.Webhook("https://shop.example/hook", false, Set.of("charge.succeeded")))));
+
+        api.answering(_ -> Reply.of(403, "{}"));
+        assertThat(list.webhooks(ApiSimulator.tools())).isInstanceOf(Webhooks.Unknown.class);
+    }
+
+    @Test
+    void readsPayPalWebhooks() throws InterruptedException {
+        api.answering(got -> Reply.of(
+                got.path().equals("/v1/notifications/webhooks")
+                        ? "{\"webhooks\":[{\"id\":\"W\",\"url\":\"https://h/x\",\"event_types\":[{\"name\":\"*\"}]}]}"
+                        : "{\"access_token\":\"A21\",\"expires_in\":32400}"));
+        assertThat(paypal().eventList().orElseThrow().webhooks(ApiSimulator.tools()))
+                .isEqualTo(new Webhooks.Listed(List.of(new Webhooks.Webhook("https://h/x", true, Set.of("*")))));
+    }
+
+    @Test
+    void pagesThroughTheAppStoreHistoryOfEachApp() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        KeyPair key = generator.generateKeyPair();
+        String item = "{\"signedPayload\":\"%s.c2ln\",\"sendAttempts\":[]}"
+                .formatted(CompactJws.unsigned(
+                        "{}",
+                        "{\"notificationUUID\":\"u\",\"notificationType\":\"REFUND\",\"signedDate\":1795950000000}"));
+        api.answering(_ -> Reply.of("{\"notificationHistory\":[" + item + "],\"paginationToken\":\"p 2\",\"hasMore\":"
+                + (api.questions().size() == 1) + "}"));
+        BoundProvider store = api.bound(
+                "app-store",
+                new Credentials(Map.of(
+                        "root-certificate", new Value.Text(TestCertificate.pem("root")),
+                        "bundle-id", new Value.Texts(List.of("app.one", "app.two")),
+                        "issuer-id", new Value.Text("issuer"),
+                        "key-id", new Value.Text("K1"),
+                        "api-private-key",
+                                new Value.Text(Base64.getEncoder()
+                                        .encodeToString(key.getPrivate().getEncoded())))));
+
+        assertThat(all(store)).extracting(ListedEvent::eventId).containsExactly("u", "u", "u");
+
+        String path = "/inApps/v1/notifications/history";
+        assertThat(api.questions())
+                .extracting(ApiSimulator.Got::resource)
+                .containsExactly(path, path + "?paginationToken=p%202", path);
+        assertThat(api.questions().getFirst().body())
+                .isEqualTo("{\"startDate\":1795910400000,\"endDate\":1795996800000}");
+        CompactJws token = CompactJws.parse(
+                api.questions().getLast().header("Authorization").substring("Bearer ".length()));
+        assertThat(token.header().scalarAt("/kid")).isEqualTo("K1");
+        assertThat(Stream.of("/iss", "/aud", "/bid").map(token.payload()::scalarAt))
+                .containsExactly("issuer", "appstoreconnect-v1", "app.two");
+        Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
+        signature.initVerify(key.getPublic());
+        signature.update(token.signingInput());
+        assertThat(signature.verify(token.signature())).isTrue();
     }
 
     @Test
@@ -257,11 +332,11 @@ class EventListsTest {
     void listsOnlyTheSelectedStripeEventTypes() throws InterruptedException {
         api.answering(_ -> Reply.of("{\"data\":[" + stripeEvent("evt_1") + ","
                 + stripeEvent("evt_2").replace("payment_intent.succeeded", "customer.created") + "]}"));
-        assertThat(all(stripe())).extracting(ListedEvent::eventId).containsExactly("evt_1");
+        EventList list =
+                stripe().eventList().orElseThrow().ofTypes(Set.of("refund.created", "payment_intent.succeeded"));
+        assertThat(all(list)).extracting(ListedEvent::eventId).containsExactly("evt_1");
         assertThat(api.questions().getFirst().resource())
-                .endsWith(String.join(
-                        "&types%5B%5D=",
-                        Providers.builtIn().notes("stripe").orElseThrow().eventsToSubscribe()));
+                .endsWith("&types%5B%5D=payment_intent.succeeded&types%5B%5D=refund.created");
         assertThat(all(api.bound("stripe", Map.of("secrets", "s", "api-key", "k", "event-types", "customer.*"))))
                 .extracting(ListedEvent::eventId)
                 .containsExactly("evt_2");

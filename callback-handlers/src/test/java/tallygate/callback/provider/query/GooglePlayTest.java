@@ -21,6 +21,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CertificateSource;
+import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Subject;
@@ -180,6 +181,7 @@ class GooglePlayTest {
                 Reply.of("{\"lineItems\":[{\"latestSuccessfulOrderId\":\"GPA.1..0\"}],\"testPurchase\":{},"
                         + "\"externalAccountIdentifiers\":{\"obfuscatedExternalAccountId\":\"user-1\"}}"));
         order("GPA.1..0", "PROCESSED", "");
+        replies.put(APP + "/orders/GPA.1", error(404, "notFound"));
         String renewed = "\"subscriptionNotification\":{\"notificationType\":2,\"purchaseToken\":\"tok\"}";
         assertThat(bookings(renewed)).containsExactly("paid:GPA.1..0 999 user-1", "subscription.renewed");
         assertThat(events(renewed).getFirst().facts().mode()).isEqualTo(PaymentFacts.Mode.TEST);
@@ -195,6 +197,63 @@ class GooglePlayTest {
                         "refunded:GPA.1:2026-11-02T00:00:00Z 50 A-7",
                         kind + ":GPA.1 949 A-7",
                         "voided_purchase");
+    }
+
+    private static String subscription(int type) {
+        return "\"subscriptionNotification\":{\"notificationType\":" + type + ",\"purchaseToken\":\"tok\"}";
+    }
+
+    private void subscribed(String latestOrder, String user) {
+        replies.put(
+                APP + "/purchases/subscriptionsv2/tokens/tok",
+                Reply.of("{\"lineItems\":[{\"latestSuccessfulOrderId\":\"" + latestOrder + "\"}]," + user + "}"));
+    }
+
+    private static String processedAt(String time) {
+        return "\"processedEvent\":{\"eventTime\":\"" + time + "\"}";
+    }
+
+    /** The notifications are dated 2017-08-21T21:06Z. */
+    @ParameterizedTest
+    @CsvSource({"GPA.1..2", "GPA.1..0"})
+    void aRenewalIsBookedWhenThePurchaseIsAheadOfItsNotificationOrBehind(String latest) throws Exception {
+        subscribed(latest, "\"externalAccountIdentifiers\":{\"obfuscatedExternalAccountId\":\"user-1\"}");
+        order("GPA.1..0", "PROCESSED", processedAt("2017-07-21T21:00:00Z"));
+        order("GPA.1..1", "PROCESSED", processedAt("2017-08-21T21:00:00Z"));
+        order("GPA.1..2", "PROCESSED", processedAt("2017-09-21T21:00:00Z"));
+
+        assertThat(bookings(subscription(2))).contains("paid:GPA.1..1 999 user-1");
+    }
+
+    @Test
+    void anExpiryAndAResubscriptionInTheStoreNameTheirUser() throws Exception {
+        subscribed(
+                "GPA.2",
+                "\"outOfAppPurchaseContext\":{\"expiredExternalAccountIdentifiers\":{\"obfuscatedExternalAccountId\":\"user-1\"}}");
+        order("GPA.2", "PROCESSED", "");
+
+        assertThat(events(subscription(13))).extracting(PaymentEvent::bizId).containsExactly("user-1", "user-1");
+    }
+
+    @Test
+    void listsAVoidedPurchaseUnderTheIdOfItsRefundEvent() throws Exception {
+        order("GPA.1", "REFUNDED", "");
+        replies.put(
+                APP + "/purchases/voidedpurchases",
+                Reply.of("{\"voidedPurchases\":[{\"purchaseToken\":\"tok\",\"orderId\":\"GPA.1\","
+                        + "\"voidedTimeMillis\":\"1795000000000\"}]}"));
+        var span = new EventList.Span(ApiSimulator.NOW.minusSeconds(60), ApiSimulator.NOW);
+
+        var page = (EventList.Page) provider.eventList().orElseThrow().page(span, "", ApiSimulator.tools());
+
+        assertThat(page.events()).extracting(EventList.ListedEvent::eventId).containsExactly("order.refunded:GPA.1");
+        assertThat(page.next()).isEmpty();
+        var listed = new RawRequest(
+                "POST", "https", "", "/", List.of(), page.events().getFirst().body(), "");
+        assertThat(provider.readProven(listed))
+                .usingRecursiveComparison()
+                .ignoringFields("content")
+                .isEqualTo(events(VOIDED).subList(0, 2));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package tallygate.gateway.bootstrap.factory;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,8 +14,12 @@ import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
+import tallygate.config.EndpointConfig;
+import tallygate.config.GatewayConfig;
+import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
+import tallygate.gateway.reconcile.recovery.Subscription;
 import tallygate.signature.RawRequest;
 
 /**
@@ -23,12 +28,18 @@ import tallygate.signature.RawRequest;
  * @param bindings in force at each call
  */
 record ProviderClientAdapter(
-        Supplier<EndpointBindings> bindings, Function<String, Optional<Account.Target>> targets, QueryTools tools)
+        Supplier<GatewayConfig> config,
+        Supplier<EndpointBindings> bindings,
+        Function<String, Optional<Account.Target>> targets,
+        ProviderClient client)
         implements ProviderClients {
 
     @Override
     public Optional<StateQuery> state(String endpoint) {
-        return bindings.get().provider(endpoint).flatMap(BoundProvider::stateQuery);
+        return bindings.get()
+                .provider(endpoint)
+                .flatMap(BoundProvider::stateQuery)
+                .map(query -> client.forJob(endpoint, query));
     }
 
     @Override
@@ -50,6 +61,32 @@ record ProviderClientAdapter(
                 .provider(endpoint)
                 .flatMap(provider -> provider.resigner().webhookOf(body, now))
                 .isPresent();
+    }
+
+    @Override
+    public Subscription.Expected expectedWebhooks(String account, String endpoint) {
+        Set<String> paths = new HashSet<>();
+        for (EndpointConfig own : config.get().endpoints()) {
+            if (own.account().equals(account)) {
+                paths.add("/callbacks/" + own.name());
+                own.path().ifPresent(paths::add);
+                bindings.get()
+                        .provider(own.name())
+                        .flatMap(BoundProvider::publicUrl)
+                        .ifPresent(paths::add);
+            }
+        }
+        return new Subscription.Expected(
+                paths,
+                bindings.get()
+                        .provider(endpoint)
+                        .map(BoundProvider::bookingTypes)
+                        .orElse(List.of()));
+    }
+
+    @Override
+    public QueryTools tools() {
+        return client.tools();
     }
 
     @Override

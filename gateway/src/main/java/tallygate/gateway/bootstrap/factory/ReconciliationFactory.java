@@ -9,6 +9,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Mode;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.payment.CompanionEventCheck;
+import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.reconcile.imports.FetchStore;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
 import tallygate.gateway.reconcile.imports.StatementImport;
@@ -102,10 +103,10 @@ public final class ReconciliationFactory {
 
     public InquiryProcessor inquiryProcessor() {
         return new InquiryProcessor(
-                new InquiryProcessor.Stores(stores.inquiries(), stores.statements(), stores.discrepancies()),
+                new InquiryProcessor.Stores(
+                        stores.inquiries(), stores.statements(), stores.discrepancies(), stores.gaps()),
                 recovery("questioner"),
                 providerClients(),
-                runtime.alerts(),
                 this::schedule,
                 event -> {
                     if (event.eventType().equals(InquiryProcessor.REPORT_TYPE)) {
@@ -152,7 +153,8 @@ public final class ReconciliationFactory {
     }
 
     private ProviderClients providerClients() {
-        return new ProviderClientAdapter(bindings, accounts::endpoint, runtime.queryTools());
+        return new ProviderClientAdapter(
+                config, bindings, accounts::endpoint, new ProviderClient(runtime.queryTools(), runtime.alerts()));
     }
 
     private static Path uploadFolder(GatewayConfig config) {

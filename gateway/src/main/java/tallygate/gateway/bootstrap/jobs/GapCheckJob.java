@@ -13,9 +13,11 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.recovery.GapCheck;
 import tallygate.gateway.reconcile.recovery.GapStore;
+import tallygate.gateway.reconcile.recovery.Subscription;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.task.StoreException;
 
@@ -24,7 +26,8 @@ final class GapCheckJob {
     static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Logger log = LoggerFactory.getLogger(GapCheckJob.class);
 
-    private static final String ALERT = "provider-not-asked";
+    private static final String ALERT = ProviderClient.ALERT;
+    private static final String WEBHOOK_ALERT = "webhook-misconfigured";
 
     private final GapCheck gaps;
     private final GapStore marks;
@@ -67,6 +70,7 @@ final class GapCheckJob {
         boolean hasFailed = false;
         for (Map.Entry<String, Account.Target> list : eventLists.get().entrySet()) {
             try {
+                checkWebhook(list.getKey(), list.getValue());
                 hasFailed |= !compare(list.getKey(), list.getValue());
             } catch (StoreException e) {
                 throw e;
@@ -76,6 +80,19 @@ final class GapCheckJob {
             }
         }
         return new NextRun(INTERVAL, true, hasFailed);
+    }
+
+    private void checkWebhook(String account, Account.Target target) throws InterruptedException {
+        gaps.subscription(account, target)
+                .flatMap(Subscription::problem)
+                .ifPresentOrElse(
+                        problem -> alerts.raise(new Alert(
+                                WEBHOOK_ALERT,
+                                account,
+                                Alert.Severity.WARNING,
+                                problem,
+                                Map.of("endpoint", target.endpoint()))),
+                        () -> alerts.resolve(WEBHOOK_ALERT, account));
     }
 
     private boolean compare(String account, Account.Target target) throws InterruptedException {

@@ -4,9 +4,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -40,6 +43,9 @@ public final class MySqlGapStore implements GapStore {
     private static final String RELEASE = "UPDATE event_gap_mark SET lease_until = UTC_TIMESTAMP(3) WHERE source = ?";
 
     private static final String READ = "SELECT confirmed_until, configured_at FROM event_gap_mark WHERE source = ?";
+
+    private static final String OPENING =
+            "SELECT configured_at FROM event_gap_mark WHERE source = ? AND configured_at IS NOT NULL";
 
     /** The checkpoint never moves backwards. */
     private static final String CONFIRM = """
@@ -79,6 +85,22 @@ public final class MySqlGapStore implements GapStore {
             }
         }
         return isNew;
+    }
+
+    @Override
+    public Instant openedAt(String account, List<String> formerNames) {
+        Instant own = opening(account).orElseGet(() -> {
+            register(account);
+            return opening(account).orElseThrow();
+        });
+        return formerNames.stream()
+                .flatMap(name -> opening(name).stream())
+                .reduce(own, BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+
+    private Optional<Instant> opening(String account) {
+        return transactor.first(
+                "read account opening", row -> row.instant("configured_at"), OPENING, IdColumns.column(account));
     }
 
     @Override

@@ -15,8 +15,9 @@ import tallygate.callback.provider.EventList;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.OpeningFacts;
 
-/** Fetches events that gap checks leave alone because they are older than the account's configuration. Safe to repeat. */
+/** Fetches events that gap checks leave alone because they are older than the account's opening. Safe to repeat. */
 public final class Backfill {
     private static final int SHOWN_MAX = 100;
 
@@ -85,8 +86,9 @@ public final class Backfill {
         }
         List<MissingEvent> shown = new ArrayList<>();
         AtomicLong missing = new AtomicLong();
-        GapCheck.Checked result = gaps.compare(account, target, list.get(), span, (event, body) -> {
-            if (missing.incrementAndGet() <= SHOWN_MAX) {
+        GapCheck.Checked result = gaps.compare(account, target, list.get(), span, found -> {
+            PaymentEvent event = found.event();
+            if (!OpeningFacts.isOpeningFact(event.eventId()) && missing.incrementAndGet() <= SHOWN_MAX) {
                 shown.add(new MissingEvent(
                         event.eventId(),
                         event.eventType(),
@@ -95,7 +97,7 @@ public final class Backfill {
                         event.amountMinor(),
                         event.currency()));
             }
-            return apply && gaps.recover(account, target, event, body);
+            return apply && gaps.recover(account, target, found);
         });
         return new BackfillReport(
                 span.since(),

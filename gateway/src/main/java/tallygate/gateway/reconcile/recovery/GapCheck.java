@@ -3,11 +3,15 @@ package tallygate.gateway.reconcile.recovery;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +19,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.EventList.ListedEvent;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.task.OpeningFacts;
 import tallygate.signature.RawRequest;
 
 /**
@@ -33,6 +38,9 @@ public final class GapCheck {
 
     private static final Duration LEASE = Duration.ofMinutes(10);
     private static final int PAGES_MAX = 10_000;
+
+    /** A range with more missing events than this is halved, because they are sorted in memory. */
+    private static final int MISSING_MAX = 2_000;
 
     private final GapStore store;
     private final Recovery recovery;
@@ -53,7 +61,14 @@ public final class GapCheck {
          *
          * @param isTooLate the checkpoint was older than the provider's retention; only statements can reveal earlier gaps
          */
-        record Complete(Instant since, long listed, long recovered, boolean isTooLate) implements Checked {}
+        record Complete(Instant since, long listed, long recovered, boolean isTooLate) implements Checked {
+            /** Joins the result for the range that follows. */
+            Checked plus(Checked next) {
+                return next instanceof Complete later
+                        ? new Complete(since, listed + later.listed, recovered + later.recovered, isTooLate)
+                        : next;
+            }
+        }
 
         /** The comparison failed. The next one starts from the same checkpoint. */
         record Failed(String why, Optional<Duration> notBefore, boolean credentialsRefused) implements Checked {}
@@ -96,8 +111,7 @@ public final class GapCheck {
         Instant oldest = now.minus(list.get().retention()).plus(SETTLE);
         boolean isTooLate = since.isBefore(oldest);
         EventList.Span span = new EventList.Span(isTooLate ? oldest : since, until);
-        Checked checked =
-                compare(source, target, list.get(), span, (event, body) -> recover(source, target, event, body));
+        Checked checked = compare(source, target, list.get(), span, missing -> recover(source, target, missing));
         if (checked instanceof Checked.Complete complete) {
             store.confirm(source, settled);
             return new Checked.Complete(complete.since(), complete.listed(), complete.recovered(), isTooLate);
@@ -118,17 +132,77 @@ public final class GapCheck {
         return providerClients.events(target.endpoint());
     }
 
-    /** @param onMissing gets each missing event with its webhook's body, and returns whether it became a new task */
+    /** What the account's webhooks are subscribed to. Empty if it has no event list. */
+    public Optional<Subscription> subscription(String source, Account.Target target) throws InterruptedException {
+        Optional<EventList> list = eventList(target);
+        return list.isEmpty() ? Optional.empty() : Optional.of(subscription(source, target, list.get()));
+    }
+
+    private Subscription subscription(String source, Account.Target target, EventList list)
+            throws InterruptedException {
+        return Subscription.of(
+                list.webhooks(providerClients.tools()),
+                providerClients.expectedWebhooks(source, target.endpoint()),
+                list.assumedTypes(),
+                () -> store.receivedTypes(source));
+    }
+
+    /**
+     * An event that the provider lists and the gateway has not stored.
+     *
+     * @param body what its webhook would have carried
+     * @param isSubscribed false if the provider would not have sent it, so that only the ledger needs it
+     */
+    record Missing(PaymentEvent event, byte[] body, boolean isSubscribed) {}
+
+    /** @param onMissing gets each missing event, oldest first, and returns whether it became a new task */
     Checked compare(
+            String source, Account.Target target, EventList list, EventList.Span span, Predicate<Missing> onMissing)
+            throws InterruptedException {
+        Subscription subscription = subscription(source, target, list);
+        List<String> bookingTypes =
+                providerClients.expectedWebhooks(source, target.endpoint()).bookingTypes();
+        Set<String> types = new HashSet<>(subscription.types());
+        types.addAll(bookingTypes);
+        Instant opened = store.openedAt(source, target.routing().formerAccounts());
+        Instant opening = span.since().isBefore(opened) ? span.since() : opened;
+        return compare(
+                source,
+                target,
+                list.ofTypes(types),
+                span,
+                listed -> {
+                    var request = new RawRequest(
+                            "POST", "https", "", "/callbacks/" + target.endpoint(), List.of(), listed.body(), "");
+                    long recovered = 0;
+                    for (PaymentEvent event : OpeningFacts.mark(
+                            providerClients.read(target.endpoint(), request),
+                            opening,
+                            event -> event.eventId().equals(listed.eventId()))) {
+                        boolean isSubscribed = subscription.has(event.eventType())
+                                || target.routing().selectsByName(event);
+                        boolean isWanted =
+                                isSubscribed || event.effect().isPresent() || bookingTypes.contains(event.eventType());
+                        if (isWanted && onMissing.test(new Missing(event, listed.body(), isSubscribed))) {
+                            recovered++;
+                        }
+                    }
+                    return recovered;
+                },
+                subscription);
+    }
+
+    /** @param recover returns how many tasks a missing event became */
+    private Checked compare(
             String source,
             Account.Target target,
             EventList list,
             EventList.Span span,
-            BiPredicate<PaymentEvent, byte[]> onMissing)
+            ToLongFunction<ListedEvent> recover,
+            Subscription subscription)
             throws InterruptedException {
-        Set<String> receivedTypes = store.receivedTypes(source);
+        List<ListedEvent> missing = new ArrayList<>();
         long listed = 0;
-        long recovered = 0;
         String cursor = "";
         for (int page = 0; page < PAGES_MAX; page++) {
             switch (list.page(span, cursor, providerClients.tools())) {
@@ -137,45 +211,65 @@ public final class GapCheck {
                 }
                 case EventList.Page found -> {
                     listed += found.events().size();
-                    for (RawRequest request : missing(source, target, found.events())) {
-                        for (PaymentEvent event : providerClients.read(target.endpoint(), request)) {
-                            if (isWanted(event, target, receivedTypes) && onMissing.test(event, request.body())) {
-                                recovered++;
-                            }
-                        }
-                    }
+                    missing.addAll(missing(source, target, found.events()));
                     if (found.next().isEmpty()) {
+                        long recovered = oldestFirst(missing, subscription).stream()
+                                .mapToLong(recover)
+                                .sum();
                         return new Checked.Complete(span.since(), listed, recovered, false);
                     }
                     cursor = found.next().get();
                 }
             }
+            long seconds = Duration.between(span.since(), span.until()).toSeconds();
+            if (missing.size() > MISSING_MAX && seconds >= 2) {
+                missing.clear();
+                Instant middle = span.since().plusSeconds(seconds / 2).truncatedTo(ChronoUnit.SECONDS);
+                Checked older =
+                        compare(source, target, list, new EventList.Span(span.since(), middle), recover, subscription);
+                return older instanceof Checked.Complete first
+                        ? first.plus(compare(
+                                source, target, list, new EventList.Span(middle, span.until()), recover, subscription))
+                        : older;
+            }
         }
         return new Checked.Failed("the list has more than " + PAGES_MAX + " pages", Optional.empty(), false);
     }
 
-    /** The list also holds types that the webhook is not subscribed to. Money effects are recovered whatever their type. */
-    private static boolean isWanted(PaymentEvent event, Account.Target target, Set<String> receivedTypes) {
-        return event.effect().isPresent()
-                || receivedTypes.contains(event.eventType())
-                || target.routing().selectsByName(event);
+    /**
+     * Providers date events to the second and usually list the newest first. Within a second, the subscribed ones go first,
+     * so that they carry the entries.
+     */
+    private static List<ListedEvent> oldestFirst(List<ListedEvent> events, Subscription subscription) {
+        boolean isAscending = !events.isEmpty()
+                && events.getFirst().createdAt().isBefore(events.getLast().createdAt());
+        return (isAscending ? events : events.reversed())
+                .stream()
+                        .sorted(Comparator.comparing(ListedEvent::createdAt)
+                                .thenComparing(event -> !subscription.has(event.type())))
+                        .toList();
     }
 
-    private List<RawRequest> missing(String source, Account.Target target, List<ListedEvent> events) {
+    private List<ListedEvent> missing(String source, Account.Target target, List<ListedEvent> events) {
         Set<String> ids = events.stream().map(ListedEvent::eventId).collect(Collectors.toSet());
         Set<String> known = new HashSet<>(store.known(source, ids));
         target.routing().formerAccounts().forEach(former -> known.addAll(store.known(former, ids)));
         return events.stream()
                 .filter(listed -> !known.contains(listed.eventId()))
-                .map(listed -> new RawRequest(
-                        "POST", "https", "", "/callbacks/" + target.endpoint(), List.of(), listed.body(), ""))
                 .toList();
     }
 
-    boolean recover(String source, Account.Target target, PaymentEvent event, byte[] body) {
+    boolean recover(String source, Account.Target target, Missing missing) {
+        PaymentEvent event = missing.event();
+        if (!missing.isSubscribed() || OpeningFacts.isOpeningFact(event.eventId())) {
+            return recovery.bookListed(source, target, event, missing.body()) instanceof Recovery.Result.Fresh
+                    && event.effect().isPresent()
+                    && !target.routing().forwardsOriginals()
+                    && !OpeningFacts.isOpeningFact(event.eventId());
+        }
         boolean canBeSigned = target.routing().forwardsOriginals()
-                && providerClients.canSign(target.endpoint(), body, clock.instant());
-        if (recovery.recoverListed(source, target, event, body, canBeSigned)
+                && providerClients.canSign(target.endpoint(), missing.body(), clock.instant());
+        if (recovery.recoverListed(source, target, event, missing.body(), canBeSigned)
                 instanceof Recovery.Result.Fresh(var task)) {
             log.warn(
                     "task={} account={} eventId={} type={} no webhook arrived; recovered from the provider's event"

@@ -5,14 +5,15 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.task.AccountOpenings;
 
 /** Checkpoints of the comparison between providers' event lists and stored events. */
-public interface GapStore {
+public interface GapStore extends AccountOpenings {
     /**
      * An account's checkpoint.
      *
      * @param confirmedUntil by the provider's clock; the epoch before the first check
-     * @param configuredAt when a gateway first ran with the account
+     * @param configuredAt the account's opening
      */
     record Mark(Instant confirmedUntil, Instant configuredAt) {}
 

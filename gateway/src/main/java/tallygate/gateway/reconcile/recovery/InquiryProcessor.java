@@ -15,8 +15,6 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Standing;
-import tallygate.gateway.alert.Alert;
-import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
@@ -24,6 +22,8 @@ import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.recovery.InquiryStore.Leased;
 import tallygate.gateway.reconcile.recovery.InquiryStore.Outcome;
+import tallygate.gateway.task.AccountOpenings;
+import tallygate.gateway.task.OpeningFacts;
 
 /**
  * Queries providers about payments of unknown outcome. The schedule is stored, so any node can continue it. A definite
@@ -36,7 +36,7 @@ public final class InquiryProcessor {
     public static final String REPORT_TYPE = "REPORT_AVAILABLE";
 
     public static final String UNKNOWN = "outcome-unknown";
-    private static final String ALERT = "provider-not-asked";
+
     private static final int BATCH = 20;
     /** Longer than a query can take, including token refresh and follow-up requests. */
     private static final Duration LEASE = Duration.ofMinutes(10);
@@ -44,11 +44,12 @@ public final class InquiryProcessor {
     private final Stores stores;
     private final Recovery recovery;
     private final ProviderClients providerClients;
-    private final Alerts alerts;
+
     private final Supplier<Schedule> schedule;
     private final PendingPaymentScanner scanner;
 
-    public record Stores(InquiryStore inquiries, StatementStore tasks, DiscrepancyStore discrepancies) {}
+    public record Stores(
+            InquiryStore inquiries, StatementStore tasks, DiscrepancyStore discrepancies, AccountOpenings openings) {}
 
     /**
      * The retry schedule.
@@ -76,13 +77,12 @@ public final class InquiryProcessor {
             Stores stores,
             Recovery recovery,
             ProviderClients providerClients,
-            Alerts alerts,
             Supplier<Schedule> schedule,
             Consumer<InquiryStore.Candidate> announcements) {
         this.stores = stores;
         this.recovery = recovery;
         this.providerClients = providerClients;
-        this.alerts = alerts;
+
         this.schedule = schedule;
         this.scanner = new PendingPaymentScanner(stores, providerClients, schedule, announcements);
     }
@@ -108,24 +108,14 @@ public final class InquiryProcessor {
         Found found =
                 query.get().ask(StateQuery.Subject.of(inquiry.transaction(), inquiry.order()), providerClients.tools());
         switch (found) {
-            case Found.Known(Standing standing, List<PaymentEvent> events) -> {
-                alerts.resolve(ALERT, inquiry.endpoint());
-                handleStatus(leased, standing, events);
-            }
-            case Found.NoSuch(String detail) -> {
-                alerts.resolve(ALERT, inquiry.endpoint());
-                retryLater(leased, "no-such", detail);
-            }
+            case Found.Known(Standing standing, List<PaymentEvent> events) -> handleStatus(leased, standing, events);
+            case Found.NoSuch(String detail) -> retryLater(leased, "no-such", detail);
             case Found.NotAskable(String detail) -> {
                 stores.inquiries().end(leased, Outcome.GIVEN_UP, "not-askable", detail);
                 open(inquiry, UNKNOWN, "The provider cannot be queried: " + detail);
             }
-            case Found.Failed(String why, boolean isOurs, Optional<Duration> notBefore) -> {
-                if (isOurs) {
-                    alert(inquiry, why);
-                }
+            case Found.Failed(String why, boolean _, Optional<Duration> notBefore) ->
                 retryLater(leased, "no-answer", why, notBefore.orElse(Duration.ZERO));
-            }
         }
     }
 
@@ -187,13 +177,15 @@ public final class InquiryProcessor {
                                 .map(PaymentEvent.Effect::key)
                                 .collect(Collectors.toSet()));
         int fresh = 0;
-        for (PaymentEvent event : target.isPresent() ? events : List.<PaymentEvent>of()) {
+        for (PaymentEvent event :
+                target.map(to -> withOpeningFacts(inquiry, to, events)).orElse(List.of())) {
             boolean exists = event.effect()
                     .map(effect -> booked.containsKey(effect.key()))
                     .orElse(false);
             if (!exists
                     && recovery.recover(inquiry.source(), target.get(), event, "query")
-                            instanceof Recovery.Result.Fresh(var task)) {
+                            instanceof Recovery.Result.Fresh(var task)
+                    && !OpeningFacts.isOpeningFact(event.eventId())) {
                 fresh++;
                 log.warn(
                         "task={} account={} eventId={} reason={} recovered by a provider query",
@@ -204,6 +196,17 @@ public final class InquiryProcessor {
             }
         }
         return fresh;
+    }
+
+    /** The movement that the inquiry is about was announced, by a notification or a statement. */
+    private List<PaymentEvent> withOpeningFacts(Inquiry inquiry, Account.Target target, List<PaymentEvent> events) {
+        return OpeningFacts.mark(
+                events,
+                stores.openings().openedAt(inquiry.source(), target.routing().formerAccounts()),
+                event -> events.size() == 1
+                        || event.effect()
+                                .filter(effect -> effect.key().equals(inquiry.reference()))
+                                .isPresent());
     }
 
     private void answered(Leased leased, String response, String detail) {
@@ -263,15 +266,6 @@ public final class InquiryProcessor {
                 inquiry.currency(),
                 detail);
         stores.discrepancies().open(finding);
-    }
-
-    private void alert(Inquiry inquiry, String why) {
-        alerts.raise(new Alert(
-                ALERT,
-                inquiry.endpoint(),
-                Alert.Severity.CRITICAL,
-                "The provider cannot be queried about payments of unknown outcome. The queries will be retried.",
-                Map.of("account", inquiry.source(), "error", why)));
     }
 
     private static String code(Standing standing) {

@@ -27,6 +27,11 @@ public interface ProviderClients {
         return false;
     }
 
+    /** What the webhooks of an account should look like at its provider, of which the endpoint is one. */
+    default Subscription.Expected expectedWebhooks(String account, String endpoint) {
+        return new Subscription.Expected(Set.of("/callbacks/" + endpoint), List.of());
+    }
+
     /** Where the endpoint's recovered events go. Empty if it is no longer configured. */
     Optional<Account.Target> target(String endpoint);
 

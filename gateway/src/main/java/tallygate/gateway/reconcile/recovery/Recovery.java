@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.HoldRules;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.OpeningFacts;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskId;
@@ -28,7 +29,6 @@ public final class Recovery {
     public static final String OPERATOR = "operator";
 
     private static final Duration LEASE = Duration.ofSeconds(30);
-    private static final Duration MEMORY_MARGIN = Duration.ofDays(1);
 
     private final IntakeStore store;
     private final Supplier<TaskId> ids;
@@ -92,8 +92,32 @@ public final class Recovery {
                 mayBeImported(source, event));
     }
 
+    /**
+     * Books a listed event of a type that the webhook is not subscribed to. It is delivered only if it carries an entry, and
+     * never in place of a webhook.
+     */
+    synchronized Result bookListed(String source, Account.Target target, PaymentEvent event, byte[] body) {
+        List<EventRouting.Routed> tasks =
+                target.routing().withoutOriginals().route(source, event, EventRouting.Origin.SINGLE).stream()
+                        .map(task -> new EventRouting.Routed(
+                                task.source(),
+                                task.route(),
+                                task.event(),
+                                task.effectKey(),
+                                task.payment().with(Flag.RECONSTRUCTED),
+                                task.hold()))
+                        .toList();
+        return insertAll(
+                tasks,
+                target,
+                request(body, target, RecoveredRequests.FROM_EVENT_LIST),
+                false,
+                mayBeImported(source, event));
+    }
+
     public boolean mayBeImported(String source, PaymentEvent event) {
         return event.effect().isPresent()
+                && !OpeningFacts.isOpeningFact(event.eventId())
                 && imported.mayHaveBooked(source, event, event.occurredAt().orElse(Instant.EPOCH));
     }
 
@@ -135,19 +159,13 @@ public final class Recovery {
     }
 
     private NewTask.Start start(EventRouting.Routed routed, boolean canBeSigned) {
-        PaymentEvent event = routed.event();
-        Instant oldest = clock.instant().minus(dedupMemory).plus(MEMORY_MARGIN);
-        Optional<Instant> occurred = event.occurredAt();
-        if (!event.hold().isEmpty()) {
-            return new NewTask.Start.Held(event.hold());
-        }
-        if (occurred.isPresent() && occurred.get().isBefore(oldest)) {
-            return new NewTask.Start.Held("older than the dedup memory: ask the provider");
-        }
-        if (routed.payment().has(Flag.ORIGINAL_FORMAT) && !canBeSigned) {
+        String hold = HoldRules.reason(routed, clock.instant(), dedupMemory);
+        boolean lacksWebhook =
+                routed.payment().has(Flag.ORIGINAL_FORMAT) && !routed.payment().has(Flag.IGNORED) && !canBeSigned;
+        if (hold.isEmpty() && lacksWebhook) {
             return new NewTask.Start.Held("recovered by reconciliation, but this route needs the original callback");
         }
-        return routed.hold().isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(routed.hold());
+        return hold.isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(hold);
     }
 
     private static RawRequest request(byte[] body, Account.Target target, String mark) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +25,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.Webhooks;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
@@ -34,6 +36,7 @@ import tallygate.gateway.reconcile.recovery.GapCheck;
 import tallygate.gateway.reconcile.recovery.GapCheck.Checked;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
+import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.TaskIds;
 import tallygate.signature.RawRequest;
 
@@ -80,6 +83,17 @@ class GapCheckTest {
         private final List<ListedEvent> events = new ArrayList<>();
         private final List<Span> spans = new ArrayList<>();
         private int breaksAtPage = Integer.MAX_VALUE;
+        private Webhooks webhooks = new Webhooks.Unknown("none");
+
+        @Override
+        public Webhooks webhooks(QueryTools tools) {
+            return webhooks;
+        }
+
+        @Override
+        public boolean canSign(String endpoint, byte[] body, Instant now) {
+            return true;
+        }
 
         void made(String id, String at) {
             events.add(new ListedEvent(id, "paid", Instant.parse(at), id.getBytes(StandardCharsets.UTF_8)));
@@ -326,5 +340,48 @@ class GapCheckTest {
         check(NOW, false);
         assertThat(rig().stores().gaps().known("acc", Set.of("customer.created", "customer.deleted")))
                 .containsExactly("customer.deleted");
+    }
+
+    @Test
+    void recoversTheOldestFirstAlsoFromARangeThatIsHalved() throws Exception {
+        for (int second = 2_010; second > 0; second--) {
+            provider.made("e" + second, NOW.minusSeconds(3_000 - second).toString());
+        }
+        var backfill = new Backfill(gapCheck(NOW), () -> Map.of("acc", TARGET), rig().admin(), () -> NOW);
+
+        var report =
+                backfill.run("acc", NOW.minusSeconds(3_000), Optional.empty(), false, new Actor("operator", "cli"));
+
+        assertThat(report.missing()).isEqualTo(2_010);
+        assertThat(report.events())
+                .extracting(Backfill.MissingEvent::eventId)
+                .isEqualTo(IntStream.rangeClosed(1, 100)
+                        .mapToObj(second -> "e" + second)
+                        .toList());
+        assertThat(provider.spans).hasSize(3);
+    }
+
+    @Test
+    void aScriptGetsTheSubscribedTypesWhileTheOthersAreOnlyBooked() throws Exception {
+        provider.webhooks = new Webhooks.Listed(
+                List.of(new Webhooks.Webhook("https://pay.example/callbacks/shop", true, Set.of("customer.created"))));
+        provider.made("customer.created", "2026-05-02T11:00:00Z");
+        provider.made("customer.deleted", "2026-05-02T11:00:00Z");
+        provider.made("e1", "2026-05-02T11:00:00Z");
+
+        gapCheck(NOW).check("acc", new Account.Target("shop", "stripe", EventRouting.to("orders", false, true)), false);
+
+        assertThat(rig().number("SELECT COUNT(*) FROM async_task WHERE status = 0 AND event_id = 'customer.created'"))
+                .isOne();
+        assertThat(rig().number("SELECT COUNT(*) FROM async_task WHERE status = 4 AND event_id = 'e1'"))
+                .isOne();
+        assertThat(rig().number("SELECT COUNT(*) FROM async_task")).isEqualTo(2);
+        assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(100);
+    }
+
+    @Test
+    void aRenamedAccountKeepsItsOpening() {
+        assertThat(rig().stores().gaps().openedAt("renamed", List.of("acc", "unknown")))
+                .isEqualTo("2026-01-01T00:00:00Z");
     }
 }

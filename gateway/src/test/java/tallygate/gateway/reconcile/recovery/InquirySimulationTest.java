@@ -26,7 +26,6 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
-import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
@@ -116,10 +115,9 @@ class InquirySimulationTest {
         private InquiryProcessor node(java.util.function.Supplier<InquiryProcessor.Schedule> schedule) {
             Recovery recovery = new Recovery(tasks, ids::next, Duration.ofDays(400), () -> now, (_, _, _) -> false);
             return new InquiryProcessor(
-                    new InquiryProcessor.Stores(inquiries, statements(), discrepancies()),
+                    new InquiryProcessor.Stores(inquiries, statements(), discrepancies(), (_, _) -> Instant.EPOCH),
                     recovery,
                     this,
-                    new LoggedAlerts(),
                     schedule,
                     _ -> {});
         }

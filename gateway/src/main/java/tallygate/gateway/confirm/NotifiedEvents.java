@@ -1,0 +1,47 @@
+package tallygate.gateway.confirm;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import tallygate.callback.PaymentEvent;
+
+/** Tells which of the events that a query returned the notification was sent for. The others are the object's history. */
+final class NotifiedEvents {
+    /** Between a movement and the time in its notification. */
+    private static final Duration SENDING_DELAY = Duration.ofHours(1);
+
+    /** Between a movement and the arrival of a notification that was retried. */
+    private static final Duration RETRY_DELAY = Duration.ofHours(26);
+
+    private NotifiedEvents() {}
+
+    /** The notification's own events, and the latest of the others if it is recent enough to have caused it. */
+    static Predicate<PaymentEvent> of(List<PaymentEvent> claimed, Instant receivedAt, List<PaymentEvent> fetched) {
+        Set<String> own = claimed.stream().map(PaymentEvent::eventId).collect(Collectors.toSet());
+        Instant earliest = claimed.stream()
+                .map(notification -> earliestCause(notification, receivedAt))
+                .min(Comparator.naturalOrder())
+                .orElse(receivedAt.minus(RETRY_DELAY));
+        Optional<Instant> latest = fetched.stream()
+                .filter(event -> !own.contains(event.eventId()))
+                .flatMap(event -> event.occurredAt().stream())
+                .max(Comparator.naturalOrder())
+                .filter(earliest::isBefore);
+        return event -> own.contains(event.eventId()) || (latest.isPresent() && latest.equals(event.occurredAt()));
+    }
+
+    /** The time in a notification that merely says "changed" may be that of the object's creation. */
+    private static Instant earliestCause(PaymentEvent notification, Instant receivedAt) {
+        Instant retried = receivedAt.minus(RETRY_DELAY);
+        return notification
+                .occurredAt()
+                .map(time -> time.minus(SENDING_DELAY))
+                .filter(time -> notification.facts().unbooked() || time.isAfter(retried))
+                .orElse(retried);
+    }
+}

@@ -1,0 +1,133 @@
+package tallygate.gateway.provider;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import tallygate.callback.provider.QueryTools;
+import tallygate.callback.provider.StateQuery;
+import tallygate.callback.provider.StateQuery.Found;
+import tallygate.callback.provider.StateQuery.Subject;
+import tallygate.gateway.alert.Alert;
+import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.runtime.TokenBucket;
+
+/**
+ * Queries providers for the state of payments, by the same rules for every caller: at most ten queries per second and
+ * endpoint, one alert while the credentials are rejected, and a second try for an id that the provider does not know yet.
+ * Thread-safe.
+ */
+public final class ProviderClient {
+    /** Raised while a provider cannot be queried until an operator corrects something. */
+    public static final String ALERT = "provider-not-asked";
+
+    /** A notification can arrive before the provider's API knows the object. */
+    public static final Duration UNKNOWN_PAUSE = Duration.ofSeconds(10);
+
+    private static final Duration PERIOD = Duration.ofMillis(100);
+    private static final int BURST = 21;
+    private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
+
+    /** One call of a {@link StateQuery}. */
+    @FunctionalInterface
+    public interface Call {
+        Found run(QueryTools tools) throws InterruptedException;
+    }
+
+    /** The result of a query for a task. */
+    public sealed interface Reply {
+        record Answered(Found found) implements Reply {}
+
+        /** Nothing has failed, but the query must be repeated after a pause. */
+        record Wait(String why, Duration pause) implements Reply {}
+    }
+
+    private final QueryTools tools;
+    private final Alerts alerts;
+    private final Map<String, TokenBucket> buckets = new ConcurrentHashMap<>();
+
+    public ProviderClient(QueryTools tools, Alerts alerts) {
+        this.tools = tools;
+        this.alerts = alerts;
+    }
+
+    public QueryTools tools() {
+        return tools;
+    }
+
+    /**
+     * Queries for a task, which can be parked.
+     *
+     * @param isFirstTry whether "no such id" is not final yet
+     */
+    public Reply ask(String endpoint, boolean isFirstTry, Call call) throws InterruptedException {
+        Duration delay = takePermit(endpoint);
+        if (delay.isPositive()) {
+            return new Reply.Wait(
+                    "this node's rate limit for provider queries is reached",
+                    delay.compareTo(PAUSE_MIN) < 0 ? PAUSE_MIN : delay);
+        }
+        Found found = run(endpoint, call);
+        return isFirstTry && found instanceof Found.NoSuch(String detail)
+                ? new Reply.Wait(detail + "; will query once more", UNKNOWN_PAUSE)
+                : new Reply.Answered(found);
+    }
+
+    /** The query for a background job, which waits for the rate limit and has its own schedule for unknown ids. */
+    public StateQuery forJob(String endpoint, StateQuery query) {
+        return new StateQuery() {
+            @Override
+            public Found ask(Subject subject, QueryTools unused) throws InterruptedException {
+                return paced(endpoint, own -> query.ask(subject, own));
+            }
+
+            @Override
+            public Found queryRefund(Subject subject, String refundNumber, QueryTools unused)
+                    throws InterruptedException {
+                return paced(endpoint, own -> query.queryRefund(subject, refundNumber, own));
+            }
+
+            @Override
+            public Set<String> openTypes() {
+                return query.openTypes();
+            }
+        };
+    }
+
+    /** A job queries one at a time, so one period is always enough. */
+    private Found paced(String endpoint, Call call) throws InterruptedException {
+        if (takePermit(endpoint).isPositive()) {
+            Thread.sleep(PERIOD);
+        }
+        return run(endpoint, call);
+    }
+
+    /** Zero if a permit was taken, otherwise the time until the next one. */
+    private Duration takePermit(String endpoint) {
+        long now = Duration.between(Instant.EPOCH, tools.clock().instant()).toNanos();
+        return Duration.ofNanos(buckets.computeIfAbsent(endpoint, _ -> new TokenBucket(BURST, PERIOD, now))
+                .tryTake(now));
+    }
+
+    private Found run(String endpoint, Call call) throws InterruptedException {
+        Found found = call.run(tools);
+        switch (found) {
+            case Found.Known _, Found.NoSuch _ -> alerts.resolve(ALERT, endpoint);
+            case Found.Failed failed when failed.isOurs() -> reportMisconfigured(endpoint, failed.why());
+            case Found.Failed _, Found.NotAskable _ -> {}
+        }
+        return found;
+    }
+
+    /** The next query that the provider answers resolves the alert. */
+    public void reportMisconfigured(String endpoint, String why) {
+        alerts.raise(new Alert(
+                ALERT,
+                endpoint,
+                Alert.Severity.CRITICAL,
+                "The provider cannot be queried, so some events are not confirmed or booked. The queries will be"
+                        + " retried.",
+                Map.of("error", why)));
+    }
+}
