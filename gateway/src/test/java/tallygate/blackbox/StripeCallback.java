@@ -19,8 +19,12 @@ public record StripeCallback(byte[] body, Map<String, String> headers) {
     }
 
     public static StripeCallback signed(String json, String secret) throws GeneralSecurityException {
+        return signed(json, secret, Instant.now());
+    }
+
+    public static StripeCallback signed(String json, String secret, Instant time) throws GeneralSecurityException {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
-        long at = Instant.now().getEpochSecond();
+        long at = time.getEpochSecond();
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
         mac.update((at + ".").getBytes(StandardCharsets.UTF_8));

@@ -13,8 +13,8 @@ import java.util.Random;
  *
  * @param netMinor the payment less its refund
  */
-record StripeCheckout(String order, long netMinor, List<Event> events) {
-    record Event(String id, String json) {}
+public record StripeCheckout(String order, long netMinor, List<Event> events) {
+    public record Event(String id, String json) {}
 
     private static final Map<String, String> PAYMENT = Map.of(
             "checkout.session.completed", """
@@ -33,7 +33,7 @@ record StripeCheckout(String order, long netMinor, List<Event> events) {
         {"id":"re_%1$s","object":"refund","status":"succeeded","charge":"ch_%1$s","payment_intent":"pi_%1$s","amount":%3$d,"currency":"usd"}\
         """;
 
-    static StripeCheckout of(String id, Random random) {
+    public static StripeCheckout of(String id, Random random) {
         int paid = 1_000 + random.nextInt(9_000);
         int refunded = random.nextInt(3) == 0 ? 1 + random.nextInt(900) : 0;
         Map<String, String> objects = new HashMap<>(PAYMENT);

@@ -43,7 +43,7 @@ final class AlertModule implements AutoCloseable {
         this.outbound = runtime.outbound();
         configure(config);
         this.database = new DatabaseHealth(alertManager, runtime.nanos());
-        this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
+        this.jobs = runtime.newScheduler();
     }
 
     void start() {

@@ -11,8 +11,6 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.confirm.CertificateRefresher;
 import tallygate.gateway.ingest.CertificateRequests;
 import tallygate.gateway.runtime.BackgroundJob;
-import tallygate.gateway.runtime.JobScheduler;
-import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
 
 /** Downloads provider certificates for the endpoints that enable it. */
@@ -26,11 +24,7 @@ final class CertificateModule {
     CertificateModule(Path dataDir, RuntimeContext runtime, Runnable rebind) {
         refresher = new CertificateRefresher(
                 dataDir.resolve(FOLDER), runtime.queryTools(), runtime.alerts(), runtime.meters(), rebind);
-        job = new JobScheduler(runtime.meters(), runtime.nanos())
-                .definePaced("certificates", Duration.ofSeconds(5), () -> {
-                    refresher.awaitAndFetch();
-                    return NextRun.NOW;
-                });
+        job = runtime.newScheduler().definePaced("certificates", Duration.ofSeconds(5), refresher::run);
     }
 
     void start() {
@@ -42,7 +36,10 @@ final class CertificateModule {
     }
 
     CertificateRequests requests() {
-        return refresher;
+        return (endpoint, name) -> {
+            refresher.request(endpoint, name);
+            job.wake();
+        };
     }
 
     /** Adds the downloaded certificates to the bindings and registers these endpoints for refresh. */

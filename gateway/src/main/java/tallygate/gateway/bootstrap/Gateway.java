@@ -358,6 +358,12 @@ public final class Gateway {
                 candidateKeys);
     }
 
+    /** The commits, deliveries and sagas in progress. Work that waits for its time or for a background job does not count. */
+    public int activeWork() {
+        Worker current = worker;
+        return intake.activeCommits() + (current == null ? 0 : current.activeTasks()) + sagas.slotsInUse();
+    }
+
     public CallbackIntake intake() {
         return intake;
     }

@@ -43,7 +43,7 @@ public final class SagaModule {
     public SagaModule(MySqlStores stores, RuntimeContext runtime) {
         this.stores = stores;
         this.runtime = runtime;
-        this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
+        this.jobs = runtime.newScheduler();
         var tokens = new ResultTokens(stores::resultKey);
         GatewayGauges.register(tokens, "step", runtime.meters());
         this.participants = new ParticipantFactory(runtime, new AmqpParticipant.Answers(this::applyStepResult, tokens));
@@ -70,7 +70,8 @@ public final class SagaModule {
                 config.sagas().concurrency(),
                 runtime.spans(),
                 catalog(config),
-                timeouts);
+                timeouts,
+                runtime.newScheduler());
         worker = started;
         started.start();
         SagaMaintenance currentMaintenance = new SagaMaintenance(
@@ -117,6 +118,11 @@ public final class SagaModule {
     public int runningCount() {
         SagaWorker current = worker;
         return current == null ? 0 : current.running();
+    }
+
+    int slotsInUse() {
+        SagaWorker current = worker;
+        return current == null ? 0 : current.slotsInUse();
     }
 
     public void drain(Duration wait) throws InterruptedException {

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.provider.CertificateSource;
@@ -22,6 +21,7 @@ import tallygate.callback.provider.QueryTools;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.ingest.CertificateRequests;
+import tallygate.gateway.runtime.NextRun;
 import tallygate.signature.ProviderCertificate;
 import tallygate.signature.UnusableKeyException;
 
@@ -58,6 +58,7 @@ public final class CertificateRefresher implements CertificateRequests {
     private final Map<String, Instant> requestedAt = new HashMap<>();
     private final BlockingQueue<Request> requests = new ArrayBlockingQueue<>(MAX_PENDING);
     private volatile Map<String, CertificateSource> sources = Map.of();
+    private boolean hasRun;
 
     /**
      * @param folder where fetched certificates are kept
@@ -90,9 +91,13 @@ public final class CertificateRefresher implements CertificateRequests {
         }
     }
 
-    /** Waits a while for a request that names an unknown certificate, then fetches it and whatever else is due. */
-    public void awaitAndFetch() throws InterruptedException {
-        fetchDue(Optional.ofNullable(requests.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)));
+    /** Fetches one certificate that a request named, and whatever else is due. A node's start alone calls no provider. */
+    public NextRun run() throws InterruptedException {
+        if (hasRun || !requests.isEmpty()) {
+            fetchDue(Optional.ofNullable(requests.poll()));
+        }
+        hasRun = true;
+        return requests.isEmpty() ? NextRun.after(POLL_INTERVAL) : NextRun.NOW;
     }
 
     void fetchDue(Optional<Request> named) throws InterruptedException {

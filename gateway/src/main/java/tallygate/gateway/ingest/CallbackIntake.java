@@ -15,7 +15,6 @@ import tallygate.gateway.ingest.endpoint.EndpointMeters;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
-import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.runtime.TimeLeft;
 import tallygate.gateway.task.AdminStore;
@@ -103,7 +102,7 @@ public final class CallbackIntake implements RequestHandler {
 
     public void start() {
         writers.start();
-        var jobs = new JobScheduler(runtime.meters(), runtime.nanos());
+        var jobs = runtime.newScheduler();
         rejections.start(jobs);
         duplicateCounter.start(jobs);
     }
@@ -180,6 +179,11 @@ public final class CallbackIntake implements RequestHandler {
 
     public boolean hasAcknowledgedAny() {
         return metrics.acknowledgeTime().count() > 0;
+    }
+
+    /** The writers that have rows to commit, or committed rows to hand over. */
+    public int activeCommits() {
+        return writers.active();
     }
 
     public EndpointTable table() {

@@ -47,6 +47,10 @@ final class CommitThread {
         return shed;
     }
 
+    boolean isIdle() {
+        return isParked && committer.queue().rows() == 0;
+    }
+
     GroupCommitter committer() {
         return committer;
     }

@@ -36,6 +36,10 @@ final class CommitThreads {
         return true;
     }
 
+    int active() {
+        return (int) writers.stream().filter(writer -> !writer.isIdle()).count();
+    }
+
     List<GroupCommitter> committers() {
         return writers.stream().map(CommitThread::committer).toList();
     }

@@ -39,6 +39,7 @@ final class RejectionRecorder {
     private static final Duration MUTED_FOR = Duration.ofMinutes(1);
     private static final Duration OPERATOR_GRACE = Duration.ofDays(7);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(10);
 
     private record Sender(String endpoint, String address, Reason reason) {
         static Sender of(Rejection rejection) {
@@ -95,6 +96,11 @@ final class RejectionRecorder {
         if (bytes.addAndGet(size) > limits.queueBytes() || !queue.offer(rejection)) {
             bytes.addAndGet(-size);
             metrics.rejectedDropped().increment();
+            return;
+        }
+        BackgroundJob started = job;
+        if (started != null) {
+            started.wake();
         }
     }
 
@@ -118,13 +124,14 @@ final class RejectionRecorder {
         started.cancel();
     }
 
-    private NextRun run() throws InterruptedException {
-        Rejection first = queue.poll(100, TimeUnit.MILLISECONDS);
+    private NextRun run() {
+        boolean isLast = isClosed;
+        Rejection first = queue.poll();
         if (first == null) {
-            if (isClosed) {
+            if (isLast) {
                 flushed.countDown();
             }
-            return NextRun.NOW;
+            return NextRun.after(IDLE_INTERVAL);
         }
         List<Rejection> batch = new ArrayList<>(ROWS_PER_CALL);
         batch.add(first);

@@ -9,7 +9,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.ingest.NodeIdentity;
 import tallygate.gateway.runtime.BackgroundJob;
-import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
@@ -66,8 +65,7 @@ public final class NodeMembership implements AutoCloseable {
         this.lanes = new RouteLoadReader(runtime.meters());
         this.listener = listener;
         this.database = database;
-        this.heartbeat = new JobScheduler(runtime.meters(), runtime.nanos())
-                .define("node-heartbeat", HEARTBEAT_INTERVAL, this::run);
+        this.heartbeat = runtime.newScheduler().define("node-heartbeat", HEARTBEAT_INTERVAL, this::run);
     }
 
     /** Returns once the node has leased a number. */

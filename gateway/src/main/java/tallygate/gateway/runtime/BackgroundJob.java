@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -27,7 +28,9 @@ public final class BackgroundJob {
     private final Duration maxRunTime;
     private final JobScheduler.PacedTask task;
     private final LongSupplier nanos;
+    private final JobRunner runner;
     private final Thread thread;
+    private final AtomicBoolean isStarted = new AtomicBoolean();
     private final Semaphore wakeUps = new Semaphore(0);
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicLong successes = new AtomicLong();
@@ -39,22 +42,37 @@ public final class BackgroundJob {
     private volatile long firstFailureNanos;
 
     BackgroundJob(
-            String name, Duration retryDelay, Duration maxRunTime, JobScheduler.PacedTask task, LongSupplier nanos) {
+            String name,
+            Duration retryDelay,
+            Duration maxRunTime,
+            JobScheduler.PacedTask task,
+            LongSupplier nanos,
+            JobRunner runner) {
         this.name = name;
         this.retryDelay = retryDelay;
         this.maxRunTime = maxRunTime;
         this.task = task;
         this.nanos = nanos;
+        this.runner = runner;
         this.runStartNanos = nanos.getAsLong();
         this.lastSuccessNanos = runStartNanos;
         this.thread = Thread.ofPlatform().name(name).daemon().unstarted(this::loop);
     }
 
     /** Does nothing if the job was already started. */
-    public synchronized void start() {
-        if (thread.getState() == Thread.State.NEW) {
-            thread.start();
+    public void start() {
+        if (isStarted.compareAndSet(false, true)) {
+            runner.start(this);
         }
+    }
+
+    void startThread() {
+        thread.start();
+    }
+
+    /** Whether {@link #wake} was called since the last call of this method. */
+    boolean takeWakeUp() {
+        return wakeUps.drainPermits() > 0;
     }
 
     /** Runs the job as soon as possible, unless it is backing off. */
@@ -108,7 +126,7 @@ public final class BackgroundJob {
         return !isStopped() && (hangs || keepsFailing);
     }
 
-    private boolean isStopped() {
+    boolean isStopped() {
         return stopped.getCount() == 0;
     }
 

@@ -31,10 +31,12 @@ public final class JobScheduler implements AutoCloseable {
 
     private final MeterRegistry meters;
     private final LongSupplier nanos;
+    private final JobRunner runner;
     private final List<BackgroundJob> jobs = new CopyOnWriteArrayList<>();
 
     /** @param nanos a monotonic clock, for ages and staleness */
-    public JobScheduler(MeterRegistry meters, LongSupplier nanos) {
+    public JobScheduler(MeterRegistry meters, LongSupplier nanos, JobRunner runner) {
+        this.runner = runner;
         this.meters = meters;
         this.nanos = nanos;
     }
@@ -61,7 +63,7 @@ public final class JobScheduler implements AutoCloseable {
 
     /** @param maxRunTime a longer run makes the job stale, but is not interrupted */
     public BackgroundJob definePaced(String name, Duration retryDelay, Duration maxRunTime, PacedTask task) {
-        var job = new BackgroundJob(name, retryDelay, maxRunTime, task, nanos);
+        var job = new BackgroundJob(name, retryDelay, maxRunTime, task, nanos, runner);
         jobs.add(job);
         // The label is not called "job", which Prometheus reserves for the scrape target.
         Gauge.builder(

@@ -32,10 +32,16 @@ public record RuntimeContext(
         MeterRegistry meters,
         Alerts alerts,
         Spans spans,
-        ClientOptions clientDefaults) {
+        ClientOptions clientDefaults,
+        JobRunner jobRunner) {
     /** Alerts are only logged. */
     public RuntimeContext(Clock clock, LongSupplier nanos, RandomGenerator random, MeterRegistry meters) {
-        this(clock, nanos, random, meters, new LoggedAlerts(), Spans.NONE, ClientOptions.DEFAULT);
+        this(clock, nanos, random, meters, new LoggedAlerts(), Spans.NONE, ClientOptions.DEFAULT, JobRunner.THREADS);
+    }
+
+    /** A new group of background jobs. */
+    public JobScheduler newScheduler() {
+        return new JobScheduler(meters, nanos, jobRunner);
     }
 
     public HandlerTools tools(LateResults late, ResultTokens tokens, Optional<TracingConfig> tracing) {
@@ -55,15 +61,19 @@ public record RuntimeContext(
     }
 
     public RuntimeContext with(Alerts others) {
-        return new RuntimeContext(clock, nanos, random, meters, others, spans, clientDefaults);
+        return new RuntimeContext(clock, nanos, random, meters, others, spans, clientDefaults, jobRunner);
     }
 
     public RuntimeContext tracing(Spans others) {
-        return new RuntimeContext(clock, nanos, random, meters, alerts, others, clientDefaults);
+        return new RuntimeContext(clock, nanos, random, meters, alerts, others, clientDefaults, jobRunner);
     }
 
     public RuntimeContext withOutbound(ClientOptions options) {
-        return new RuntimeContext(clock, nanos, random, meters, alerts, spans, options);
+        return new RuntimeContext(clock, nanos, random, meters, alerts, spans, options, jobRunner);
+    }
+
+    public RuntimeContext withJobRunner(JobRunner runner) {
+        return new RuntimeContext(clock, nanos, random, meters, alerts, spans, clientDefaults, runner);
     }
 
     /** A client behind the SSRF guard. */

@@ -61,7 +61,8 @@ public final class SagaWorker implements AutoCloseable, StepResults {
             int concurrency,
             Spans spans,
             SagaCatalog catalog,
-            StepTimeouts timeouts) {
+            StepTimeouts timeouts,
+            JobScheduler jobs) {
         this.store = store;
         this.alerts = alerts;
         this.metrics = metrics;
@@ -76,7 +77,7 @@ public final class SagaWorker implements AutoCloseable, StepResults {
         catalog.known().forEach(kind -> metrics.register(kind.type()));
         this.invoker = new ParticipantInvoker(timeouts, metrics, nanos, new StepSpans(spans, nanos));
         this.slots = new Semaphore(concurrency);
-        this.poller = new JobScheduler(metrics.registry(), nanos).define("saga-claimer", POLL_INTERVAL, this::claim);
+        this.poller = jobs.define("saga-claimer", POLL_INTERVAL, this::claim);
     }
 
     public void start() {
@@ -281,6 +282,11 @@ public final class SagaWorker implements AutoCloseable, StepResults {
     /** The number of sagas executing on this node. */
     public int running() {
         return running.size();
+    }
+
+    /** Like {@link #running}, but includes sagas whose thread has not started yet. */
+    public int slotsInUse() {
+        return concurrency - slots.availablePermits();
     }
 
     /** Stops claiming and waits for running sagas. Other nodes take over the rest when their leases expire. */

@@ -327,6 +327,13 @@ final class InFlightTasks {
         return held.size() + routeQueues.reserved();
     }
 
+    /** Tasks whose call is running or whose outcome is not committed yet. */
+    synchronized int active() {
+        return (int) held.values().stream()
+                .filter(inFlight -> inFlight.phase != InFlightTask.Phase.WAITING)
+                .count();
+    }
+
     /** Includes handlers of abandoned calls that have not returned. */
     synchronized List<Handler> handlersInUse() {
         return Stream.of(held.values(), running, abandoned)

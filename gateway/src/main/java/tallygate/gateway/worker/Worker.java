@@ -47,7 +47,7 @@ public final class Worker {
                 WorkerEngine.of(store, cluster, config, new HandlerLauncher(runtime), wakeUps(), runtime, metrics);
         this.runtime = runtime;
 
-        this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
+        this.jobs = runtime.newScheduler();
         this.duePoller = loop("claimer", engine.duePoller()::runOnce);
         this.expiredPoller = loop("patrol", engine.expiredPoller()::runOnce);
         this.outcomeJob = loop("completer", engine.outcomeWriter()::runOnce);
@@ -146,6 +146,11 @@ public final class Worker {
         outcomeJob.join(last.remaining().plus(JOIN_GRACE));
         engine.handlers().closeAll();
         return left;
+    }
+
+    /** Tasks whose call is running or whose outcome is not committed yet. */
+    public int activeTasks() {
+        return engine.inFlightTasks().active();
     }
 
     public LateResultHandler results() {

@@ -19,7 +19,7 @@ class JobSchedulerTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final JobScheduler jobs = new JobScheduler(meters, nanos::get);
+    private final JobScheduler jobs = new JobScheduler(meters, nanos::get, JobRunner.THREADS);
     private final AtomicInteger runs = new AtomicInteger();
 
     @AfterEach

@@ -46,7 +46,7 @@ public final class BookingJobs {
         this.worker = delivery.worker();
         this.payments = stores.payments(context, newIds);
         this.booker = new Booker(stores.booker(context, newIds), payments, delivery, runtime);
-        this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
+        this.jobs = runtime.newScheduler();
         this.newEvents = jobs.definePaced("ledger-booking", RETRY_DELAY, booker::bookNew);
         Gauge.builder("tallygate.ledger.complete", () -> state == LedgerState.COMPLETE ? 1 : 0)
                 .description("1 once the tasks of earlier versions are in the ledger and no such node is running.")

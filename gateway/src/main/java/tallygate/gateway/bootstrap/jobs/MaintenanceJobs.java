@@ -57,7 +57,7 @@ public final class MaintenanceJobs implements AutoCloseable {
         this.factory = factory;
         this.accounts = accounts;
         this.runtime = runtime;
-        this.jobs = new JobScheduler(runtime.meters(), runtime.nanos());
+        this.jobs = runtime.newScheduler();
         this.gapCheck = new GapCheckJob(
                 factory.gapCheck(), stores.gaps(), config, accounts::eventLists, runtime.alerts(), runtime.meters());
         this.scheduledGapCheck = jobs.definePaced("gap-check", POLL_INTERVAL, LONG_RUN, gapCheck::run);

@@ -23,6 +23,8 @@ import tallygate.callback.saga.HttpParticipant;
 import tallygate.callback.saga.Participant;
 import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.runtime.JobRunner;
+import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.saga.MeasuredTimeouts;
 import tallygate.gateway.saga.NewSaga;
 import tallygate.gateway.saga.SagaCatalog;
@@ -195,6 +197,7 @@ final class SagaBenchmark {
                 capacity,
                 Spans.NONE,
                 new SagaCatalog(Map.of(KIND, definition), participants),
-                new MeasuredTimeouts(stores.timeoutChanges(), new LoggedAlerts()));
+                new MeasuredTimeouts(stores.timeoutChanges(), new LoggedAlerts()),
+                new JobScheduler(meters, System::nanoTime, JobRunner.THREADS));
     }
 }

@@ -57,7 +57,6 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.DroppingAsyncAppender;
-import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.trace.Exemplars;
@@ -200,7 +199,7 @@ final class ServerRunner {
         Supplier<Management.Reload> reload = () -> reload(gateway, listener, origin.file());
         AdminModule admin = gateway.adminModule(
                 new Management(gateway::health, meters::scrape, reload, token), new CandidateKeys(origin.file()));
-        var jobs = new JobScheduler(meters, runtime.nanos());
+        var jobs = runtime.newScheduler();
         jobs.schedule("key-expiry", Duration.ofMinutes(1), admin::checkKeyExpiry);
         try (traces;
                 WebServer management = listener.start(admin.dispatcher(token))) {

@@ -1,0 +1,68 @@
+package tallygate.gateway.runtime;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+
+/** Runs background jobs on the test's thread, and only when the test asks. */
+public final class ManualScheduler implements JobRunner {
+    private final LongSupplier nanos;
+    private final List<Scheduled> jobs = new CopyOnWriteArrayList<>();
+    private final List<String> suspended = new ArrayList<>();
+
+    private static final class Scheduled {
+        final BackgroundJob job;
+        long dueNanos;
+        boolean isWakeable;
+
+        Scheduled(BackgroundJob job, long dueNanos) {
+            this.job = job;
+            this.dueNanos = dueNanos;
+        }
+    }
+
+    public ManualScheduler(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    @Override
+    public void start(BackgroundJob job) {
+        jobs.add(new Scheduled(job, nanos.getAsLong()));
+    }
+
+    /** Runs each job that is due or was woken, once, and returns their names. */
+    public List<String> runDue() {
+        List<String> ran = new ArrayList<>();
+        for (Scheduled next : jobs) {
+            if (next.job.isStopped() || suspended.contains(next.job.name())) {
+                continue;
+            }
+            boolean isWoken = next.isWakeable && next.job.takeWakeUp();
+            if (isWoken || nanos.getAsLong() - next.dueNanos >= 0) {
+                NextRun run = next.job.runOnce();
+                next.dueNanos = nanos.getAsLong() + run.delay().toNanos();
+                next.isWakeable = run.isWakeable();
+                ran.add(next.job.name());
+            }
+        }
+        return ran;
+    }
+
+    /** Keeps a job from running, as if its thread were stuck. */
+    public void suspend(String name) {
+        if (jobs.stream().noneMatch(next -> next.job.name().equals(name))) {
+            throw new IllegalArgumentException("no job is named " + name);
+        }
+        suspended.add(name);
+    }
+
+    public void resume(String name) {
+        suspended.remove(name);
+    }
+
+    /** Ends every job where it stands. */
+    public void stopAll() {
+        jobs.forEach(next -> next.job.stop());
+    }
+}

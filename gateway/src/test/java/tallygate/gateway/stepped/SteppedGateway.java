@@ -1,0 +1,313 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import tallygate.blackbox.StripeCallback;
+import tallygate.gateway.admin.Management;
+import tallygate.gateway.cli.Main;
+import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.gateway.mysql.jdbc.ConnectionFactory;
+
+/**
+ * The whole gateway in the test's JVM, on a real database. Time stands still and no background job runs until the test calls
+ * {@link #runUntilIdle} or {@link #advance}.
+ *
+ * <p>A configuration leaves out {@code server}, {@code database}, {@code data-dir} and {@code mode}. In it, {@code RECEIVER} stands for
+ * the URL of {@link #receiver()} and {@code SECRET} for the secret that {@link #stripe} signs with.
+ */
+public final class SteppedGateway implements AutoCloseable {
+    public static final String SECRET = "whsec_c3RlcHBlZC1nYXRld2F5LXNlY3JldC0wMTIzNDU2Nzg5";
+    static final String TOKEN = "0123456789abcdef0123456789abcdef";
+
+    /** Four of these cover every poll interval, and stay below the first retry delay. */
+    private static final Duration TICK = Duration.ofMillis(130);
+
+    private static final int IDLE_TICKS = 4;
+    private static final int ADVANCE_STEPS_MAX = 10;
+
+    /** Real time. Only a job that never rests or a call that never ends can reach it. */
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
+
+    public record Response(int status, String body) {
+        public JsonNode json() {
+            try {
+                return PlainJson.MAPPER.readTree(body);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    public record CommandResult(int exit, String out, String err) {}
+
+    private final TestDatabase database;
+    private final Path folder;
+    private final SteppedClock clock = new SteppedClock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    private final StubReceiver receiver = new StubReceiver();
+    private final List<SteppedNode> nodes = new ArrayList<>();
+    private final Connection sql;
+    private HttpClient client = newClient();
+    private int nodesStarted;
+
+    public SteppedGateway(Path folder, String config) throws IOException, SQLException {
+        this(folder, config, TestDatabases.embedded());
+    }
+
+    /** @param database migrated; it may already hold data */
+    public SteppedGateway(Path folder, String config, TestDatabase database) throws IOException, SQLException {
+        this.folder = folder;
+        this.database = database;
+        this.sql = new ConnectionFactory(clock.drive(database.settings())).connect(STUCK_AFTER);
+        Files.createDirectories(folder.resolve("data"));
+        Files.writeString(folder.resolve("data/management-token"), TOKEN);
+        writeConfig(config);
+        addNode();
+    }
+
+    private static HttpClient newClient() {
+        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    public Path configFile() {
+        return folder.resolve("tallygate.yaml");
+    }
+
+    /** Takes effect at the next start of a node. */
+    public void writeConfig(String config) throws IOException {
+        Files.writeString(
+                configFile(),
+                """
+                mode: development
+                data-dir: data
+                server: { callbacks: { bind: "127.0.0.1:0" }, drain: { delay: 0s } }
+                database: { url: "%s", username: %s, password: "%s" }
+                """.formatted(
+                                        database.settings().url(),
+                                        database.settings().username(),
+                                        database.settings().password())
+                        + config.replaceAll("\\bSECRET\\b", SECRET).replaceAll("\\bRECEIVER\\b", receiver.url()));
+    }
+
+    public SteppedGateway reload(String config) throws IOException {
+        writeConfig(config);
+        nodes.forEach(node -> assertThat(node.reload()).isInstanceOf(Management.Reload.Applied.class));
+        return runUntilIdle();
+    }
+
+    public SteppedNode addNode() {
+        var node = new SteppedNode(configFile(), clock.drive(database.settings()), clock, ++nodesStarted);
+        nodes.add(node);
+        runDueJobs();
+        return node;
+    }
+
+    /** Lets the oldest node finish its work and leave, and starts another. */
+    public SteppedGateway restart() throws InterruptedException {
+        runUntilIdle();
+        nodes.removeFirst().stop(false);
+        addNode();
+        return this;
+    }
+
+    /** Like {@code kill -9} of the oldest node, and the start of another. Its leases expire as time passes. */
+    public SteppedGateway crashAndRestart() throws InterruptedException {
+        nodes.removeFirst().stop(true);
+        addNode();
+        return this;
+    }
+
+    /** Does all the work that waits for nothing but a poll. About half a second passes. */
+    public SteppedGateway runUntilIdle() {
+        runDueJobs();
+        for (int i = 0; i < IDLE_TICKS; i++) {
+            clock.pass(TICK);
+            runDueJobs();
+        }
+        return this;
+    }
+
+    /** Lets time pass in up to ten equal steps, running the due jobs after each, and then runs until idle. */
+    public SteppedGateway advance(Duration time) {
+        runDueJobs();
+        int steps = Math.clamp(time.toSeconds(), 1, ADVANCE_STEPS_MAX);
+        for (int i = 0; i < steps; i++) {
+            clock.pass(time.dividedBy(steps));
+            runDueJobs();
+        }
+        // The listener may close a connection that has been idle for that long just as the client reuses it.
+        client.shutdownNow();
+        client = newClient();
+        return runUntilIdle();
+    }
+
+    /** Runs what is due and waits for the calls that it starts. No time passes. */
+    public void runDueJobs() {
+        long deadline = System.nanoTime() + STUCK_AFTER.toNanos();
+        while (true) {
+            // Read first: work that ends after this has woken its job before the next round reads it again.
+            int active =
+                    nodes.stream().mapToInt(node -> node.gateway().activeWork()).sum() - receiver.heldCalls();
+            List<String> ran = nodes.stream()
+                    .flatMap(node -> node.scheduler().runDue().stream())
+                    .toList();
+            if (ran.isEmpty() && active <= 0) {
+                return;
+            }
+            if (System.nanoTime() > deadline) {
+                throw new AssertionError("the gateway does not become idle: " + active + " active, jobs " + ran);
+            }
+            if (ran.isEmpty()) {
+                LockSupport.parkNanos(200_000);
+            }
+        }
+    }
+
+    /** Sends a Stripe event, signed now, and returns the status of the response. */
+    public int stripe(String endpoint, String json) throws GeneralSecurityException {
+        StripeCallback callback = StripeCallback.signed(json, SECRET, now());
+        return webhook("/callbacks/" + endpoint, callback.headers(), callback.body())
+                .status();
+    }
+
+    public Response webhook(String target, Map<String, String> headers, byte[] body) {
+        var request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + node().gateway().callbackPort() + target))
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body));
+        headers.forEach(request::header);
+        return send(request);
+    }
+
+    /** Calls the management listener with the node's token. */
+    public Response get(String path) {
+        return call("GET", path, "", TOKEN);
+    }
+
+    public Response post(String path, String json) {
+        return call("POST", path, json, TOKEN);
+    }
+
+    public Response call(String method, String path, String json, String token) {
+        return send(HttpRequest.newBuilder(URI.create(node().managementUrl() + path))
+                .header("Authorization", "Bearer " + token)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    private Response send(HttpRequest.Builder request) {
+        try {
+            var response = client.send(request.timeout(STUCK_AFTER).build(), HttpResponse.BodyHandlers.ofString());
+            return new Response(response.statusCode(), response.body());
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Runs a command in this JVM with {@code --config}. A command keeps the real time. */
+    public CommandResult command(String... words) throws IOException {
+        String config = Files.readString(configFile());
+        Path withManagement = folder.resolve("command.yaml");
+        String bind = node().managementUrl().substring("http://".length());
+        Files.writeString(
+                withManagement, config.replace("server: {", "server: { management: { bind: \"" + bind + "\" },"));
+        var out = new StringWriter();
+        var err = new StringWriter();
+        int exit = Main.commandLine()
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(Stream.concat(Stream.of(words), Stream.of("--config", withManagement.toString()))
+                        .toArray(String[]::new));
+        return new CommandResult(exit, out.toString(), err.toString());
+    }
+
+    /** The first column of each row. */
+    public List<String> column(String query) throws SQLException {
+        try (Statement statement = sql.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            List<String> values = new ArrayList<>();
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return values;
+        }
+    }
+
+    public long number(String query) throws SQLException {
+        return Long.parseLong(column(query).getFirst());
+    }
+
+    public void execute(String statement) throws SQLException {
+        try (Statement one = sql.createStatement()) {
+            one.execute(statement);
+        }
+    }
+
+    /** The oldest running node, which gets the requests. */
+    public SteppedNode node() {
+        return nodes.getFirst();
+    }
+
+    public List<SteppedNode> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    public MySqlStores stores() {
+        return node().stores();
+    }
+
+    public TestDatabase database() {
+        return database;
+    }
+
+    public StubReceiver receiver() {
+        return receiver;
+    }
+
+    public SteppedClock clock() {
+        return clock;
+    }
+
+    public Instant now() {
+        return clock.instant();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        receiver.close();
+        client.shutdownNow();
+        try (clock;
+                sql) {
+            for (SteppedNode node : nodes) {
+                node.stop(false);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import tallygate.config.GatewayConfig;
+import tallygate.config.Loading;
+import tallygate.gateway.admin.Management;
+import tallygate.gateway.admin.web.WebServer;
+import tallygate.gateway.bootstrap.AdminModule;
+import tallygate.gateway.bootstrap.Gateway;
+import tallygate.gateway.bootstrap.ManagementListener;
+import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
+import tallygate.gateway.bootstrap.factory.EndpointBindings;
+import tallygate.gateway.bootstrap.factory.PrivacyFactory;
+import tallygate.gateway.bootstrap.factory.ProviderLoader;
+import tallygate.gateway.mysql.MySqlStores;
+import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.runtime.ManualScheduler;
+import tallygate.gateway.runtime.RuntimeContext;
+
+/** One node of a {@link SteppedGateway}: the production wiring, with a manual scheduler. */
+public final class SteppedNode {
+    private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final Path configFile;
+    private final SteppedClock clock;
+    private final ManualScheduler scheduler;
+    private final MySqlStores stores;
+    private final Gateway gateway;
+    private final AtomicLong nanosSinceStop = new AtomicLong();
+    private volatile boolean isStopping;
+    private AdminModule admin;
+    private WebServer management;
+
+    SteppedNode(Path configFile, DatabaseSettings database, SteppedClock clock, long seed) {
+        this.configFile = configFile;
+        this.clock = clock;
+        Loading loading = GatewayConfig.load(configFile, Map.of());
+        assertThat(loading).isInstanceOf(Loading.Loaded.class);
+        var loaded = (Loading.Loaded) loading;
+        var bindings = EndpointBindings.of(
+                loaded.config().endpoints(), ProviderLoader.beside(configFile).providers());
+        assertThat(bindings.allProblems()).isEmpty();
+        scheduler = new ManualScheduler(clock::nanos);
+        stores = MySqlStores.open(database, PrivacyFactory.keys(loaded.config()), clock::nanos);
+        assertThat(stores.vault().prepare()).isEmpty();
+        gateway = Gateway.listen(
+                loaded,
+                bindings,
+                stores,
+                new RuntimeContext(clock, this::nanos, new Random(seed), meters)
+                        .withOutbound(ClientOptionsLoader.load(loaded.config().outbound()))
+                        .withJobRunner(scheduler));
+        gateway.open();
+    }
+
+    /** A stopping node's timeouts expire at once, since no job runs that could end its waits. */
+    private long nanos() {
+        return clock.nanos()
+                + (isStopping ? nanosSinceStop.addAndGet(Duration.ofHours(1).toNanos()) : 0);
+    }
+
+    public Gateway gateway() {
+        return gateway;
+    }
+
+    public ManualScheduler scheduler() {
+        return scheduler;
+    }
+
+    public PrometheusMeterRegistry meters() {
+        return meters;
+    }
+
+    public MySqlStores stores() {
+        return stores;
+    }
+
+    Management.Reload reload() {
+        return gateway.reload(GatewayConfig.load(configFile, Map.of()), ProviderLoader.beside(configFile));
+    }
+
+    public AdminModule admin() {
+        if (admin == null) {
+            admin = gateway.adminModule(
+                    new Management(gateway::health, meters::scrape, this::reload, SteppedGateway.TOKEN), _ -> {
+                        throw new UnsupportedOperationException("a stepped node has no candidate keys");
+                    });
+        }
+        return admin;
+    }
+
+    /** The console and API, which start on first use. */
+    public String managementUrl() {
+        if (management == null) {
+            management = new ManagementListener(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty())
+                    .start(admin().dispatcher(SteppedGateway.TOKEN));
+        }
+        return "http://127.0.0.1:" + management.port();
+    }
+
+    /** @param isCrash cuts the node off from the database first, so that it releases no lease and writes no outcome */
+    void stop(boolean isCrash) throws InterruptedException {
+        scheduler.stopAll();
+        if (isCrash) {
+            stores.close();
+        }
+        isStopping = true;
+        if (management != null) {
+            management.close();
+        }
+        gateway.drain();
+    }
+}
