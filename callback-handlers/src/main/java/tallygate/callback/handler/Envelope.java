@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.callback.Delivery;
 import tallygate.callback.LedgerEffect;
 
@@ -24,6 +25,9 @@ final class Envelope {
 
     /** Enough for the fields before the payload, unless ids are unusually long. */
     private static final int HEAD_BYTES = 768;
+
+    static final Set<String> FIELDS = Set.of("taskId", "source", "endpoint", "provider", "bizType", "bizId", "eventId", "eventType", "effectKey", "idempotencyKey", "amountMinor", "currency", "attempt", "receivedAt", "test", "relatedEffectKey", "effect", "payload");
+    static final Set<String> EFFECT_FIELDS = Set.of("kind", "deltaMinor", "currency", "paymentId");
 
     private Envelope() {}
 

@@ -15,8 +15,6 @@ import tallygate.callback.provider.read.XmlReader;
 
 /** Compiles JMESPath expressions and builds the envelope that they read. */
 final class EnvelopeQueries {
-    static final JsonValueRuntime RUNTIME = new JsonValueRuntime();
-
     private EnvelopeQueries() {}
 
     /**
@@ -26,14 +24,13 @@ final class EnvelopeQueries {
     static JmespathExpression compile(String setting, String text) {
         try {
             JmespathExpression expression = JmespathExpression.parse(text);
-            for (ExpressionProblem problem : expression.lint().getProblems()) {
-                if (problem.severity == ExpressionProblem.Severity.ERROR) {
-                    throw new JmespathException(problem.message + " at column " + problem.column);
-                }
-            }
+            ExpressionCheck.unknownFields(expression);
             return expression;
         } catch (JmespathException e) {
             throw new IllegalArgumentException(setting + " is not a valid JMESPath expression: " + e.getMessage(), e);
+        } catch (StackOverflowError _) {
+            // The library's parser is recursive and has no limit of its own.
+            throw new IllegalArgumentException(setting + " is not a valid JMESPath expression: it is nested too deeply");
         }
     }
 

@@ -11,8 +11,47 @@ import software.amazon.smithy.jmespath.evaluation.NumberType;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.JsonWriter;
 
-/** Lets JMESPath work on {@link JsonValue}, so that numbers keep their digits and members their order. */
+/**
+ * Lets JMESPath work on {@link JsonValue}, so that numbers keep their digits and members their order.
+ *
+ * <p>An instance serves one evaluation and holds its budget. JMESPath has no loops, but each stage of a pipe can double the work.
+ */
 final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
+    /** In characters. A value that is read or built counts as {@link #VALUE_COST} of them. */
+    private static final long BUDGET = 16_000_000;
+
+    private static final int VALUE_COST = 8;
+    private static final int DEPTH_MAX = 1_000;
+
+    private long left = BUDGET;
+
+    /** {@code join} reads its separator once, just before its list, and then repeats it for each element. */
+    private int stringJustRead;
+
+    private void charge(long cost) {
+        stringJustRead = 0;
+        left -= cost;
+        if (left < 0) {
+            throw new IllegalArgumentException("it needs more than its budget of " + BUDGET / VALUE_COST + " values or " + BUDGET + " characters");
+        }
+    }
+
+    /** A value can hold the same part many times, so its text can be far larger than what it cost to build. */
+    private void chargeForWriting(JsonValue value, int depth) {
+        if (depth > DEPTH_MAX) {
+            throw new IllegalArgumentException("its result is nested more than " + DEPTH_MAX + " levels deep");
+        }
+        charge(VALUE_COST);
+        switch (value) {
+            case JsonValue.Items items -> items.values().forEach(item -> chargeForWriting(item, depth + 1));
+            case JsonValue.Fields fields -> fields.values().forEach((name, member) -> {
+                charge(name.length());
+                chargeForWriting(member, depth + 1);
+            });
+            default -> charge(value.scalar().length());
+        }
+    }
+
     @Override
     public RuntimeType typeOf(JsonValue value) {
         return switch (value) {
@@ -27,6 +66,7 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
 
     @Override
     public String toString(JsonValue value) {
+        chargeForWriting(value, 0);
         return JsonWriter.write(value);
     }
 
@@ -47,12 +87,15 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
 
     @Override
     public JsonValue createString(String value) {
+        charge(VALUE_COST + (long) value.length());
         return new JsonValue.Text(value);
     }
 
     @Override
     public String asString(JsonValue value) {
-        return scalar(value, RuntimeType.STRING);
+        String text = scalar(value, RuntimeType.STRING);
+        stringJustRead = text.length();
+        return text;
     }
 
     /** The parser reads every literal as a double, but a receiver expects 1, not 1.0. */
@@ -70,23 +113,32 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
 
     @Override
     public Number asNumber(JsonValue value) {
-        return new BigDecimal(scalar(value, RuntimeType.NUMBER));
+        var number = new BigDecimal(scalar(value, RuntimeType.NUMBER));
+        // Arithmetic writes an exponent out in full, in more than linear time.
+        charge(Math.min((long) number.scale() * number.scale(), BUDGET + 1));
+        return number;
     }
 
     private String scalar(JsonValue value, RuntimeType expected) {
         if (typeOf(value) != expected) {
             throw new IllegalArgumentException("expected " + expected + " but found " + typeOf(value));
         }
+        charge(value.scalar().length());
         return value.scalar();
     }
 
     @Override
     public ArrayBuilder<JsonValue> arrayBuilder() {
-        return new ListArrayBuilder<>(this, JsonValue.Items::new);
+        charge(VALUE_COST);
+        return new ListArrayBuilder<>(this, items -> {
+            charge((long) VALUE_COST * items.size());
+            return new JsonValue.Items(items);
+        });
     }
 
     @Override
     public JsonValue element(JsonValue array, int index) {
+        charge(VALUE_COST);
         return index >= 0 && index < array.elements().size() ? array.elements().get(index) : createNull();
     }
 
@@ -96,7 +148,8 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
         return new ObjectBuilder<>() {
             @Override
             public void put(JsonValue name, JsonValue value) {
-                members.put(asString(name), value);
+                members.put(scalar(name, RuntimeType.STRING), value);
+                charge(VALUE_COST);
             }
 
             @Override
@@ -104,6 +157,7 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
                 if (!(object instanceof JsonValue.Fields)) {
                     throw new IllegalArgumentException("expected object but found " + typeOf(object));
                 }
+                charge((long) VALUE_COST * object.members().size());
                 members.putAll(object.members());
             }
 
@@ -116,7 +170,7 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
 
     @Override
     public JsonValue value(JsonValue object, JsonValue name) {
-        return object.members().getOrDefault(asString(name), createNull());
+        return object.members().getOrDefault(scalar(name, RuntimeType.STRING), createNull());
     }
 
     @Override
@@ -124,12 +178,13 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
         return switch (value) {
             case JsonValue.Items items -> items.values().size();
             case JsonValue.Fields fields -> fields.values().size();
-            default -> EvaluationUtils.codePointCount(asString(value));
+            default -> EvaluationUtils.codePointCount(scalar(value, RuntimeType.STRING));
         };
     }
 
     @Override
     public Iterable<? extends JsonValue> asIterable(JsonValue value) {
+        charge((long) (VALUE_COST + stringJustRead) * (value.elements().size() + value.members().size()));
         return switch (value) {
             case JsonValue.Items items -> items.values();
             case JsonValue.Fields fields ->

@@ -36,6 +36,9 @@ public final class SelectExpression {
         TRUE
     }
 
+    /** All parts of one test share the runtime, and so its budget. */
+    private record Input(JsonValue value, JsonValueRuntime runtime) {}
+
     private final JmespathExpression expression;
 
     private SelectExpression(JmespathExpression expression) {
@@ -47,10 +50,15 @@ public final class SelectExpression {
         return new SelectExpression(EnvelopeQueries.compile("select", text));
     }
 
+    /** The fields that the expression reads and no envelope has. */
+    public List<String> unknownFields() {
+        return ExpressionCheck.unknownFields(expression);
+    }
+
     /** @throws IllegalArgumentException if the expression fails */
     public Result test(Delivery delivery) {
         try {
-            JsonValue envelope = EnvelopeQueries.input(delivery);
+            var envelope = new Input(EnvelopeQueries.input(delivery), new JsonValueRuntime());
             return switch (truth(expression, envelope)) {
                 case TRUE -> Result.TRUE;
                 case FALSE -> Result.FALSE;
@@ -61,15 +69,15 @@ public final class SelectExpression {
         }
     }
 
-    private boolean isPlainlyTrue(JsonValue envelope) {
+    private boolean isPlainlyTrue(Input envelope) {
         try {
-            return isTruthy(value(expression, envelope));
+            return isTruthy(expression, envelope);
         } catch (JmespathException _) {
             return false;
         }
     }
 
-    private static Truth truth(JmespathExpression condition, JsonValue envelope) {
+    private static Truth truth(JmespathExpression condition, Input envelope) {
         return switch (condition) {
             case AndExpression and -> {
                 Truth left = truth(and.getLeft(), envelope);
@@ -83,7 +91,7 @@ public final class SelectExpression {
             default ->
                 isMissing(condition, envelope)
                         ? Truth.UNKNOWN
-                        : isTruthy(value(condition, envelope)) ? Truth.TRUE : Truth.FALSE;
+                        : isTruthy(condition, envelope) ? Truth.TRUE : Truth.FALSE;
         };
     }
 
@@ -99,7 +107,7 @@ public final class SelectExpression {
         };
     }
 
-    private static boolean isMissing(JmespathExpression operand, JsonValue envelope) {
+    private static boolean isMissing(JmespathExpression operand, Input envelope) {
         return switch (operand) {
             case LiteralExpression _, ExpressionTypeExpression _ -> false;
             case ComparatorExpression comparison ->
@@ -113,15 +121,15 @@ public final class SelectExpression {
         };
     }
 
-    private static boolean anyMissing(List<JmespathExpression> operands, JsonValue envelope) {
+    private static boolean anyMissing(List<JmespathExpression> operands, Input envelope) {
         return operands.stream().anyMatch(operand -> isMissing(operand, envelope));
     }
 
-    private static JsonValue value(JmespathExpression expression, JsonValue envelope) {
-        return expression.evaluate(envelope, EnvelopeQueries.RUNTIME);
+    private static JsonValue value(JmespathExpression expression, Input envelope) {
+        return expression.evaluate(envelope.value(), envelope.runtime());
     }
 
-    private static boolean isTruthy(JsonValue value) {
-        return EnvelopeQueries.RUNTIME.isTruthy(value);
+    private static boolean isTruthy(JmespathExpression expression, Input envelope) {
+        return envelope.runtime().isTruthy(value(expression, envelope));
     }
 }

@@ -9,7 +9,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +31,9 @@ class BodyExpressionTest {
         {order: payload.out_trade_no} ; out_trade_no=A+7&total=1 ; {"order":"A 7"}
         {fee: to_number(payload.total_fee)} ; <xml><total_fee>90</total_fee></xml> ; {"fee":90}
         merge(payload, {b: to_string(payload.a)}) ; {"a":1} ; {"a":1,"b":"1"}
+        {ref: join('', ['ORD-', payload.a])} ; {"a":"7"} ; {"ref":"ORD-7"}
+        sum([payload.a, payload.b]) ; {"a":1,"b":2} ; 3
+        sort_by(payload.l, &n)[0] ; {"l":[{"n":2},{"n":1}]} ; {"n":1}
         """)
     void reshapesJsonFormsAndXml(String expression, String content, String body) {
         assertThat(BodyExpression.compile(expression).apply(delivery(content)))
@@ -37,16 +42,60 @@ class BodyExpressionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{a: ", "lenght(bizId)"})
+    @ValueSource(strings = {"{a: ", "lenght(bizId)", "length(bizId, eventId)"})
     void refusesMistakesWhenCompiling(String expression) {
         assertThatThrownBy(() -> BodyExpression.compile(expression)).hasMessageContaining("not a valid JMESPath");
     }
 
+    static Stream<String> runaways() {
+        return Stream.of(
+                "@" + "|[@,@]".repeat(40),
+                "@" + "|[@,@][]".repeat(40),
+                "@" + "|{a:@,b:@}".repeat(40) + "|to_string(@)",
+                "@" + "|[@,@]".repeat(40) + "|@==@",
+                "@" + "|to_string([@,@])".repeat(40),
+                "eventId" + "|join(@,[@,@])".repeat(40),
+                "join(eventId" + "|join(@,[@,@])".repeat(9) + ", eventId" + "|[@,@][]".repeat(16) + ")",
+                "sum([payload.huge, `1`])");
+    }
+
+    @ParameterizedTest
+    @MethodSource("runaways")
+    void everyEvaluationHasABudget(String expression) {
+        Delivery delivery = delivery("{\"huge\":1e99999999}");
+        assertThatThrownBy(() -> BodyExpression.compile(expression).apply(delivery)).hasMessageContaining("budget");
+        assertThatThrownBy(() -> SelectExpression.compile("to_string(" + expression + ") == 'a'").test(delivery)).hasMessageContaining("budget");
+    }
+
     @Test
-    void refusesAResultThatGrowsWithoutBound() {
-        assertThatThrownBy(() ->
-                        BodyExpression.compile("[@,@]" + "|[@,@]".repeat(40)).apply(delivery("{}")))
-                .hasMessageContaining("more than");
+    void aLargePayloadFitsTheBudget() {
+        String content = "{\"lines\":[" + "{\"n\":1},".repeat(20_000) + "{\"n\":1}]}";
+        assertThat(BodyExpression.compile("{all: payload, n: sum(payload.lines[].n)}").apply(delivery(content))).asString(UTF_8).endsWith("\"n\":20001}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 100_000})
+    void refusesDeepNesting(int depth) {
+        assertThatThrownBy(() -> BodyExpression.compile("!".repeat(depth) + "test")).hasMessageContaining("nested");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '^', textBlock = """
+        {order: bizID, cents: effect.deltaminor} ; [bizID, effect.deltaminor]
+        payload.site != "games" ; [games]
+        data.object.id || length(orderId) ; [data, orderId]
+        effect | amount ; [effect.amount]
+        {order: bizId, cents: effect.deltaMinor} | order ; []
+        payload.lines[?price > `5`].sku | sort_by(@, &name) ; []
+        payload.*.id ; []
+        """)
+    void namesTheFieldsThatNoEnvelopeHas(String expression, String fields) {
+        assertThat(BodyExpression.compile(expression).unknownFields()).hasToString(fields);
+    }
+
+    @Test
+    void knowsEveryFieldOfTheEnvelope() throws Exception {
+        assertThat(Envelope.FIELDS).containsAll(EnvelopeQueries.input(delivery("{}")).members().keySet());
     }
 
     @ParameterizedTest
