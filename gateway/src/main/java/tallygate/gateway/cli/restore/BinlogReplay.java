@@ -77,6 +77,11 @@ final class BinlogReplay {
         return result();
     }
 
+    /** Changes no data, but needs the privileges of a replay. On MySQL it leaves the session waiting for a transaction id. */
+    static String formatStatement(BinlogEvent format) {
+        return "BINLOG '" + format.base64() + "';\n/*!80000 SET gtid_next = 'AUTOMATIC' */;\n";
+    }
+
     private Result result() {
         return new Result(transactions, lastEvent, warnings);
     }
@@ -98,8 +103,7 @@ final class BinlogReplay {
             }
             lastType = event.get().type();
             if (lastType == BinlogEvent.FORMAT_DESCRIPTION) {
-                // On MySQL the event leaves the session waiting for a transaction id.
-                out.write("BINLOG '" + event.get().base64() + "';\n/*!80000 SET gtid_next = 'AUTOMATIC' */;\n");
+                out.write(formatStatement(event.get()));
             } else if (event.get().isOpaque() && (hasStarted || event.get().startsEncryption())) {
                 throw new RestoreException("log.unreadable", at);
             } else if (hasStarted) {
@@ -162,7 +166,7 @@ final class BinlogReplay {
                 }
             } else if (isWanted(change.group(3) == null ? statement.database() : change.group(3), name)) {
                 if (verb.equals("CREATE") || verb.equals("ALTER")) {
-                    out.write(sql + "\n;\n"); // an upgrade after the dump
+                    out.write(DumpFilter.withoutDefiner(sql) + "\n;\n"); // an upgrade after the dump
                 } else {
                     skip(verb + " " + name, at);
                 }

@@ -30,6 +30,8 @@ final class DumpFilter {
                     + " [`'](.*)[`']");
     private static final Pattern POSITION =
             Pattern.compile("(?:-- )?CHANGE [A-Z ]+ TO \\w+_LOG_FILE='([^']+)', \\w+_LOG_POS=(\\d+);");
+    private static final Pattern DEFINER = Pattern.compile("DEFINER=`(?:[^`]|``)*`@`(?:[^`]|``)*`");
+    private static final Pattern TRIGGER = Pattern.compile("/\\*!50003 CREATE\\*/.*?/\\*!50003 TRIGGER ");
 
     private enum Part {
         HEADER,
@@ -43,6 +45,7 @@ final class DumpFilter {
     private final Set<String> seen = new HashSet<>();
     private Part part = Part.HEADER;
     private boolean isInOtherDatabase;
+    private boolean hasTriggers;
     private String dumpedDatabase = "";
     private Optional<LogPosition> position = Optional.empty();
 
@@ -50,7 +53,7 @@ final class DumpFilter {
      * @param database the name under which the tables were dumped
      * @param position of the binary log at the snapshot; empty if the dump does not record it
      */
-    record Snapshot(String database, Optional<LogPosition> position) {}
+    record Snapshot(String database, Optional<LogPosition> position, boolean hasTriggers) {}
 
     /** @param database chooses among several in the dump */
     DumpFilter(Path file, String database, Set<String> tables) {
@@ -67,7 +70,8 @@ final class DumpFilter {
                         StandardCharsets.ISO_8859_1))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (isWanted(line)) {
-                    out.append(line).append('\n');
+                    out.append(line.startsWith("/*!") ? withoutDefiner(line) : line).append('\n');
+                    hasTriggers |= TRIGGER.matcher(line).lookingAt();
                 }
                 last = line.isBlank() ? last : line;
             }
@@ -80,7 +84,12 @@ final class DumpFilter {
         if (!seen.containsAll(Set.of("async_task", OwnTables.HISTORY))) {
             throw new RestoreException("dump.foreign", file, database);
         }
-        return new Snapshot(dumpedDatabase, position);
+        return new Snapshot(dumpedDatabase, position, hasTriggers);
+    }
+
+    /** Naming another user as the owner of a view or trigger needs SUPER. Without the clause, the user who restores owns it. */
+    static String withoutDefiner(String statement) {
+        return DEFINER.matcher(statement).replaceFirst("");
     }
 
     private boolean isWanted(String line) {

@@ -35,15 +35,18 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
 
     private BinlogReplay.Result write(Writer out) throws IOException {
         Set<String> tables = OwnTables.names();
+        DumpFilter.Snapshot snapshot = new DumpFilter(dump, database, tables).copyTo(Writer.nullWriter());
+        out.write("USE `%s`;\n".formatted(database));
+        writeRehearsal(out, snapshot);
         // Tables of later migrations are dropped too, or they would keep rows about tasks that the dump lacks.
         // The migration history stays until the dump replaces it, because it marks these tables as ours.
         String dropped = tables.stream()
                 .filter(name ->
                         !name.equals(OwnTables.HISTORY) && !OwnTables.views().contains(name))
                 .collect(Collectors.joining("`, `", "`", "`"));
-        out.write("USE `%s`;\nSET foreign_key_checks = 0;\nDROP VIEW IF EXISTS %s;\nDROP TABLE IF EXISTS %s;\n"
-                .formatted(database, String.join(", ", OwnTables.views()), dropped));
-        DumpFilter.Snapshot snapshot = new DumpFilter(dump, database, tables).copyTo(out);
+        out.write("SET foreign_key_checks = 0;\nDROP VIEW IF EXISTS %s;\nDROP TABLE IF EXISTS %s;\n"
+                .formatted(String.join(", ", OwnTables.views()), dropped));
+        new DumpFilter(dump, database, tables).copyTo(out);
         out.write("COMMIT;\nSET NAMES utf8mb4;\nSET autocommit = 1, unique_checks = 1, foreign_key_checks = 1;\n");
         if (logs.isEmpty()) {
             return new BinlogReplay.Result(0, Optional.empty(), List.of(RestoreException.message("dump.only")));
@@ -53,5 +56,32 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
         }
         LogPosition start = snapshot.position().orElseThrow(() -> new RestoreException("dump.no-position", dump));
         return new BinlogReplay(database, tables, limits, out).replay(logs, start);
+    }
+
+    /** Runs each kind of statement on a scratch table. The client stops at the first error, and so before anything is dropped. */
+    private void writeRehearsal(Writer out, DumpFilter.Snapshot snapshot) throws IOException {
+        out.write("-- An error before the first DROP of a real table means a missing privilege. Nothing has changed then.\n");
+        String firstLog = snapshot.position().map(LogPosition::file).orElse("");
+        for (Path file : logs) {
+            if (String.valueOf(file.getFileName()).equals(firstLog)) {
+                try (var log = new BinlogFile(file)) {
+                    out.write(log.next().map(BinlogReplay::formatStatement).orElse(""));
+                }
+            }
+        }
+        out.write("""
+            DROP VIEW IF EXISTS tallygate_rehearsal_view;
+            DROP TABLE IF EXISTS tallygate_rehearsal;
+            CREATE TABLE tallygate_rehearsal (id INT PRIMARY KEY);
+            LOCK TABLES tallygate_rehearsal WRITE;
+            ALTER TABLE tallygate_rehearsal DISABLE KEYS;
+            INSERT INTO tallygate_rehearsal VALUES (1);
+            UNLOCK TABLES;
+            CREATE VIEW tallygate_rehearsal_view AS SELECT id FROM tallygate_rehearsal;
+            """);
+        if (snapshot.hasTriggers()) {
+            out.write("CREATE TRIGGER tallygate_rehearsal BEFORE INSERT ON tallygate_rehearsal FOR EACH ROW SET NEW.id = 1;\n");
+        }
+        out.write("DROP VIEW tallygate_rehearsal_view;\nDROP TABLE tallygate_rehearsal;\n");
     }
 }
