@@ -54,7 +54,7 @@ public final class OfflineDatabase implements AutoCloseable {
         this.config = config;
         this.bindings = bindings;
         this.onClose = onClose;
-        this.stores = MySqlStores.open(settings, PrivacyFactory.keys(config), System::nanoTime);
+        this.stores = MySqlStores.open(settings.forCommand(), PrivacyFactory.keys(config), System::nanoTime);
     }
 
     /** What is wrong with the configuration, or the open database. */

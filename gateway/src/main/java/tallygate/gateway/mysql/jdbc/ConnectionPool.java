@@ -10,7 +10,7 @@ import tallygate.gateway.task.StoreException;
 
 /** A small connection pool for everything off the hot path. */
 public final class ConnectionPool implements Transactor, AutoCloseable {
-    private static final long BORROW_MILLIS_MAX = 2_000;
+    private static final long BORROW_MILLIS_MIN = 2_000;
     private static final long LIFE_MILLIS_MAX = 600_000;
 
     private final HikariDataSource source;
@@ -25,8 +25,8 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
                 new ConnectorDataSource(connector, settings.timeouts().statement()));
         config.setMaximumPoolSize(settings.poolSize());
         config.setMinimumIdle(1);
-        config.setConnectionTimeout(BORROW_MILLIS_MAX);
-        config.setValidationTimeout(BORROW_MILLIS_MAX / 2);
+        config.setConnectionTimeout(Math.max(BORROW_MILLIS_MIN, settings.timeouts().connect().toMillis()));
+        config.setValidationTimeout(BORROW_MILLIS_MIN / 2);
         config.setIdleTimeout(LIFE_MILLIS_MAX / 4);
         config.setMaxLifetime(LIFE_MILLIS_MAX);
         config.setAutoCommit(true);
@@ -78,7 +78,7 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
             return source.getConnection();
         } catch (SQLException e) {
             throw new StoreException(
-                    StoreException.Kind.UNAVAILABLE, what + ": no connection to the database within 2 s" + why(e), e);
+                    StoreException.Kind.UNAVAILABLE, what + ": no connection to the database within " + source.getConnectionTimeout() / 1000 + " s" + why(e), e);
         }
     }
 

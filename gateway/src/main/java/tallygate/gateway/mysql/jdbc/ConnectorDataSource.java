@@ -13,7 +13,14 @@ import org.jspecify.annotations.Nullable;
 record ConnectorDataSource(ConnectionFactory connector, Duration socketTimeout) implements DataSource {
     @Override
     public Connection getConnection() throws SQLException {
-        return connector.connect(socketTimeout);
+        Connection connection = connector.connect(socketTimeout);
+        try {
+            SessionSettings.limitStatements(connection, socketTimeout);
+            return connection;
+        } catch (SQLException | RuntimeException e) {
+            connection.close();
+            throw e;
+        }
     }
 
     @Override

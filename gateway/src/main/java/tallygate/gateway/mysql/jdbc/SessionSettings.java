@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.jdbc;
 
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -63,6 +65,18 @@ final class SessionSettings {
             statement.execute("SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE");
         }
         verify(connection);
+    }
+
+    /**
+     * Has the server end a statement whose client has given up, which it would otherwise run to its end. MySQL does so for queries only.
+     * Each server skips the other's comment.
+     */
+    static void limitStatements(Connection connection, Duration socketTimeout) throws SQLException {
+        // Later than the client, so that a timeout is always classified as a lost connection.
+        long millis = socketTimeout.plusSeconds(1).toMillis();
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET SESSION /*M! max_statement_time = " + BigDecimal.valueOf(millis, 3) + " */ /*!80000 max_execution_time = " + millis + " */");
+        }
     }
 
     static void verify(Connection connection) throws SQLException {

@@ -1,0 +1,32 @@
+package tallygate.gateway.mysql.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tallygate.gateway.mysql.TestDatabases;
+import tallygate.project.TestPorts;
+
+@Tag("integration")
+@Tag("mysql")
+class ConnectionPoolTest {
+    @Test
+    void theServerEndsAStatementSoonAfterTheClientHasGivenUp() {
+        DatabaseSettings settings = TestDatabases.embedded().settings();
+        try (var pool = new ConnectionPool(settings, new ConnectionFactory(settings))) {
+            assertThat(pool.list("limit", row -> row.getString("Variable_name") + " " + row.getString("Value"), "SHOW SESSION VARIABLES LIKE 'max\\_%\\_time'"))
+                    .containsAnyOf("max_statement_time 31.000000", "max_execution_time 31000");
+        }
+    }
+
+    @Test
+    void waitsForAConnectionAsLongAsTheConnectTimeoutSays() {
+        Duration connect = Duration.ofSeconds(3);
+        var settings = new DatabaseSettings("jdbc:mysql://127.0.0.1:" + TestPorts.next() + "/none", "nobody", "", new DatabaseSettings.Timeouts(connect, connect, connect), 2);
+        try (var pool = new ConnectionPool(settings, new ConnectionFactory(settings))) {
+            assertThatThrownBy(() -> pool.exists("probe", "SELECT 1")).hasMessageContaining("within 3 s");
+        }
+    }
+}
