@@ -69,7 +69,8 @@ public final class MailAlertChannel implements AlertChannel {
     @Override
     public SendResult send(AlertMessage message) {
         try {
-            MimeMessage mail = new MimeMessage(session());
+            Session session = session();
+            MimeMessage mail = new MimeMessage(session);
             mail.setFrom(new InternetAddress(settings.from()));
             for (String to : settings.to()) {
                 mail.addRecipient(Message.RecipientType.TO, new InternetAddress(to));
@@ -77,7 +78,10 @@ public final class MailAlertChannel implements AlertChannel {
             mail.setSubject(text.title(message), StandardCharsets.UTF_8.name());
             mail.setText(text.body(message), StandardCharsets.UTF_8.name());
             mail.setSentDate(Date.from(clock.instant()));
-            Transport.send(mail);
+            mail.saveChanges();
+            try (Transport transport = connect(session)) {
+                transport.sendMessage(mail, mail.getAllRecipients());
+            }
             return new SendResult.Delivered();
         } catch (MessagingException e) {
             if (e instanceof SendFailedException partial
@@ -98,6 +102,21 @@ public final class MailAlertChannel implements AlertChannel {
         }
     }
 
+    /** Where TLS is optional, a relay whose TLS is broken is tried again without it, as mail servers do. */
+    private static Transport connect(Session session) throws MessagingException {
+        Transport transport = session.getTransport("smtp");
+        try {
+            transport.connect();
+            return transport;
+        } catch (MessagingException e) {
+            if (session.getProperty("mail.smtp.starttls.enable") == null || session.getProperty("mail.smtp.starttls.required") != null) {
+                throw e;
+            }
+            session.getProperties().remove("mail.smtp.starttls.enable");
+            return connect(session);
+        }
+    }
+
     private Session session() {
         // URI.getHost() is null for names with an underscore, which Docker Compose allows.
         Matcher server = AUTHORITY.matcher(settings.server().getAuthority());
@@ -107,7 +126,7 @@ public final class MailAlertChannel implements AlertChannel {
         int defaultPort = settings.isTls() ? TLS_PORT : SUBMISSION_PORT;
         int port = server.group("port") == null ? defaultPort : Integer.parseInt(server.group("port"));
         Properties properties = new Properties();
-        // Transport.send always uses the smtp provider, so implicit TLS is one of its options.
+        // Implicit TLS is an option of the smtp provider.
         String prefix = "mail.smtp.";
         properties.setProperty(prefix + "ssl.enable", Boolean.toString(settings.isTls()));
         properties.setProperty(prefix + "socketFactory.fallback", "false");

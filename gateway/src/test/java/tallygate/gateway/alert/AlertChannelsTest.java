@@ -295,8 +295,12 @@ class AlertChannelsTest {
             var in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
             var out = new PrintStream(client.getOutputStream(), true, StandardCharsets.UTF_8);
             out.print("220 mail\r\n");
-            for (String line = in.readLine(); line != null && !line.equals("STARTTLS"); line = in.readLine()) {
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
                 commands.add(line);
+                if (line.equals("STARTTLS")) {
+                    out.print("454 4.7.0 TLS not available\r\n");
+                    break;
+                }
                 if (line.equals("DATA")) {
                     out.print("354 go on\r\n");
                     commands.addAll(
@@ -312,16 +316,22 @@ class AlertChannelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8BITMIME, true", "STARTTLS, false"})
-    void mailReachesTheRemainingRecipientsButNeverInPlainTextIfTlsIsOffered(String capability, boolean isSent)
+    @CsvSource({"8BITMIME, '', 1, true", "STARTTLS, '', 2, true", "STARTTLS, user:password@, 1, false", "8BITMIME, user:password@, 1, false"})
+    void mailReachesTheRemainingRecipientsAndGoesInPlainTextOnlyWithoutAPassword(String capability, String login, int sessions, boolean isSent)
             throws Exception {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<List<String>> session = threads.submit(() -> smtpSession(socket, capability));
+            Future<List<String>> session = threads.submit(() -> {
+                List<String> commands = new ArrayList<>();
+                for (int i = 0; i < sessions; i++) {
+                    commands.addAll(smtpSession(socket, capability));
+                }
+                return commands;
+            });
             var terms = new MailAlertChannel.Settings(
                     "mail",
                     Alert.Severity.NOTICE,
-                    URI.create("smtp://127.0.0.1:" + socket.getLocalPort()),
+                    URI.create("smtp://" + login + "127.0.0.1:" + socket.getLocalPort()),
                     "gateway@shop.example",
                     List.of("former@shop.example", "oncall@shop.example"));
 
@@ -332,6 +342,7 @@ class AlertChannelsTest {
                     .send(MESSAGE);
 
             assertThat(result instanceof AlertChannel.SendResult.Delivered).isEqualTo(isSent);
+            assertThat(session.get().contains("STARTTLS")).isEqualTo(capability.equals("STARTTLS"));
             assertThat(session.get().contains("DATA")).isEqualTo(isSent);
         }
     }
