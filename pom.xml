@@ -71,7 +71,7 @@
     <gson.version>2.14.0</gson.version>
     <helm-java.version>0.0.19</helm-java.version>
     <hikari.version>7.1.0</hikari.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jakarta-mail.version>2.1.5</jakarta-mail.version>
     <jedis.version>8.0.2</jedis.version>
@@ -92,7 +92,7 @@
     <prometheus-client.version>1.7.0</prometheus-client.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <mysql.version>26.10.0</mysql.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nimbus-jose.version>10.10</nimbus-jose.version>
     <nullaway.version>0.14.3</nullaway.version>
     <playwright.version>1.62.0</playwright.version>
