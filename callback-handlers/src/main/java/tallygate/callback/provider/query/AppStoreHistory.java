@@ -1,6 +1,5 @@
 package tallygate.callback.provider.query;
 
-import com.microsoft.playwright.Page;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
