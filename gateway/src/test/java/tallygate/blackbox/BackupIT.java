@@ -103,7 +103,8 @@ class BackupIT {
                         database,
                         "DROP USER IF EXISTS managed",
                         "CREATE USER managed IDENTIFIED BY 'managed'",
-                        "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, ALTER, LOCK TABLES, CREATE VIEW ON tallygate.* TO managed");
+                        "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, DROP, ALTER, LOCK TABLES, CREATE VIEW ON"
+                                + " tallygate.* TO managed");
                 assertSucceeds(server.shell("root", "root", "rm -f tallygate-*.sql.gz"));
                 assertSucceeds(server.backUp());
                 Map<String, String> dumped = server.checksums();
@@ -113,17 +114,22 @@ class BackupIT {
                 String script = "tallygate restore-script tallygate-*.sql.gz ";
                 String logs = query(database, "SELECT @@log_bin_basename").getFirst() + ".* && ";
 
-                assertThat(server.shell("managed", "managed", script + logs + load).text()).contains("ERROR 1227");
+                assertThat(server.shell("managed", "managed", script + logs + load)
+                                .text())
+                        .contains("ERROR 1227");
                 assertThat(server.checksums()).isEqualTo(changed);
 
                 execute(database, "REVOKE CREATE VIEW ON tallygate.* FROM managed");
-                assertThat(server.shell("managed", "managed", script + "&& " + load).text()).contains("ERROR 1142");
+                assertThat(server.shell("managed", "managed", script + "&& " + load)
+                                .text())
+                        .contains("ERROR 1142");
                 assertThat(server.checksums()).isEqualTo(changed);
 
                 execute(database, "GRANT CREATE VIEW ON tallygate.* TO managed");
                 assertSucceeds(server.shell("managed", "managed", load));
                 assertThat(server.checksums()).isEqualTo(dumped);
-                assertThat(query(database, "SELECT COUNT(*) FROM async_task_view")).containsExactly("100");
+                assertThat(query(database, "SELECT COUNT(*) FROM async_task_view"))
+                        .containsExactly("100");
             }
         }
     }

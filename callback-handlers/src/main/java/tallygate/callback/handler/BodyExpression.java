@@ -4,8 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import software.amazon.smithy.jmespath.JmespathExpression;
 import tallygate.callback.Delivery;
-import tallygate.callback.provider.read.JsonValue;
-import tallygate.callback.provider.read.JsonWriter;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** A JMESPath expression that turns the envelope into the body that an existing endpoint expects. */

@@ -26,7 +26,25 @@ final class Envelope {
     /** Enough for the fields before the payload, unless ids are unusually long. */
     private static final int HEAD_BYTES = 768;
 
-    static final Set<String> FIELDS = Set.of("taskId", "source", "endpoint", "provider", "bizType", "bizId", "eventId", "eventType", "effectKey", "idempotencyKey", "amountMinor", "currency", "attempt", "receivedAt", "test", "relatedEffectKey", "effect", "payload");
+    static final Set<String> FIELDS = Set.of(
+            "taskId",
+            "source",
+            "endpoint",
+            "provider",
+            "bizType",
+            "bizId",
+            "eventId",
+            "eventType",
+            "effectKey",
+            "idempotencyKey",
+            "amountMinor",
+            "currency",
+            "attempt",
+            "receivedAt",
+            "test",
+            "relatedEffectKey",
+            "effect",
+            "payload");
     static final Set<String> EFFECT_FIELDS = Set.of("kind", "deltaMinor", "currency", "paymentId");
 
     private Envelope() {}

@@ -3,7 +3,6 @@ package tallygate.callback.handler;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
-import software.amazon.smithy.jmespath.ExpressionProblem;
 import software.amazon.smithy.jmespath.JmespathException;
 import software.amazon.smithy.jmespath.JmespathExpression;
 import tallygate.callback.Delivery;
@@ -30,7 +29,8 @@ final class EnvelopeQueries {
             throw new IllegalArgumentException(setting + " is not a valid JMESPath expression: " + e.getMessage(), e);
         } catch (StackOverflowError _) {
             // The library's parser is recursive and has no limit of its own.
-            throw new IllegalArgumentException(setting + " is not a valid JMESPath expression: it is nested too deeply");
+            throw new IllegalArgumentException(
+                    setting + " is not a valid JMESPath expression: it is nested too deeply");
         }
     }
 

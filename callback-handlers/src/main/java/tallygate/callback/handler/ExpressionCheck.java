@@ -84,7 +84,8 @@ final class ExpressionCheck {
             case FlattenExpression flatten -> visit(flatten.getExpression(), scope, next);
             case ExpressionTypeExpression reference -> visit(reference.getExpression(), Scope.UNKNOWN, next);
             case MultiSelectListExpression list -> list.getExpressions().forEach(item -> visit(item, scope, next));
-            case MultiSelectHashExpression hash -> hash.getExpressions().values().forEach(item -> visit(item, scope, next));
+            case MultiSelectHashExpression hash ->
+                hash.getExpressions().values().forEach(item -> visit(item, scope, next));
             default -> {}
         }
         return Scope.UNKNOWN;

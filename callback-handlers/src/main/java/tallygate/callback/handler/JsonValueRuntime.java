@@ -32,7 +32,8 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
         stringJustRead = 0;
         left -= cost;
         if (left < 0) {
-            throw new IllegalArgumentException("it needs more than its budget of " + BUDGET / VALUE_COST + " values or " + BUDGET + " characters");
+            throw new IllegalArgumentException(
+                    "it needs more than its budget of " + BUDGET / VALUE_COST + " values or " + BUDGET + " characters");
         }
     }
 
@@ -44,10 +45,11 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
         charge(VALUE_COST);
         switch (value) {
             case JsonValue.Items items -> items.values().forEach(item -> chargeForWriting(item, depth + 1));
-            case JsonValue.Fields fields -> fields.values().forEach((name, member) -> {
-                charge(name.length());
-                chargeForWriting(member, depth + 1);
-            });
+            case JsonValue.Fields fields ->
+                fields.values().forEach((name, member) -> {
+                    charge(name.length());
+                    chargeForWriting(member, depth + 1);
+                });
             default -> charge(value.scalar().length());
         }
     }
@@ -184,7 +186,8 @@ final class JsonValueRuntime implements JmespathRuntime<JsonValue> {
 
     @Override
     public Iterable<? extends JsonValue> asIterable(JsonValue value) {
-        charge((long) (VALUE_COST + stringJustRead) * (value.elements().size() + value.members().size()));
+        charge((long) (VALUE_COST + stringJustRead)
+                * (value.elements().size() + value.members().size()));
         return switch (value) {
             case JsonValue.Items items -> items.values();
             case JsonValue.Fields fields ->

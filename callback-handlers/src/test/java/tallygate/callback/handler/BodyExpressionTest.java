@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
@@ -63,20 +63,27 @@ class BodyExpressionTest {
     @MethodSource("runaways")
     void everyEvaluationHasABudget(String expression) {
         Delivery delivery = delivery("{\"huge\":1e99999999}");
-        assertThatThrownBy(() -> BodyExpression.compile(expression).apply(delivery)).hasMessageContaining("budget");
-        assertThatThrownBy(() -> SelectExpression.compile("to_string(" + expression + ") == 'a'").test(delivery)).hasMessageContaining("budget");
+        assertThatThrownBy(() -> BodyExpression.compile(expression).apply(delivery))
+                .hasMessageContaining("budget");
+        assertThatThrownBy(() -> SelectExpression.compile("to_string(" + expression + ") == 'a'")
+                        .test(delivery))
+                .hasMessageContaining("budget");
     }
 
     @Test
     void aLargePayloadFitsTheBudget() {
         String content = "{\"lines\":[" + "{\"n\":1},".repeat(20_000) + "{\"n\":1}]}";
-        assertThat(BodyExpression.compile("{all: payload, n: sum(payload.lines[].n)}").apply(delivery(content))).asString(UTF_8).endsWith("\"n\":20001}");
+        assertThat(BodyExpression.compile("{all: payload, n: sum(payload.lines[].n)}")
+                        .apply(delivery(content)))
+                .asString(UTF_8)
+                .endsWith("\"n\":20001}");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {400, 100_000})
     void refusesDeepNesting(int depth) {
-        assertThatThrownBy(() -> BodyExpression.compile("!".repeat(depth) + "test")).hasMessageContaining("nested");
+        assertThatThrownBy(() -> BodyExpression.compile("!".repeat(depth) + "test"))
+                .hasMessageContaining("nested");
     }
 
     @ParameterizedTest
@@ -95,7 +102,8 @@ class BodyExpressionTest {
 
     @Test
     void knowsEveryFieldOfTheEnvelope() throws Exception {
-        assertThat(Envelope.FIELDS).containsAll(EnvelopeQueries.input(delivery("{}")).members().keySet());
+        assertThat(Envelope.FIELDS)
+                .containsAll(EnvelopeQueries.input(delivery("{}")).members().keySet());
     }
 
     @ParameterizedTest

@@ -109,7 +109,8 @@ public final class MailAlertChannel implements AlertChannel {
             transport.connect();
             return transport;
         } catch (MessagingException e) {
-            if (session.getProperty("mail.smtp.starttls.enable") == null || session.getProperty("mail.smtp.starttls.required") != null) {
+            if (session.getProperty("mail.smtp.starttls.enable") == null
+                    || session.getProperty("mail.smtp.starttls.required") != null) {
                 throw e;
             }
             session.getProperties().remove("mail.smtp.starttls.enable");

@@ -316,9 +316,14 @@ class AlertChannelsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8BITMIME, '', 1, true", "STARTTLS, '', 2, true", "STARTTLS, user:password@, 1, false", "8BITMIME, user:password@, 1, false"})
-    void mailReachesTheRemainingRecipientsAndGoesInPlainTextOnlyWithoutAPassword(String capability, String login, int sessions, boolean isSent)
-            throws Exception {
+    @CsvSource({
+        "8BITMIME, '', 1, true",
+        "STARTTLS, '', 2, true",
+        "STARTTLS, user:password@, 1, false",
+        "8BITMIME, user:password@, 1, false"
+    })
+    void mailReachesTheRemainingRecipientsAndGoesInPlainTextOnlyWithoutAPassword(
+            String capability, String login, int sessions, boolean isSent) throws Exception {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<List<String>> session = threads.submit(() -> {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import tallygate.callback.EffectKind;
 import tallygate.callback.handler.BodyExpression;
 import tallygate.callback.handler.SelectExpression;
-import tallygate.callback.EffectKind;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
@@ -83,9 +83,13 @@ public final class RoutingWarnings {
                 texts.add("selects the event type " + entry + "; for the effect kind, write effect:" + entry);
             }
         }
-        route.select().ifPresent(text -> texts.addAll(unknownFields("select", () -> SelectExpression.compile(text).unknownFields())));
+        route.select()
+                .ifPresent(text -> texts.addAll(unknownFields(
+                        "select", () -> SelectExpression.compile(text).unknownFields())));
         if (route.handler() instanceof HttpHandlerConfig http) {
-            http.body().ifPresent(text -> texts.addAll(unknownFields("body", () -> BodyExpression.compile(text).unknownFields())));
+            http.body()
+                    .ifPresent(text -> texts.addAll(unknownFields(
+                            "body", () -> BodyExpression.compile(text).unknownFields())));
         }
         return texts;
     }
@@ -93,7 +97,9 @@ public final class RoutingWarnings {
     private static List<String> unknownFields(String setting, Supplier<List<String>> fields) {
         try {
             return fields.get().stream()
-                    .map(field -> "has a " + setting + " that reads " + field + ", which no envelope has, so it is always null; the provider's fields begin with payload., and text goes in single quotes")
+                    .map(field -> "has a " + setting + " that reads " + field
+                            + ", which no envelope has, so it is always null; the provider's fields begin with"
+                            + " payload., and text goes in single quotes")
                     .toList();
         } catch (IllegalArgumentException _) {
             return List.of(); // reported as an error, with the route's other settings

@@ -70,7 +70,8 @@ final class DumpFilter {
                         StandardCharsets.ISO_8859_1))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (isWanted(line)) {
-                    out.append(line.startsWith("/*!") ? withoutDefiner(line) : line).append('\n');
+                    out.append(line.startsWith("/*!") ? withoutDefiner(line) : line)
+                            .append('\n');
                     hasTriggers |= TRIGGER.matcher(line).lookingAt();
                 }
                 last = line.isBlank() ? last : line;

@@ -60,7 +60,8 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
 
     /** Runs each kind of statement on a scratch table. The client stops at the first error, and so before anything is dropped. */
     private void writeRehearsal(Writer out, DumpFilter.Snapshot snapshot) throws IOException {
-        out.write("-- An error before the first DROP of a real table means a missing privilege. Nothing has changed then.\n");
+        out.write("-- An error before the first DROP of a real table means a missing privilege. Nothing has changed"
+                + " then.\n");
         String firstLog = snapshot.position().map(LogPosition::file).orElse("");
         for (Path file : logs) {
             if (String.valueOf(file.getFileName()).equals(firstLog)) {
@@ -80,7 +81,9 @@ record RestoreScript(String database, Path dump, List<Path> logs, BinlogReplay.L
             CREATE VIEW tallygate_rehearsal_view AS SELECT id FROM tallygate_rehearsal;
             """);
         if (snapshot.hasTriggers()) {
-            out.write("CREATE TRIGGER tallygate_rehearsal BEFORE INSERT ON tallygate_rehearsal FOR EACH ROW SET NEW.id = 1;\n");
+            out.write(
+                    "CREATE TRIGGER tallygate_rehearsal BEFORE INSERT ON tallygate_rehearsal FOR EACH ROW SET NEW.id ="
+                            + " 1;\n");
         }
         out.write("DROP VIEW tallygate_rehearsal_view;\nDROP TABLE tallygate_rehearsal;\n");
     }

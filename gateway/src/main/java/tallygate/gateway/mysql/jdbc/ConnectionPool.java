@@ -25,7 +25,8 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
                 new ConnectorDataSource(connector, settings.timeouts().statement()));
         config.setMaximumPoolSize(settings.poolSize());
         config.setMinimumIdle(1);
-        config.setConnectionTimeout(Math.max(BORROW_MILLIS_MIN, settings.timeouts().connect().toMillis()));
+        config.setConnectionTimeout(
+                Math.max(BORROW_MILLIS_MIN, settings.timeouts().connect().toMillis()));
         config.setValidationTimeout(BORROW_MILLIS_MIN / 2);
         config.setIdleTimeout(LIFE_MILLIS_MAX / 4);
         config.setMaxLifetime(LIFE_MILLIS_MAX);
@@ -78,7 +79,10 @@ public final class ConnectionPool implements Transactor, AutoCloseable {
             return source.getConnection();
         } catch (SQLException e) {
             throw new StoreException(
-                    StoreException.Kind.UNAVAILABLE, what + ": no connection to the database within " + source.getConnectionTimeout() / 1000 + " s" + why(e), e);
+                    StoreException.Kind.UNAVAILABLE,
+                    what + ": no connection to the database within " + source.getConnectionTimeout() / 1000 + " s"
+                            + why(e),
+                    e);
         }
     }
 

@@ -1,11 +1,11 @@
 package tallygate.gateway.mysql.jdbc;
 
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -75,7 +75,8 @@ final class SessionSettings {
         // Later than the client, so that a timeout is always classified as a lost connection.
         long millis = socketTimeout.plusSeconds(1).toMillis();
         try (Statement statement = connection.createStatement()) {
-            statement.execute("SET SESSION /*M! max_statement_time = " + BigDecimal.valueOf(millis, 3) + " */ /*!80000 max_execution_time = " + millis + " */");
+            statement.execute("SET SESSION /*M! max_statement_time = " + BigDecimal.valueOf(millis, 3)
+                    + " */ /*!80000 max_execution_time = " + millis + " */");
         }
     }
 

@@ -40,7 +40,8 @@ class RoutingWarningsTest {
 
     @Test
     void warnsAboutFieldsThatNoEnvelopeHas() {
-        assertThat(warnings("handler: { kind: http, url: 'http://127.0.0.1/', body: '{order: bizID}' }, events: ['effect:*'], select: 'site'"))
+        assertThat(warnings("handler: { kind: http, url: 'http://127.0.0.1/', body: '{order: bizID}' }, events:"
+                        + " ['effect:*'], select: 'site'"))
                 .satisfiesExactly(
                         select -> assertThat(select).contains("select that reads site"),
                         body -> assertThat(body).contains("body that reads bizID"));

@@ -16,7 +16,10 @@ class ConnectionPoolTest {
     void theServerEndsAStatementSoonAfterTheClientHasGivenUp() {
         DatabaseSettings settings = TestDatabases.embedded().settings();
         try (var pool = new ConnectionPool(settings, new ConnectionFactory(settings))) {
-            assertThat(pool.list("limit", row -> row.getString("Variable_name") + " " + row.getString("Value"), "SHOW SESSION VARIABLES LIKE 'max\\_%\\_time'"))
+            assertThat(pool.list(
+                            "limit",
+                            row -> row.getString("Variable_name") + " " + row.getString("Value"),
+                            "SHOW SESSION VARIABLES LIKE 'max\\_%\\_time'"))
                     .containsAnyOf("max_statement_time 31.000000", "max_execution_time 31000");
         }
     }
@@ -24,7 +27,12 @@ class ConnectionPoolTest {
     @Test
     void waitsForAConnectionAsLongAsTheConnectTimeoutSays() {
         Duration connect = Duration.ofSeconds(3);
-        var settings = new DatabaseSettings("jdbc:mysql://127.0.0.1:" + TestPorts.next() + "/none", "nobody", "", new DatabaseSettings.Timeouts(connect, connect, connect), 2);
+        var settings = new DatabaseSettings(
+                "jdbc:mysql://127.0.0.1:" + TestPorts.next() + "/none",
+                "nobody",
+                "",
+                new DatabaseSettings.Timeouts(connect, connect, connect),
+                2);
         try (var pool = new ConnectionPool(settings, new ConnectionFactory(settings))) {
             assertThatThrownBy(() -> pool.exists("probe", "SELECT 1")).hasMessageContaining("within 3 s");
         }
