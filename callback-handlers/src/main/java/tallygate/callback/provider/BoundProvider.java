@@ -83,6 +83,11 @@ public interface BoundProvider {
         return List.of();
     }
 
+    /** The merchants that the endpoint accepts; empty for any. */
+    default List<String> merchantIds() {
+        return List.of();
+    }
+
     /** Formats an ISO 4217 code as the provider's payloads and reports write it, for example in lower case. */
     default String asWritten(String currency) {
         return currency;

@@ -9,11 +9,12 @@ import java.util.Optional;
  *
  * @param endpoint its name in the URL
  * @param publicUrl the URL registered with the provider, if a proxy rewrites it
- * @param merchantId the only accepted merchant, if the payload names one
+ * @param merchantId the first accepted merchant, for API calls and test callbacks
  * @param appId the first accepted application, for API calls and test callbacks
  * @param tolerance overrides the provider's maximum timestamp age
  * @param environment the provider environment that calls this endpoint
  * @param appIds the accepted applications, if the payload names one; empty accepts any
+ * @param merchantIds the same for merchants
  */
 public record EndpointOptions(
         String endpoint,
@@ -22,7 +23,8 @@ public record EndpointOptions(
         Optional<String> appId,
         Optional<Duration> tolerance,
         Environment environment,
-        List<String> appIds) {
+        List<String> appIds,
+        List<String> merchantIds) {
     /** Less would not cover clock skew and latency; more than the maximum would not prevent replays. */
     public static final Duration TOLERANCE_MIN = Duration.ofSeconds(1);
 
@@ -43,9 +45,30 @@ public record EndpointOptions(
     public EndpointOptions {
         tolerance.ifPresent(EndpointOptions::checkTolerance);
         appIds = List.copyOf(appIds);
+        merchantIds = List.copyOf(merchantIds);
     }
 
-    /** Options with at most one application. */
+    /** Options with at most one merchant. */
+    public EndpointOptions(
+            String endpoint,
+            Optional<String> publicUrl,
+            Optional<String> merchantId,
+            Optional<String> appId,
+            Optional<Duration> tolerance,
+            Environment environment,
+            List<String> appIds) {
+        this(
+                endpoint,
+                publicUrl,
+                merchantId,
+                appId,
+                tolerance,
+                environment,
+                appIds,
+                merchantId.stream().toList());
+    }
+
+    /** Options with at most one merchant and one application. */
     public EndpointOptions(
             String endpoint,
             Optional<String> publicUrl,

@@ -20,6 +20,7 @@ public final class Runbooks {
                     "key-ends",
                     "certificates-not-fetched",
                     "provider-not-asked",
+                    "own-merchant-rejected",
                     "webhook-misconfigured",
                     "event-conflict",
                     "event-quarantined",

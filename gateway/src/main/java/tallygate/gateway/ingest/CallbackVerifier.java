@@ -122,6 +122,12 @@ final class CallbackVerifier {
             exchange.activeEndpoint()
                     .monitor()
                     .recordRejected(refused.reason(), exchange.arrival().nanos());
+            exchange.activeEndpoint()
+                    .monitor()
+                    .checkOwnMerchant(
+                            exchange.request(),
+                            refused,
+                            exchange.endpoint().bound().merchantIds());
             // Fetch the certificate that the request names, so that the provider's retry can be verified.
             exchange.endpoint()
                     .bound()

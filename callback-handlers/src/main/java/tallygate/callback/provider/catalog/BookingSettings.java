@@ -78,6 +78,22 @@ final class BookingSettings {
                     List.of("merchant-id"),
                     ", so no notification can be confirmed or delivered; set it to your receiver_id"),
             new NeededKey(
+                    "allinpay",
+                    List.of("merchant-id"),
+                    ", so a payment to another merchant, signed with the same key, would be booked"),
+            new NeededKey(
+                    "huifu",
+                    List.of("merchant-id"),
+                    ", so a payment to another merchant, signed with the same key, would be booked"),
+            new NeededKey(
+                    "lakala",
+                    List.of("merchant-id"),
+                    ", so a payment to another merchant, signed with the same key, would be booked"),
+            new NeededKey(
+                    "epay",
+                    List.of("merchant-id"),
+                    ", so a payment to another merchant, signed with the same key, would be booked"),
+            new NeededKey(
                     "alipay",
                     List.of("app-id", "merchant-id"),
                     ", nor is merchant-id, so a payment to another application that shares Alipay's key would be"

@@ -29,7 +29,10 @@ final class CommonKeys {
                     "environment",
                     Kind.PLAIN,
                     "live or test; a live endpoint stores test events but does not deliver them"),
-            CredentialKey.optional("merchant-id", Kind.PLAIN, "reject events that name another merchant"),
+            CredentialKey.optional(
+                    "merchant-id",
+                    Kind.PLAIN,
+                    "reject events that name another merchant; one id or a list, whose first makes API calls"),
             CredentialKey.optional(
                     "app-id", Kind.PLAIN, "reject events that name another application; one id or a list"),
             CredentialKey.optional(
@@ -54,19 +57,25 @@ final class CommonKeys {
 
     /** Reads an endpoint's options. Invalid values are skipped and added to the problems. */
     static EndpointOptions options(String endpoint, Credentials credentials, List<Problem> problems) {
-        List<String> appIds =
-                credentials.texts("app-id").stream().map(String::strip).toList();
-        if (appIds.contains("")) {
-            problems.add(new Problem("app-id", "must be a non-empty string or a list of them"));
-        }
+        List<String> appIds = identities("app-id", credentials, problems);
+        List<String> merchantIds = identities("merchant-id", credentials, problems);
         return new EndpointOptions(
                 endpoint,
                 publicUrl(credentials, problems),
-                singleValue("merchant-id", credentials, problems),
+                merchantIds.stream().findFirst(),
                 appIds.stream().findFirst(),
                 tolerance(credentials, problems),
                 environment(credentials, problems),
-                appIds);
+                appIds,
+                merchantIds);
+    }
+
+    private static List<String> identities(String key, Credentials credentials, List<Problem> problems) {
+        List<String> ids = credentials.texts(key).stream().map(String::strip).toList();
+        if (ids.contains("")) {
+            problems.add(new Problem(key, "must be a non-empty string or a list of them"));
+        }
+        return ids;
     }
 
     private static Optional<String> singleValue(String key, Credentials credentials, List<Problem> problems) {

@@ -178,6 +178,11 @@ final class EndpointProvider implements BoundProvider {
     }
 
     @Override
+    public List<String> merchantIds() {
+        return rules.options().merchantIds();
+    }
+
+    @Override
     public List<String> bookingTypes() {
         return rules.notes().eventsToSubscribe();
     }

@@ -64,11 +64,14 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
         boolean isHeldTest = event.hold().isEmpty()
                 && environment.holdsTestEvents()
                 && event.facts().mode() == PaymentFacts.Mode.TEST;
+        String order = orderFields.isEmpty() ? event.bizId() : OrderField.find(orderFields, event);
+        boolean keepsRank = orderFields.isEmpty()
+                || (order.isEmpty() && event.facts().orderRank() == PaymentFacts.PROVISIONAL_RANK);
         return new PaymentEvent(
                 event.eventId(),
                 event.eventType(),
                 event.bizType(),
-                orderFields.isEmpty() ? event.bizId() : OrderField.find(orderFields, event),
+                order,
                 event.providerTxnId(),
                 event.amount(),
                 event.amountMinor(),
@@ -79,6 +82,6 @@ record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment e
                 event.digest(),
                 event.content(),
                 isHeldTest ? "test" : event.hold(),
-                orderFields.isEmpty() ? event.facts() : event.facts().withOrderRank(PaymentFacts.ORDER_FIELD_RANK));
+                keepsRank ? event.facts() : event.facts().withOrderRank(PaymentFacts.ORDER_FIELD_RANK));
     }
 }

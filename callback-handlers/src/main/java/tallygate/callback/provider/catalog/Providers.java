@@ -43,6 +43,9 @@ public final class Providers {
             CredentialKey.Kind.SECRETS_MAYBE_EMPTY,
             CredentialKey.Kind.SECRETS_BY_ID);
 
+    /** Built in since 0.4.0. An operator's earlier definition of the same name takes precedence, since its event ids are stored. */
+    private static final Set<String> REPLACEABLE = Set.of("allinpay", "epay", "huifu", "lakala");
+
     private final SequencedSet<String> names = new LinkedHashSet<>(BuiltInRecipes.NAMES);
     private final Map<String, ProviderDefinition> definitions = new ConcurrentHashMap<>();
 
@@ -52,7 +55,7 @@ public final class Providers {
     }
 
     private void add(ProviderDefinition definition) {
-        if (!names.add(definition.name())) {
+        if (!names.add(definition.name()) && !REPLACEABLE.contains(definition.name())) {
             throw new IllegalStateException("two providers are named " + definition.name());
         }
         definitions.put(definition.name(), definition);
@@ -89,6 +92,7 @@ public final class Providers {
         List<String> complaints = new ArrayList<>();
         List<ProviderDefinition> custom = new ArrayList<>();
         Set<String> usedNames = new HashSet<>(builtIn().names);
+        usedNames.removeAll(REPLACEABLE);
         yamlByFile.forEach((file, yaml) -> {
             switch (RecipeReader.read(file, yaml)) {
                 case RecipeReader.Reading.Usable usable -> {

@@ -44,7 +44,7 @@ record AlipayScheme(
         FormFields raw = Forms.parseLatin1(request);
         KnownKey key = verifySignature(raw);
         FormFields fields = decoded(request.body(), raw);
-        Require.identity("seller_id", options.merchantId(), fields.text("seller_id"));
+        Require.identity("seller_id", options.merchantIds(), fields.text("seller_id"));
         Require.identity("app_id", options.appIds(), fields.text("app_id"));
         byte[] content = isUtf8(raw) ? request.body() : Forms.encode(fields.toMap());
         return new Judgement.Genuine(

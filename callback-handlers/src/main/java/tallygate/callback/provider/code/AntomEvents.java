@@ -42,6 +42,11 @@ final class AntomEvents {
             dispute(draft, notification);
         } else if (type.equals("CAPTURE_RESULT")) {
             capture(draft, notification, booksCaptures);
+        } else if (isSubscriptionPeriod(type, notification)) {
+            // A capture result, if one follows, has the same key.
+            draft.order(notification.firstScalar("/paymentRequestId", "/subscriptionRequestId"))
+                    .effectIf(
+                            isSuccess(notification), booksCaptures ? EffectKind.AUTHORISED : EffectKind.PAID, payment);
         } else if (type.equals(PAYMENT_RESULT) && isSuccess(notification)) {
             draft.effect(booksCaptures || isCard(notification) ? EffectKind.AUTHORISED : EffectKind.PAID, payment);
         }
@@ -110,12 +115,18 @@ final class AntomEvents {
         }
     }
 
+    /** The payment of a subscription period has no type. */
+    private static boolean isSubscriptionPeriod(String type, JsonValue notification) {
+        return type.isEmpty()
+                && !notification.scalarAt("/paymentId").isEmpty()
+                && !notification.scalarAt("/subscriptionRequestId").isEmpty();
+    }
+
     private static boolean isCard(JsonValue notification) {
         return notification.scalarAt("/paymentMethodType").equals("CARD")
                 || !notification.scalarAt("/paymentResultInfo/cardBrand").isEmpty();
     }
 
-    /** The merchant's metadata is a string that may contain JSON. */
     private static boolean isSuccess(JsonValue notification) {
         return notification.scalarAt("/result/resultStatus").equals("S");
     }

@@ -67,7 +67,7 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
         ReplayWindow.checkIfConfigured(options, Moments.epochSeconds(timestamp), at, "the timestamp is not a number");
         JsonValue content = JsonReader.read(message);
         Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
-        Require.identity("seller_uid", options.merchantId(), content.scalarAt("/seller_uid"));
+        Require.identity("seller_uid", options.merchantIds(), content.scalarAt("/seller_uid"));
         PaymentEvent event = event(outer.scalarAt("/type"), content, message.getBytes(StandardCharsets.UTF_8));
         return new Judgement.Genuine(List.of(event), "", token.id(), RESPONSES.success());
     }

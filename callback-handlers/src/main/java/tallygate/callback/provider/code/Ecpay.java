@@ -74,7 +74,7 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
                 MessageDigest.isEqual(mac(fields.toMap(), hashKey), received),
                 "HashKey and HashIV did not sign these " + fields.fields().size() + " fields with " + hash);
         FormFields named = Forms.normalizeNames(fields, EcpayEvents.KNOWN_FIELDS);
-        Require.identity("MerchantID", options.merchantId(), named.text("MerchantID"));
+        Require.identity("MerchantID", options.merchantIds(), named.text("MerchantID"));
         PaymentEvent event = EcpayEvents.form(named, request.body());
         return new Judgement.Genuine(List.of(event), "", hashKey.id(), RESPONSES.success());
     }
@@ -112,7 +112,7 @@ record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher ciph
         } catch (UnreadableException e) {
             throw new VerificationException(Reason.DECRYPT_FAILED, "the decrypted Data is not JSON");
         }
-        Require.identity("MerchantID", options.merchantId(), inner.scalarAt("/MerchantID"));
+        Require.identity("MerchantID", options.merchantIds(), inner.scalarAt("/MerchantID"));
         PaymentEvent event = EcpayEvents.json(inner, content.getBytes(StandardCharsets.UTF_8));
         return new Judgement.Genuine(List.of(event), content, hashKey.id(), RESPONSES.success());
     }

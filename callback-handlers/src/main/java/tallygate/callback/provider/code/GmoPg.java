@@ -33,7 +33,7 @@ record GmoPg(EndpointOptions options) implements Scheme {
         FormFields fields = Forms.parseUnique(request, SHIFT_JIS);
         Forms.requireFields(fields, List.of("AccessID"));
         String access = fields.text("AccessID");
-        Require.identity("ShopID", options.merchantId(), fields.text("ShopID"));
+        Require.identity("ShopID", options.merchantIds(), fields.text("ShopID"));
         String status = fields.text("Status");
         // GMO writes JPN for the yen.
         String currency = fields.text("Currency").equals("JPN") ? "JPY" : fields.text("Currency");

@@ -96,7 +96,7 @@ record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) i
         String withoutDeclaration = signed.substring(signed.indexOf("?>") + 2);
         byte[] bytes = withoutDeclaration.getBytes(StandardCharsets.UTF_8);
         XmlElement notification = XmlReader.read(bytes);
-        Require.identity("merchant", options.merchantId(), notification.textAt("merchant"));
+        Require.identity("merchant", options.merchantIds(), notification.textAt("merchant"));
         return new Judgement.Genuine(
                 List.of(event(notification, bytes)), withoutDeclaration, key.id(), RESPONSES.success());
     }

@@ -86,7 +86,7 @@ record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptio
                 .orElseThrow(() -> new VerificationException(
                         Reason.DECRYPT_FAILED, "HashKey and HashIV cannot decrypt TradeInfo"));
         UnaryOperator<String> field = fieldsOf(content);
-        Require.identity("MerchantID", options.merchantId(), field.apply("MerchantID"));
+        Require.identity("MerchantID", options.merchantIds(), field.apply("MerchantID"));
         return new Judgement.Genuine(
                 List.of(event(field, content)),
                 new String(content, StandardCharsets.UTF_8),

@@ -35,7 +35,7 @@ final class PayPalEvents {
         String type = event.scalarAt("/event_type");
         JsonValue resource = event.member("resource");
         String transaction = resource.firstScalar("/id", "/dispute_id");
-        Require.identity("payee", options.merchantId(), resource.scalarAt("/payee/merchant_id"));
+        Require.identity("payee", options.merchantIds(), resource.scalarAt("/payee/merchant_id"));
         EventDraft draft = new EventDraft(EventIds.orDigest(event.scalarAt("/id"), body))
                 .type(type)
                 .bizType(bizType(type))

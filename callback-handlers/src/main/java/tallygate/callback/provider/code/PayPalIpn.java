@@ -43,7 +43,7 @@ record PayPalIpn(EndpointOptions options) implements Scheme {
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
         FormFields fields = Forms.requireUnique(FormFields.decodeBy(request.body(), "charset", DEFAULT_CHARSET));
-        Require.identity("receiver_id", options.merchantId(), fields.text("receiver_id"));
+        Require.identity("receiver_id", options.merchantIds(), fields.text("receiver_id"));
         byte[] content = Forms.encode(fields.toMap());
         PaymentEvent claimed = claim(fields, content);
         // PayPal validates one body, not a transaction, so only identical notifications can share an inquiry.

@@ -101,14 +101,14 @@ record Paytm(String keyId, BlockCipher cipher, EndpointOptions options) implemen
         byte[] signed = JsonSlice.member(body, "body")
                 .orElseThrow(() -> new VerificationException(Reason.BODY_MALFORMED, "member body is missing"));
         verifyChecksum(checksum, signed);
-        Require.identity("mid", options.merchantId(), notification.scalarAt("/body/mid"));
+        Require.identity("mid", options.merchantIds(), notification.scalarAt("/body/mid"));
         return event(name -> notification.scalarAt("/body/" + name), body);
     }
 
     private PaymentEvent verifyForm(FormFields fields, byte[] body) throws VerificationException {
         String checksum = Forms.signature(fields, CHECKSUM);
         verifyChecksum(checksum, signedValues(fields.toMap()));
-        Require.identity("MID", options.merchantId(), fields.text("MID"));
+        Require.identity("MID", options.merchantIds(), fields.text("MID"));
         return event(name -> fields.text(FORM_NAMES.getOrDefault(name, name)), body);
     }
 

@@ -98,7 +98,7 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
         if (notification.member("payload").members().isEmpty()) {
             throw new VerificationException(Reason.BODY_MALFORMED, "member payload is missing");
         }
-        Require.identity("merchantId", options.merchantId(), notification.scalarAt("/payload/merchantId"));
+        Require.identity("merchantId", options.merchantIds(), notification.scalarAt("/payload/merchantId"));
         PaymentEvent event = PhonePeEvents.webhook(notification, request.body(), trustsBody);
         return new Judgement.Genuine(List.of(event), "", expected.id(), RESPONSES.success());
     }
@@ -123,7 +123,7 @@ record PhonePe(Optional<Secret> authorization, Map<String, Secret> salts, boolea
                         + " characters");
         byte[] content = Require.base64(response, "the response");
         JsonValue notification = JsonReader.read(content);
-        Require.identity("merchantId", options.merchantId(), notification.scalarAt("/data/merchantId"));
+        Require.identity("merchantId", options.merchantIds(), notification.scalarAt("/data/merchantId"));
         return new Judgement.Genuine(
                 List.of(PhonePeEvents.callback(notification, content)), "", index, RESPONSES.success());
     }

@@ -144,7 +144,7 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
                 k -> (isSha512 ? k.sha512ForOrder(order) : k.sha256ForOrder(order)).matches(received, signed),
                 "none of " + keys.size() + " keys, derived for this order, signed these " + signed.length
                         + " characters");
-        Require.identity("Ds_MerchantCode", options.merchantId(), values.getOrDefault("ds_merchantcode", ""));
+        Require.identity("Ds_MerchantCode", options.merchantIds(), values.getOrDefault("ds_merchantcode", ""));
         return new Judgement.Genuine(List.of(event(values, content)), "", key.id(), RESPONSES.success());
     }
 

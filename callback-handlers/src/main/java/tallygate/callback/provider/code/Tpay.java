@@ -127,7 +127,7 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
                             .anyMatch(code -> MessageDigest.isEqual(md5(fields.toMap(), code.text()), received)),
                     "none of " + securityCodes.size() + " security codes matches md5sum");
         }
-        Require.identity("id", options.merchantId(), fields.text("id"));
+        Require.identity("id", options.merchantIds(), fields.text("id"));
         return event(fields, body);
     }
 

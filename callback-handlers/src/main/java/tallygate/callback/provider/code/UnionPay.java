@@ -122,7 +122,7 @@ record UnionPay(Optional<UnionPayTrust> trust, Secret secureKey, EndpointOptions
                         Reason.ALGORITHM_NOT_ALLOWED, "signMethod is '" + Require.sanitized(method) + "'");
         };
         FormFields fields = FormFields.decodeBy(request.body(), "encoding", StandardCharsets.UTF_8);
-        Require.identity("merId", options.merchantId(), fields.text("merId"));
+        Require.identity("merId", options.merchantIds(), fields.text("merId"));
         PaymentEvent event = UnionPayEvents.read(fields, content(request.body(), fields), signer.hold());
         return new Judgement.Genuine(List.of(event), "", signer.id(), RESPONSES.success());
     }

@@ -63,6 +63,11 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
                 .generating(CallbackGenerator.withSecret(secrets.getFirst(), generator::make));
     }
 
+    /** For an API v3 endpoint, which gets v2 notifications of refunds that are made in the merchant console. */
+    static WechatPayV2 withKeys(List<Secret> secrets, EndpointOptions options) {
+        return new WechatPayV2(secrets.stream().map(Key::of).toList(), MD5, options);
+    }
+
     private static String response(String code, String message) {
         return "<xml><return_code><![CDATA[" + code + "]]></return_code><return_msg><![CDATA[" + message
                 + "]]></return_msg></xml>";
@@ -161,9 +166,9 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
     }
 
     private void checkIdentity(XmlElement notification) throws VerificationException {
-        Require.identity("combine_mch_id", options.merchantId(), notification.textAt("combine_mch_id"));
+        Require.identity("combine_mch_id", options.merchantIds(), notification.textAt("combine_mch_id"));
         Require.identity("combine_appid", options.appIds(), notification.textAt("combine_appid"));
-        Require.identity("mch_id", options.merchantId(), notification.textAt("mch_id"));
+        Require.identity("mch_id", options.merchantIds(), notification.textAt("mch_id"));
         Require.identity("appid", options.appIds(), notification.textAt("appid"));
     }
 }

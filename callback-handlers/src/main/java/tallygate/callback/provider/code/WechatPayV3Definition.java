@@ -39,6 +39,7 @@ record WechatPayV3Definition(
 
     private static final String PUBLIC_KEYS = "public-keys";
     private static final String CERTIFICATES = "certificates";
+    private static final String V2_KEY = "api-v2-key";
 
     @Override
     public List<CredentialKey> keys() {
@@ -52,6 +53,12 @@ record WechatPayV3Definition(
         if (takesCertificates) {
             keys.add(CredentialKey.optional(
                     CERTIFICATES, Kind.CERTIFICATES_BY_ID, "the provider's platform certificates by serial number"));
+        }
+        if (variant.equals(WechatPayV3Variant.WECHAT_RSA)) {
+            keys.add(CredentialKey.optional(
+                    V2_KEY,
+                    Kind.SECRETS,
+                    "the APIv2 key: a refund made in the merchant console is notified in v2's XML"));
         }
         keys.add(CredentialKey.optional(
                 KeyReader.TEST_PRIVATE_KEY, Kind.TEST_PRIVATE_KEY, "signs test callbacks; never use a production key"));
@@ -83,12 +90,15 @@ record WechatPayV3Definition(
                             : "is missing: the provider's public key by its serial");
         }
         Optional<AeadCipher> cipher = cipher(reader);
+        Optional<WechatPayV2> version2 = Optional.of(reader.secrets(V2_KEY))
+                .filter(secrets -> !secrets.isEmpty())
+                .map(secrets -> WechatPayV2.withKeys(secrets, options));
         Optional<TestKey> testKey = reader.testKey(keys.values(), variant.algorithm());
         return reader.bind(() -> {
             Optional<CallbackMaker> maker = testKey.map(key -> key.generator(
                             new WechatPayV3Generator(variant, key.id(), cipher.orElseThrow(), options)::generate)
                     .signingTime(variant.checksTime(options)));
-            var scheme = new WechatPayV3Scheme(variant, keys, cipher.orElseThrow(), options);
+            var scheme = new WechatPayV3Scheme(variant, keys, cipher.orElseThrow(), version2, options);
             CodedProvider provider = CodedProvider.of(scheme, RESPONSES, reader).generating(maker);
             return variant.algorithm() == PublicKeyAlgorithm.SM2_SM3 ? provider.slow() : provider;
         });

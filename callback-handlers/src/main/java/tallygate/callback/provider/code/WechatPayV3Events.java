@@ -63,10 +63,10 @@ final class WechatPayV3Events {
     }
 
     private static void checkIdentity(JsonValue content, EndpointOptions options) throws VerificationException {
-        Require.identity("combine_mchid", options.merchantId(), content.scalarAt("/combine_mchid"));
+        Require.identity("combine_mchid", options.merchantIds(), content.scalarAt("/combine_mchid"));
         Require.identity("combine_appid", options.appIds(), content.scalarAt("/combine_appid"));
-        Require.identity("mchid", options.merchantId(), content.scalarAt("/mchid"));
-        Require.identity("sp_mchid", options.merchantId(), content.scalarAt("/sp_mchid"));
+        Require.identity("mchid", options.merchantIds(), content.scalarAt("/mchid"));
+        Require.identity("sp_mchid", options.merchantIds(), content.scalarAt("/sp_mchid"));
         Require.identity("appid", options.appIds(), content.scalarAt("/appid"));
         Require.identity("sp_appid", options.appIds(), content.scalarAt("/sp_appid"));
     }

@@ -27,9 +27,14 @@ import tallygate.signature.WireText;
  * decryption rules).
  *
  * @param keys by normalised id
+ * @param version2 verifies the XML of API v2, if the endpoint has that key
  */
 record WechatPayV3Scheme(
-        WechatPayV3Variant variant, Map<String, KnownKey> keys, AeadCipher cipher, EndpointOptions options)
+        WechatPayV3Variant variant,
+        Map<String, KnownKey> keys,
+        AeadCipher cipher,
+        Optional<WechatPayV2> version2,
+        EndpointOptions options)
         implements Scheme, Resigner {
     /** WeChat Pay's own test of whether a merchant checks signatures: such a notification must be rejected. */
     static final String PROBE = "WECHATPAY/SIGNTEST/";
@@ -37,6 +42,12 @@ record WechatPayV3Scheme(
     @Override
     public Judgement verify(RawRequest request, Optional<Instant> at)
             throws VerificationException, UnreadableException {
+        if (isXml(request) && variant.equals(WechatPayV3Variant.WECHAT_RSA)) {
+            return version2.orElseThrow(() -> new VerificationException(
+                            Reason.SIGNATURE_MISSING,
+                            "this is XML of API v2, as for a refund in the merchant console; set api-v2-key"))
+                    .verify(request, at);
+        }
         String keyId = verifySignature(request, at);
         JsonValue notification = JsonReader.read(request.body());
         byte[] content = decrypt(notification);
@@ -45,6 +56,12 @@ record WechatPayV3Scheme(
                 new String(content, StandardCharsets.UTF_8),
                 keyId,
                 WechatPayV3Definition.RESPONSES.success());
+    }
+
+    private boolean isXml(RawRequest request) {
+        return request.headerValues(variant.header("Signature")).isEmpty()
+                && request.body().length > 0
+                && request.body()[0] == '<';
     }
 
     private String verifySignature(RawRequest request, Optional<Instant> at) throws VerificationException {

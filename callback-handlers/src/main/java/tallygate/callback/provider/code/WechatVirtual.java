@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -45,6 +46,8 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
     private static final Responses RESPONSES = Responses.of("text/plain", "success", "fail");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final String DELIVER = "xpay_goods_deliver_notify";
+    private static final Set<String> GAME_DELIVERIES =
+            Set.of("minigame_game_pay_goods_deliver_notify", "minigame_h5_goods_deliver_notify");
     private static final int RANDOM_BYTES = 16;
     private static final int KEY_BYTES = 32;
 
@@ -138,8 +141,11 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
     }
 
     static PaymentEvent event(byte[] message) throws UnreadableException {
-        UnaryOperator<String> fields = fields(message);
-        String type = fields.apply("Event");
+        UnaryOperator<String> outer = fields(message);
+        String type = outer.apply("Event");
+        // A mini-game's fields are a JSON text inside the message.
+        JsonValue game = JsonReader.readOrNothing(outer.apply("MiniGame/Payload"));
+        UnaryOperator<String> fields = game.members().isEmpty() ? outer : path -> game.scalarAt("/" + path);
         boolean isRefund = type.equals("xpay_refund_notify");
         String order = fields.apply(fields.apply("OutTradeNo").isEmpty() ? "MchOrderId" : "OutTradeNo");
         String refund = fields.apply("WxRefundId");
@@ -155,6 +161,10 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
         if (!fields.apply("Env").isEmpty()) {
             draft.test(isSandbox);
         }
+        if (outer.apply("MiniGame/IsMock").equals("true")) {
+            // The console's test of the URL, with random values.
+            return draft.hold(Judgement.Genuine.PROBE).build(message);
+        }
         if (isRefund) {
             draft.bizType("refund")
                     .transaction(refund)
@@ -162,7 +172,7 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
                     .occurredAt(Moments.epochSeconds(fields.apply("RefundSuccTimestamp")))
                     .effectIf(result.equals("0"), EffectKind.REFUNDED, refund)
                     .movesNoMoneyIf(!result.equals("0"));
-        } else if (type.equals(DELIVER)) {
+        } else if (type.equals(DELIVER) || GAME_DELIVERIES.contains(type)) {
             // WeChat does not say whether ActualPrice is per item, so the amount is known only for a single item.
             boolean isSingle = fields.apply("GoodsInfo/Quantity").matches("1?");
             draft.transaction(fields.apply("WeChatPayInfo/TransactionId"))

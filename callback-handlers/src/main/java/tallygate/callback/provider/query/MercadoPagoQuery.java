@@ -2,7 +2,6 @@ package tallygate.callback.provider.query;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
@@ -17,7 +16,7 @@ import tallygate.callback.provider.read.Moments;
 import tallygate.callback.provider.read.UnreadableException;
 
 /** Completes Mercado Pago's webhooks, which carry only an id, with the payment, its refunds and its chargeback. */
-record MercadoPagoQuery(Api api, Optional<String> collectorId) implements StateQuery {
+record MercadoPagoQuery(Api api, List<String> collectorIds) implements StateQuery {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final String APPROVED = "approved";
     private static final Set<String> AFTER_APPROVAL = Set.of("refunded", "charged_back", "in_mediation");
@@ -31,7 +30,7 @@ record MercadoPagoQuery(Api api, Optional<String> collectorId) implements StateQ
                 return keys.has("access-token")
                         ? Queries.of(new MercadoPagoQuery(
                                 api.withBearer(keys.text("access-token")),
-                                keys.options().merchantId()))
+                                keys.options().merchantIds()))
                         : Queries.NONE;
             });
 
@@ -120,7 +119,7 @@ record MercadoPagoQuery(Api api, Optional<String> collectorId) implements StateQ
             return failure(response, "payment");
         }
         String collector = payment.firstScalar("/collector_id", "/collector/id");
-        if (!collector.isEmpty() && !collectorId.orElse(collector).equals(collector)) {
+        if (!collector.isEmpty() && !collectorIds.isEmpty() && !collectorIds.contains(collector)) {
             return new Found.NoSuch("the payment was made to another merchant");
         }
         String status = payment.scalarAt("/status");

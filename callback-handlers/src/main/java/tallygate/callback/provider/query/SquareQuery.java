@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
@@ -24,7 +25,7 @@ import tallygate.callback.provider.read.UnreadableException;
  * Queries Square for payments and lists its events of the last 28 days (developer.squareup.com/reference/square). The
  * merchant must first enable the list with {@code PUT /v2/events/enable}.
  */
-record SquareQuery(Api api, Optional<String> merchantId) implements StateQuery, EventList {
+record SquareQuery(Api api, List<String> merchantIds) implements StateQuery, EventList {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Map<String, Standing> STANDINGS = Map.of(
             "COMPLETED", Standing.PAID,
@@ -44,7 +45,7 @@ record SquareQuery(Api api, Optional<String> merchantId) implements StateQuery, 
                 }
                 SquareQuery query = new SquareQuery(
                         api.withBearer(keys.text("access-token")),
-                        keys.options().merchantId());
+                        keys.options().merchantIds());
                 return Queries.of(query, query);
             });
 
@@ -99,9 +100,11 @@ record SquareQuery(Api api, Optional<String> merchantId) implements StateQuery, 
     @Override
     public Listed page(Span span, String cursor, QueryTools tools) throws InterruptedException {
         // The list covers every seller who authorised the application.
-        String merchant = merchantId
-                .map(id -> "\"merchant_ids\":[" + JsonWriter.quoted(id) + "],")
-                .orElse("");
+        String merchant = merchantIds.isEmpty()
+                ? ""
+                : merchantIds.stream()
+                        .map(JsonWriter::quoted)
+                        .collect(Collectors.joining(",", "\"merchant_ids\":[", "],"));
         String filter = "\"query\":{\"filter\":{" + merchant + "\"created_at\":{\"start_at\":\"" + span.since()
                 + "\",\"end_at\":\"" + span.until() + "\"}}},\"limit\":100";
         String body = "{" + (cursor.isEmpty() ? "" : "\"cursor\":" + JsonWriter.quoted(cursor) + ",") + filter + "}";

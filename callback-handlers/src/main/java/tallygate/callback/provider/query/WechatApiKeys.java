@@ -79,12 +79,13 @@ record WechatApiKeys(
         if (!keys.has(SERIAL, PRIVATE_KEY)) {
             return Optional.empty();
         }
-        if (!keys.has(MERCHANT_ID)) {
+        if (keys.options().merchantId().isEmpty()) {
             keys.problem(MERCHANT_ID, "is missing: required for WeChat Pay API calls");
             return Optional.empty();
         }
         return keys.read(PRIVATE_KEY, () -> algorithm.maker(SigningKey.read(keys.text(PRIVATE_KEY))))
-                .map(signer -> new WechatApi.Merchant(keys.text(MERCHANT_ID), keys.text(SERIAL), signer))
+                .map(signer ->
+                        new WechatApi.Merchant(keys.options().merchantId().orElse(""), keys.text(SERIAL), signer))
                 .map(merchant -> new WechatApi(api, scheme, merchant, platformKeys(keys)));
     }
 

@@ -197,12 +197,19 @@ public final class EventDraft {
 
     /** Reduces an authorised amount to what was captured. The amount becomes unknown if the rest is invalid. */
     public EventDraft subtractUncaptured(String text, Amounts rule) {
+        subtract(text, rule);
+        uncapturedMinor = amountMinor.isEmpty() ? 0 : rule.minor(text, currency).orElse(0);
+        return this;
+    }
+
+    /** Reduces the amount, by a discount for example. It becomes unknown if the part is invalid. */
+    public EventDraft subtract(String text, Amounts rule) {
         long rest = rule.minor(text, currency).orElse(-1);
         if (rest < 0 || rest > amountMinor.orElse(-1)) {
             amountMinor = OptionalLong.empty();
             return this;
         }
-        uncapturedMinor = rest;
+
         return amount(rule.text(amountMinor.getAsLong() - rest, currency), rule, currency);
     }
 

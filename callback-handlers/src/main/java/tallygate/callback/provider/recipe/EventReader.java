@@ -94,9 +94,10 @@ final class EventReader {
         scope.event("order", order.text());
         String transaction = readField(scope, "transaction", fields.transaction());
         String id = readField(scope, "id", fields.id());
-        if (id.isEmpty() && !isBodySigned) {
+
+        if (id.isEmpty() && type.isEmpty() && !isBodySigned) {
             throw UnreadableException.refused(
-                    "the event id is missing, and the signature does not cover the whole body");
+                    "the event has neither id nor type, and the signature does not cover the whole body");
         }
         EventDraft draft = new EventDraft(id.isEmpty() ? idOf(scope, content) : id)
                 .type(type)
@@ -109,6 +110,9 @@ final class EventReader {
         time(scope, draft);
         digest(scope, draft);
         override(scope, draft.freezeDigest());
+        if (Condition.anyMatches(rule.links().provisionalOrder(), scope)) {
+            draft.order(scope.event("order"), PaymentFacts.PROVISIONAL_RANK);
+        }
         draft.payment(readField(scope, "payment", rule.links().payment()))
                 .inheritsOrder(Condition.anyMatches(rule.links().inheritsOrder(), scope));
         rule.links().references().all(scope).forEach(draft::reference);
@@ -135,6 +139,7 @@ final class EventReader {
                         readField(scope, "amount", choice.value()),
                         choice.rule(),
                         choice.currency().text(scope));
+                subtract(scope, draft, choice);
                 return;
             }
         }
@@ -192,11 +197,20 @@ final class EventReader {
                 String text = readField(scope, "amount", choice.value());
                 if (!text.isEmpty()) {
                     draft.amount(text, choice.rule(), choice.currency().text(scope));
+                    subtract(scope, draft, choice);
                     return Optional.of(choice.rule());
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private static void subtract(Scope scope, EventDraft draft, EventRule.AmountChoice choice)
+            throws UnreadableException {
+        String part = choice.less().text(scope);
+        if (!part.isEmpty()) {
+            draft.subtract(part, choice.rule());
+        }
     }
 
     private void time(Scope scope, EventDraft draft) throws UnreadableException {

@@ -59,8 +59,11 @@ record EventRule(
 
     record Fields(Choice id, Choice type, Choice bizType, Choice order, Choice transaction, Choice status) {}
 
-    /** @param rule unit and decimals */
-    record AmountChoice(Condition when, Choice value, Choice currency, Amounts rule) {}
+    /**
+     * @param less a part of the value that the merchant does not get
+     * @param rule unit and decimals
+     */
+    record AmountChoice(Condition when, Choice value, Choice less, Choice currency, Amounts rule) {}
 
     record TimeChoice(Condition when, Template value, TimeUnit unit) {}
 
@@ -79,7 +82,7 @@ record EventRule(
             Choice formerKey) {}
 
     /** How an event is tied to its payment; see {@link PaymentFacts}. */
-    record Links(Choice payment, Choice references, List<Condition> inheritsOrder) {}
+    record Links(Choice payment, Choice references, List<Condition> inheritsOrder, List<Condition> provisionalOrder) {}
 
     /** Values that take precedence where present. They stay out of the digest, so adding one keeps redeliveries duplicates. */
     record Overrides(Choice id, Choice order, Choice transaction, Choice status, List<AmountChoice> amounts) {

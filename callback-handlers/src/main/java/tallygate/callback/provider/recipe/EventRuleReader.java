@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.read.AmountUnit;
@@ -29,7 +30,7 @@ final class EventRuleReader {
                 Expressions.choice(section, "status"));
         EventRule rule = new EventRule(
                 ModeReader.batch(section, "each"),
-                section.text("inner").flatMap(word -> section.parsed("inner", word, Sources::parse)),
+                inner(),
                 fields,
                 amounts(section),
                 times(),
@@ -38,11 +39,12 @@ final class EventRuleReader {
                 new EventRule.Identity(
                         Expressions.templates(section, "merchant"), Expressions.templates(section, "app")),
                 Expressions.conditions(section, "test"),
-                section.enumValue("body", EventRule.BodyForm.class, EventRule.BodyForm.JSON),
+                section.enumValue("body", EventRule.BodyForm.class, usualBody()),
                 new EventRule.Links(
                         Expressions.choice(section, "payment"),
                         Expressions.choice(section, "references"),
-                        Expressions.conditions(section, "inherits-order")),
+                        Expressions.conditions(section, "inherits-order"),
+                        Expressions.conditions(section, "provisional-order")),
                 section.section("overrides").map(EventRuleReader::overrides).orElse(EventRule.Overrides.NONE),
                 Expressions.conditions(section, "ping"),
                 Expressions.conditions(section, "no-movement"),
@@ -50,6 +52,27 @@ final class EventRuleReader {
                 companions());
         section.rejectUnknownKeys();
         return rule;
+    }
+
+    /** The format that the definition's sources imply. */
+    private EventRule.BodyForm usualBody() {
+        if (section.has("each") || Stream.of("json", "item", "name", "digest").anyMatch(section::mentionsSource)) {
+            return EventRule.BodyForm.JSON;
+        }
+        if (section.mentionsSource("form")) {
+            return EventRule.BodyForm.FORM;
+        }
+        if (section.mentionsSource("field")) {
+            return EventRule.BodyForm.JSON_OR_FORM;
+        }
+        return section.mentionsSource("query") ? EventRule.BodyForm.QUERY : EventRule.BodyForm.JSON;
+    }
+
+    private Optional<Source> inner() {
+        if (!section.has("inner") && section.mentionsSource("inner")) {
+            section.addError("inner", "is missing: name the value that holds the JSON for inner:, such as form:data");
+        }
+        return section.text("inner").flatMap(word -> section.parsed("inner", word, Sources::parse));
     }
 
     private Choice bizType() {
@@ -83,6 +106,7 @@ final class EventRuleReader {
             amounts.add(new EventRule.AmountChoice(
                     Expressions.condition(amount, "when"),
                     Expressions.choice(amount, "value"),
+                    Expressions.choice(amount, "less"),
                     Expressions.choice(amount, "currency"),
                     unit(amount)));
             amount.rejectUnknownKeys();

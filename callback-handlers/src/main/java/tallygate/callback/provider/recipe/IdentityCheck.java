@@ -28,11 +28,7 @@ record IdentityCheck(EventRule rule) {
     }
 
     private Optional<String> mismatch(Scope scope, EndpointOptions options) throws UnreadableException {
-        Optional<String> merchant = differing(
-                "merchant",
-                rule.identity().merchant(),
-                options.merchantId().stream().toList(),
-                scope);
+        Optional<String> merchant = differing("merchant", rule.identity().merchant(), options.merchantIds(), scope);
         return merchant.isPresent()
                 ? merchant
                 : differing("application", rule.identity().app(), options.appIds(), scope);

@@ -3,9 +3,13 @@ package tallygate.callback.provider.recipe;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.Credentials;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Problem;
+import tallygate.signature.ProviderCertificate;
 import tallygate.signature.PublicKeyAlgorithm;
 import tallygate.signature.SignatureMaker;
 import tallygate.signature.SigningKey;
@@ -18,8 +22,13 @@ final class KeyBinder {
 
     private final Credentials credentials;
     private final List<Problem> problems;
+    private final Set<String> certificateKeys;
 
-    KeyBinder(Credentials credentials, List<Problem> problems) {
+    KeyBinder(List<CredentialKey> keys, Credentials credentials, List<Problem> problems) {
+        this.certificateKeys = keys.stream()
+                .filter(key -> key.kind() == CredentialKey.Kind.CERTIFICATE)
+                .map(CredentialKey::name)
+                .collect(Collectors.toSet());
         this.credentials = credentials;
         this.problems = problems;
     }
@@ -53,7 +62,10 @@ final class KeyBinder {
 
     private void addPublicKey(List<KeyVerifier> verifiers, PublicKeyAlgorithm scheme, KeyRule.Entry entry) {
         try {
-            VerificationKey key = VerificationKey.read(scheme.family(), entry.text());
+            VerificationKey key = certificateKeys.contains(entry.slot().replaceFirst("\\[.*", ""))
+                            && entry.text().contains("CERTIFICATE")
+                    ? ProviderCertificate.read(entry.text()).key(scheme.family())
+                    : VerificationKey.read(scheme.family(), entry.text());
             String id = HeldKey.idOf(key);
             verifiers.add(new KeyVerifier(heldKey(entry, id), "", KeyVerifier.verifying(scheme.verifier(key))));
         } catch (UnusableKeyException e) {

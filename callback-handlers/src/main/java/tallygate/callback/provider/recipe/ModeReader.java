@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tallygate.callback.provider.read.JsonPath;
 
 /** Parses one signature scheme from a recipe's {@code verify} list. */
@@ -83,6 +84,12 @@ final class ModeReader {
         }
         List<String> slots = keys.get().texts("from");
         List<SecretDecoding> decodings = new ArrayList<>();
+        keys.get()
+                .allow(
+                        "decode",
+                        Stream.of(SecretDecoding.values())
+                                .map(Section::yamlName)
+                                .toList());
         for (String word : keys.get().texts("decode")) {
             keys.get().parsed("decode", word, ModeReader::decoding).ifPresent(decodings::add);
         }
@@ -136,6 +143,7 @@ final class ModeReader {
     }
 
     private static SignatureForm.Shape shape(Section signature) {
+        signature.allow("parse", List.of("raw", "pairs", "entries", "match"));
         return switch (signature.text("parse", "raw")) {
             case "raw" -> new SignatureForm.Shape.Raw();
             case "pairs" -> {
@@ -207,7 +215,8 @@ final class ModeReader {
     }
 
     private AlgorithmRule algorithm() {
-        Algorithm byDefault = section.parsed("algorithm", section.required("algorithm"), Algorithm::parse)
+        section.allow("algorithm", AlgorithmNames.all());
+        Algorithm byDefault = section.parsed("algorithm", section.required("algorithm"), AlgorithmNames::parse)
                 .orElse(new Algorithm.Equal());
         Optional<Section> chosen = section.section("algorithm-from");
         if (chosen.isEmpty()) {
@@ -216,7 +225,7 @@ final class ModeReader {
         Map<String, Algorithm> allowed = new LinkedHashMap<>();
         Section from = chosen.get();
         from.textMap("allowed")
-                .forEach((word, algorithm) -> from.parsed("allowed", algorithm, Algorithm::parse)
+                .forEach((word, algorithm) -> from.parsed("allowed", algorithm, AlgorithmNames::parse)
                         .ifPresent(parsed -> allowed.put(word, parsed)));
         AlgorithmRule rule = new AlgorithmRule(byDefault, Expressions.template(from, "value"), allowed);
         from.rejectUnknownKeys();

@@ -60,7 +60,7 @@ public final class RecipeDefinition implements ProviderDefinition {
     public Binding bind(Credentials credentials, EndpointOptions options) {
         List<Problem> problems = new ArrayList<>();
         Endpoint endpoint = new Endpoint(options, settings(credentials, options));
-        KeyBinder binder = new KeyBinder(credentials, problems);
+        KeyBinder binder = new KeyBinder(recipe.keys(), credentials, problems);
         List<BoundMode> bound = new ArrayList<>();
         for (Mode mode : recipe.modes()) {
             bound.add(new BoundMode(mode, binder.verifiers(mode)));

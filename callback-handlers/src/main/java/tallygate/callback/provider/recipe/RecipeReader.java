@@ -42,9 +42,18 @@ public final class RecipeReader {
 
     /** @param file the name to use in error messages */
     public static Reading read(String file, String yaml) {
-        DefinitionErrors errors = new DefinitionErrors(file);
+        return read(yaml, new DefinitionErrors(file));
+    }
+
+    static Reading read(String yaml, DefinitionErrors errors) {
         try {
-            Recipe recipe = new RecipeReader(errors).recipe(new Section("", YamlReader.read(yaml), errors));
+            Section root = new Section("", YamlReader.read(yaml), errors);
+            Recipe recipe = new RecipeReader(errors).recipe(root);
+            if (errors.all().isEmpty()) {
+                recipe.samples()
+                        .forEach(sample -> SampleCheck.problem(recipe, sample)
+                                .ifPresent(problem -> root.addError("samples", problem)));
+            }
             if (errors.all().isEmpty()) {
                 return new Reading.Usable(new RecipeDefinition(recipe));
             }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.callback.provider.read.Moments;
@@ -40,6 +41,21 @@ final class Section {
 
     boolean has(String key) {
         return block.values().containsKey(key);
+    }
+
+    /** Whether any key or value below reads a source such as {@code form:NAME}. */
+    boolean mentionsSource(String source) {
+        return mentions(block, Pattern.compile("(^|\\{)" + source + ":").asPredicate());
+    }
+
+    private static boolean mentions(YamlNode node, Predicate<String> test) {
+        return switch (node) {
+            case YamlNode.Scalar scalar -> test.test(scalar.text());
+            case YamlNode.Items items -> items.values().stream().anyMatch(item -> mentions(item, test));
+            case YamlNode.Block child ->
+                child.values().entrySet().stream()
+                        .anyMatch(member -> test.test(member.getKey()) || mentions(member.getValue(), test));
+        };
     }
 
     Optional<String> text(String key) {
@@ -188,6 +204,7 @@ final class Section {
 
     /** Reads an enum constant, written in lower case with hyphens. */
     <E extends Enum<E>> E enumValue(String key, Class<E> type, E fallback) {
+        allow(key, Stream.of(type.getEnumConstants()).map(Section::yamlName).toList());
         return text(key).map(text -> enumValue(key, type, fallback, text)).orElse(fallback);
     }
 
@@ -201,6 +218,11 @@ final class Section {
                 Stream.of(type.getEnumConstants()).map(Section::yamlName).toList();
         addError(key, "must be one of " + String.join(", ", words) + ", was '" + text + "'");
         return fallback;
+    }
+
+    /** Records the words that a key takes, for the reference. */
+    void allow(String key, List<String> words) {
+        errors.noteKey(path(key), words);
     }
 
     static String yamlName(Enum<?> constant) {
@@ -219,6 +241,7 @@ final class Section {
 
     /** Reports unread keys as unknown. Call it last. */
     void rejectUnknownKeys() {
+        readKeys.forEach(key -> errors.noteKey(path(key), List.of()));
         for (String name : block.values().keySet()) {
             if (!readKeys.contains(name)) {
                 addError(name, "is an unknown key; expected one of " + String.join(", ", readKeys));

@@ -1,4 +1,5 @@
 page:
+  title-zh: "支付宝"
   support: lifecycle
   refunds: booked
   chargebacks: not-sent

@@ -1,4 +1,5 @@
 page:
+  title-zh: "抖音小程序担保支付"
   support: lifecycle
   refunds: booked
   chargebacks: not-sent

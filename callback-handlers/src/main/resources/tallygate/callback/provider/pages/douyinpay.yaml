@@ -1,4 +1,5 @@
 page:
+  title-zh: "抖音支付"
   support: lifecycle
   refunds: booked
   chargebacks: not-sent

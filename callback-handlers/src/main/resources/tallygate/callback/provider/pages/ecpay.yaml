@@ -1,4 +1,5 @@
 page:
+  title-zh: "绿界科技 ECPay"
   support: lifecycle
   reconciliation-only-en: "No refund notification is known for this provider: book refunds when you make them, or find them by reconciliation."
   reconciliation-only-zh: "未发现该渠道的退款通知：请在发起退款时自行入账，或通过对账发现。"

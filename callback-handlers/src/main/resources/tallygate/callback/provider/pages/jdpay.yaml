@@ -1,4 +1,5 @@
 page:
+  title-zh: "京东支付"
   support: payment-only
   refunds: booked
   chargebacks: not-sent

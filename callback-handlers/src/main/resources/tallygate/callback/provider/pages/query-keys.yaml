@@ -8,7 +8,7 @@ page:
   key-currency-zh: "账户币种（ISO 4217），用于未注明币种的事件"
   key-order-field-zh: "存放订单号的字段，替代默认字段：如 metadata.cart、JSON 指针，或它们的列表"
   key-environment-zh: "live 或 test；live 端点存储测试事件但不投递"
-  key-merchant-id-zh: "拒绝属于其他商户的事件"
+  key-merchant-id-zh: "拒绝属于其他商户的事件；可填一个商户号或列表，调用 API 时用第一个"
   key-app-id-zh: "拒绝属于其他应用的事件；可填一个 ID 或列表"
   key-public-url-zh: "在渠道登记的 URL；代理改写 URL 时填写"
   key-tolerance-zh: "签名时间戳的最大时效（1s..7d），替代渠道默认值"

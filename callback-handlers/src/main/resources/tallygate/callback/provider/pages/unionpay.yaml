@@ -1,4 +1,5 @@
 page:
+  title-zh: "银联全渠道 5.1.0"
   support: lifecycle
   refunds: booked
   chargebacks: not-sent

@@ -1,10 +1,11 @@
 page:
+  title-zh: "微信小程序虚拟支付"
   support: lifecycle
   refunds: booked
   chargebacks: not-sent
   order: "OutTradeNo, MchOrderId"
-  booking-en: "`xpay_goods_deliver_notify` is `paid`, and a successful `xpay_refund_notify` is `refunded`. WeChat does not say whether `ActualPrice` is for one item or all, so a purchase with a `Quantity` above 1 is reported instead of booked. Spending coins books nothing. The gateway's acknowledgement tells WeChat that the goods were delivered. It gives no advice on Apple's refund queries."
-  booking-zh: "`xpay_goods_deliver_notify` 记为 `paid`，成功的 `xpay_refund_notify` 记为 `refunded`。微信未说明 `ActualPrice` 是单价还是总价，因此 `Quantity` 大于 1 的购买只报告、不入账。消耗代币不入账。网关的应答即向微信确认已发货。网关不对 Apple 的退款问询给出建议。"
+  booking-en: "`xpay_goods_deliver_notify` and a mini-game's `minigame_game_pay_goods_deliver_notify` are `paid`, and a successful `xpay_refund_notify` is `refunded`. WeChat does not say whether `ActualPrice` is for one item or all, so a purchase with a `Quantity` above 1 is reported instead of booked. Spending coins books nothing. The gateway's acknowledgement tells WeChat that the goods were delivered. It gives no advice on Apple's refund queries."
+  booking-zh: "`xpay_goods_deliver_notify` 及小游戏的 `minigame_game_pay_goods_deliver_notify` 记为 `paid`，成功的 `xpay_refund_notify` 记为 `refunded`。微信未说明 `ActualPrice` 是单价还是总价，因此 `Quantity` 大于 1 的购买只报告、不入账。消耗代币不入账。网关的应答即向微信确认已发货。网关不对 Apple 的退款问询给出建议。"
   dashboard-en: "Mini-program console › Development › Message push: enter the URL, a token and an EncodingAESKey, and choose secure mode, with XML or JSON. Start the gateway first: WeChat tests the URL when you save. All other pushed messages of the mini-program arrive here too, as `notice`."
   dashboard-zh: "小程序后台 › 开发管理 › 消息推送：填写 URL、Token 与 EncodingAESKey，选择安全模式，数据格式 XML 或 JSON 均可。保存时微信会校验 URL，请先启动网关。小程序的其他推送消息也会到达这里，类型为 `notice`。"
   checked-en: "SHA-1 over the sorted token, timestamp, nonce and ciphertext, then AES-256-CBC. `app-id` is compared with the id inside the ciphertext. Plain messages are rejected, because their signature does not cover the body."

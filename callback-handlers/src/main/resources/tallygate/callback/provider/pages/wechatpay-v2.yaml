@@ -1,4 +1,5 @@
 page:
+  title-zh: "微信支付 v2（XML）"
   support: lifecycle
   refunds: booked
   chargebacks: not-sent

@@ -1,10 +1,11 @@
 page:
+  title-zh: "微信支付 API v3"
   support: lifecycle
   refunds: booked
   chargebacks: not-sent
   order: "out_trade_no, out_order_no"
-  booking-en: "`trade_state: SUCCESS` and `PAYSCORE.USER_PAID` are `paid`; `REFUND.SUCCESS` is `refunded`. This includes partner and cross-border payments. A combined payment gives one event per sub-order. Profit sharing and transfers are not booked."
-  booking-zh: "`trade_state: SUCCESS` 与 `PAYSCORE.USER_PAID` 记为 `paid`，`REFUND.SUCCESS` 记为 `refunded`，含服务商与跨境支付。合单支付的每个子单各为一个事件。分账与转账不入账。"
+  booking-en: "`trade_state: SUCCESS` and `PAYSCORE.USER_PAID` are `paid`; `REFUND.SUCCESS` is `refunded`. This includes partner and cross-border payments. A combined payment gives one event per sub-order. Profit sharing and transfers are not booked. Set `api-v2-key` if you refund in the merchant console.\n\nBehind `format: original`, only an SDK that rejects old timestamps needs `signing-key`: wechatpay-go, and wechatpay-php if your script checks the time as its sample does. wechatpay-java and WxJava do not."
+  booking-zh: "`trade_state: SUCCESS` 与 `PAYSCORE.USER_PAID` 记为 `paid`，`REFUND.SUCCESS` 记为 `refunded`，含服务商与跨境支付。合单支付的每个子单各为一个事件。分账与转账不入账。在商户平台手工退款的，请设置 `api-v2-key`。\n\n使用 `format: original` 时，只有会拒绝旧时间戳的 SDK 才需要 `signing-key`：wechatpay-go，以及按官方示例校验时间的 wechatpay-php 脚本。wechatpay-java 和 WxJava 不需要。"
   dashboard-en: "WeChat Pay merchant platform › Account › API security: set the APIv3 key, and take the WeChat Pay public key with its id (or the platform certificates). Pass the URL as notify_url with each order: https, public, without query parameters. Without an APIv3 key set there WeChat sends nothing."
   dashboard-zh: "在微信支付商户平台 › 账户中心 › API 安全设置 APIv3 密钥，并取得微信支付公钥及其 ID（或平台证书）。回调地址由每次下单的 notify_url 给出：https、公网可达、不带查询参数。未设置 APIv3 密钥时微信不会发送通知。"
   checked-en: "RSA (PKCS#1 v1.5) with SHA-256 over timestamp, nonce and the raw body, a line each, by the key that `Wechatpay-Serial` names: a platform certificate's serial or a public key's id, both at once while WeChat changes over. The time must be less than 300 s off. Then the resource is decrypted with AES-256-GCM and the APIv3 key. Any other `Wechatpay-Signature-Type` is rejected. `merchant-id` and `app-id` are compared with the decrypted content."
@@ -18,6 +19,7 @@ page:
   proven-en: "tested against the official wechatpay-java, in both directions (RSA with certificates and with public keys, AES-GCM)"
   proven-zh: "与官方 wechatpay-java 双向对照（证书与公钥两种 RSA、AES-GCM）"
   retries-for: 25h
+  key-api-v2-key-zh: "APIv2 密钥：在商户平台发起的退款以 v2 的 XML 通知"
   key-api-v3-key-zh: "商户在平台设置的 32 位 APIv3 密钥，用于解密"
   key-public-keys-zh: "微信支付公钥，按公钥 ID（PUB_KEY_ID_…）"
   key-certificates-zh: "微信支付平台证书，按序列号（不是商户自己的 API 证书）"

@@ -35,6 +35,7 @@ events:
     # The amount is withdrawn when the dispute reaches the chargeback stage.
     - { when: { "event:type": ["*dispute.won", "*dispute.reversed"] }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
     - { when: { "event:type": ["payment_dispute.*", "dispute.*"], "json:/data/object/stage": [CHARGEBACK, PRE_ARBITRATION, ARBITRATION] }, kind: charged-back, reference: "event:transaction" }
+    - { when: { "event:type": "*dispute.accepted", "json:/data/object/stage": PRE_CHARGEBACK }, kind: charged-back, reference: "event:transaction" }
   merchant: json:/account_id
   payment: ["json:/data/object/payment_intent_id", "event:transaction"]
   inherits-order: [{ "json:/data/object/payment_intent_id": "*", "json:/data/object/merchant_order_id": "" }]
@@ -72,8 +73,8 @@ page:
   retries-zh: 持续数天（未见详细文档）
   proven-en: not tested against an SDK; implemented as public integrations use it
   proven-zh: 仅按公开集成使用的公式
-  booking-en: "A dispute is booked from the `CHARGEBACK` stage on. One at the `PRE_CHARGEBACK` stage is reported."
-  booking-zh: "争议自 `CHARGEBACK` 阶段起入账；`PRE_CHARGEBACK` 阶段的争议只报告。"
+  booking-en: "A dispute is booked from the `CHARGEBACK` stage on. One at the `PRE_CHARGEBACK` stage is booked if you accept it."
+  booking-zh: "争议自 `CHARGEBACK` 阶段起入账；`PRE_CHARGEBACK` 阶段的争议在你接受后入账。"
 sources:
   - "signature: juspay/hyperswitch airwallex.rs"
   - "event id, answer: airwallex.com/docs/developer-tools/webhooks"

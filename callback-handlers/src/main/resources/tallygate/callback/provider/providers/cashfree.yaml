@@ -38,18 +38,24 @@ events:
   effects:
     - { when: { "json:/type": PAYMENT_SUCCESS_WEBHOOK, "json:/data/payment/payment_status": SUCCESS }, kind: paid, reference: "json:/data/payment/cf_payment_id" }
     - { when: { "json:/data/refund/refund_status": SUCCESS }, kind: refunded, reference: "json:/data/refund/cf_refund_id" }
+    # cf_txn_id is the id that the payment gateway's own webhook would name.
+    - { when: { "event:type": SUBSCRIPTION_PAYMENT_SUCCESS, "json:/data/payment_type": CHARGE }, kind: paid, reference: ["json:/data/cf_txn_id", "json:/data/cf_payment_id"] }
+    - { when: { "event:type": SUBSCRIPTION_REFUND_STATUS, "event:status": SUCCESS }, kind: refunded, reference: "json:/data/cf_refund_id" }
     # Cashfree also returns money for payments that it never reported as successful.
     - { when: { "json:/data/auto_refund/refund_status": SUCCESS }, kind: refunded, reference: "json:/data/auto_refund/cf_refund_id", reverses: "paid:{event:payment}" }
     - { when: { "event:type": "DISPUTE_*", "json:/data/dispute/dispute_type": "!RETRIEVAL", "event:status": ["*_MERCHANT_LOST", "*_MERCHANT_ACCEPTED"] }, kind: charged-back, reference: "event:transaction" }
     - { when: { "event:type": "DISPUTE_*", "event:status": "*_MERCHANT_WON" }, kind: chargeback-reversed, reference: "event:transaction", reverses: "charged-back:{event:transaction}" }
-  payment: ["json:/data/auto_refund/cf_payment_id", "json:/data/payment/cf_payment_id", "json:/data/refund/cf_payment_id", "json:/data/order_details/cf_payment_id"]
+  payment: ["json:/data/auto_refund/cf_payment_id", "json:/data/payment/cf_payment_id", "json:/data/refund/cf_payment_id", "json:/data/order_details/cf_payment_id", "json:/data/cf_txn_id", "json:/data/cf_payment_id"]
+  references: json:/data/cf_payment_id
   overrides:
     # The same id can succeed later.
     id: { when: { "json:/data/payment/cf_payment_id": "*", "event:type": "!PAYMENT_SUCCESS_WEBHOOK" }, value: "{event:id}:{event:type}" }
-    order: ["json:/data/order_details/order_id", "json:/data/auto_refund/order_id"]
-    transaction: json:/data/dispute/dispute_id
-    status: ["json:/data/dispute/dispute_status", "json:/data/auto_refund/refund_status"]
+    order: ["json:/data/order_details/order_id", "json:/data/auto_refund/order_id", "json:/data/subscription_id"]
+    transaction: ["json:/data/dispute/dispute_id", "json:/data/cf_refund_id", "json:/data/cf_payment_id"]
+    status: ["json:/data/dispute/dispute_status", "json:/data/auto_refund/refund_status", "json:/data/refund_status", "json:/data/payment_status"]
     amount:
+      - { when: { "event:type": "SUBSCRIPTION_PAYMENT_*" }, value: "json:/data/payment_amount", currency: ["json:/data/payment_currency", "text:INR"], unit: major }
+      - { when: { "event:type": SUBSCRIPTION_REFUND_STATUS }, value: "json:/data/refund_amount", currency: "text:INR", unit: major }
       - { when: { "json:/data/dispute/dispute_id": "*" }, value: "json:/data/dispute/dispute_amount", currency: ["json:/data/dispute/dispute_amount_currency", "text:INR"], unit: major }
       - { when: { "json:/data/auto_refund/cf_refund_id": "*" }, value: "json:/data/auto_refund/refund_amount", currency: ["json:/data/auto_refund/refund_currency", "text:INR"], unit: major }
   no-movement:
@@ -73,8 +79,8 @@ page:
   retries-zh: 默认在 2、10、30 分钟后重试，可在后台另行选择
   proven-en: follows the algorithm of the official cashfree_pg library; not part of the test suite
   proven-zh: 官方 cashfree_pg 库 的公式；本构建的测试未运行该库
-  booking-en: "Also subscribe to the dispute webhooks. A dispute is booked when it is lost or accepted."
-  booking-zh: "请同时订阅争议 webhook。争议在败诉或被接受时入账。"
+  booking-en: "Also subscribe to the dispute webhooks. A dispute is booked when it is lost or accepted. A subscription's charges and refunds are booked on its `subscription_id`."
+  booking-zh: "请同时订阅争议 webhook。争议在败诉或被接受时入账。订阅的扣款与退款按 `subscription_id` 入账。"
 sources:
   - "signature: com.cashfree.pg.java:cashfree_pg Cashfree.PGVerifyWebhookSignature"
   - "ids, retries: cashfree.com/docs/payments/online/webhooks"

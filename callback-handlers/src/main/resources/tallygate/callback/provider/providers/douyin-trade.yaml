@@ -36,6 +36,8 @@ events:
     - { when: { "event:type": [payment, sign_pay_callback], "event:status": SUCCESS, "inner:/currency": ["", CNY] }, kind: paid, reference: "event:transaction" }
     - { when: { "event:type": [refund, sign_refund_callback], "event:status": SUCCESS, "inner:/currency": ["", CNY] }, kind: refunded, reference: ["inner:/refund_id", "inner:/pay_refund_id"] }
   payment: ["inner:/order_id", "inner:/pay_order_id"]
+  overrides:
+    amount: { when: { "event:type": payment, "inner:/currency": ["", CNY], "inner:/discount_amount": "*" }, value: "inner:/total_amount", less: "inner:/discount_amount", currency: "text:CNY", unit: minor }
   merchant: inner:/merchant_uid
   app: inner:/app_id
   no-movement: [{ "event:type": pre_create_refund }]
@@ -50,11 +52,12 @@ samples:
     body: '{"version":"3.0","type":"${type}","msg":"{\"out_order_no\":\"${order}\",\"order_id\":\"${transaction}\",\"status\":\"SUCCESS\",\"total_amount\":${amount},\"event_time\":${day-epoch}000}"}'
 
 page:
+  title-zh: "抖音通用交易系统"
   support: lifecycle
   refunds: booked
   chargebacks: not-sent
-  booking-en: "A payment books `total_amount`, before any `discount_amount`. A refund takes the order of its payment. Periodic deductions and their refunds are booked too. Orders paid in diamonds name no amount of money and are reported. Do not point extension points such as `pre_create_refund` here: they expect a decision from your own service."
-  booking-zh: "支付按 `total_amount` 入账，不扣除 `discount_amount`。退款沿用原支付的订单号。周期代扣及其退款同样入账。钻石支付的订单不含货币金额，只报告。`pre_create_refund` 等扩展点需要你的服务作出决定，请勿指向这里。"
+  booking-en: "A payment books `total_amount` less `discount_amount`. A refund takes the order of its payment. Periodic deductions and their refunds are booked too. Orders paid in diamonds name no amount of money and are reported. Do not point extension points such as `pre_create_refund` here: they expect a decision from your own service."
+  booking-zh: "支付按 `total_amount` 减去 `discount_amount` 入账。退款沿用原支付的订单号。周期代扣及其退款同样入账。钻石支付的订单不含货币金额，只报告。`pre_create_refund` 等扩展点需要你的服务作出决定，请勿指向这里。"
   key-public-key-zh: "该小程序的平台公钥；可同时填写多把"
   key-test-private-key-zh: "自备的 RSA 密钥，仅用于生成测试回调"
   retries-for: 0h

@@ -112,6 +112,8 @@ events:
     # Dashboard exports name only the charge.
     - json:/data/object/latest_charge
     - { when: { "event:transaction": ["ch_*", "py_*", "in_*"] }, value: "event:transaction" }
+  # Checkout reports a payment in three events, and only the Session names the order.
+  provisional-order: [{ "event:order": "" }]
   overrides:
     order:
       - json:/data/object/metadata/order_id

@@ -90,6 +90,6 @@ class ConformanceSkipsTest {
     /** All fields are in the query. */
     @Test
     void providersWithoutABody() {
-        assertThat(those(fixture -> fixture.request().body().length == 0)).isEqualTo(names("vnpay"));
+        assertThat(those(fixture -> fixture.request().body().length == 0)).isEqualTo(names("epay", "vnpay"));
     }
 }

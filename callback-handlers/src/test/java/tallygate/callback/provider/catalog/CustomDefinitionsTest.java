@@ -110,4 +110,43 @@ class CustomDefinitionsTest {
     void rejectsDuplicateYamlKey() {
         assertThat(complaints("name: a\nname: b\n")).containsExactly("own.yaml:2: the key 'name' appears twice");
     }
+
+    private static final String FORM = """
+        name: epay
+        title: Own
+        keys: { secrets: { kind: secrets, required: true, meaning: the secret } }
+        verify: { signature: { from: "form:sign" }, content: "{form:data}", algorithm: hmac-sha256 }
+        events: { inner: "form:data", id: "inner:/id" }
+        samples:
+          headers: { Content-Type: application/x-www-form-urlencoded }
+          body: "sign=${signature}&data=%7B%22id%22:%22${event}%22%7D"
+        """;
+
+    @Test
+    void infersTheBodyFormatAndKeepsItsNameWhenThatBecomesBuiltIn() {
+        Providers providers = loaded("own.yaml", FORM);
+        var bound = (Binding.Bound)
+                providers.bind("epay", "shop", new Credentials(Map.of("secrets", new Credentials.Value.Text("s"))));
+        ProviderFixture fixture = new ProviderFixture(bound.provider());
+
+        assertThat(providers.named("epay").orElseThrow().title()).isEqualTo("Own");
+        assertThat(fixture.genuine(fixture.request()).events().getFirst().eventId())
+                .isEqualTo(ProviderFixture.EVENT.eventId());
+    }
+
+    @Test
+    void rejectsADefinitionThatCannotReadItsPayload() {
+        assertThat(complaints(FORM.replace("events: {", "events: { body: json,")))
+                .singleElement()
+                .asString()
+                .contains("samples: events cannot read the sample");
+        assertThat(complaints(FORM.replace("inner: \"form:data\",", "")))
+                .singleElement()
+                .asString()
+                .contains("events.inner: is missing");
+        assertThat(complaints(FORM.replace("${event}", "${evnt}")))
+                .singleElement()
+                .asString()
+                .contains("has no value 'evnt'");
+    }
 }

@@ -75,6 +75,15 @@ final class RecipeEndpoints {
                 SampleEndpoint.withSecret("midtrans", "server key"),
                 SampleEndpoint.of("midtrans", rsa()).as("snap-bi"),
                 SampleEndpoint.of("douyin-trade", rsa()),
+                SampleEndpoint.of("huifu", rsa()),
+                SampleEndpoint.of("allinpay", rsa()),
+                SampleEndpoint.of(
+                        "lakala",
+                        Map.of(
+                                "certificate",
+                                text(text(RSA.getPublic().getEncoded())),
+                                "test-private-key",
+                                text(text(RSA.getPrivate().getEncoded())))),
                 SampleEndpoint.of("wise", rsa()));
     }
 

@@ -11,10 +11,10 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A self-signed certificate. */
-final class TestCertificate {
+public final class TestCertificate {
     private TestCertificate() {}
 
-    static String pem(String commonName) {
+    public static String pem(String commonName) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(2048);
@@ -24,7 +24,7 @@ final class TestCertificate {
         }
     }
 
-    static String pem(String commonName, BigInteger serial, KeyPair pair) {
+    public static String pem(String commonName, BigInteger serial, KeyPair pair) {
         try {
             X500Principal name = new X500Principal("CN=" + commonName);
             byte[] der = new JcaX509v3CertificateBuilder(

@@ -28,7 +28,8 @@ record PageText(Language language, ProviderNotes notes) {
     }
 
     String of(ProviderDefinition definition) {
-        StringBuilder out = new StringBuilder("# " + definition.title() + " (`" + definition.name() + "`)\n\n");
+        StringBuilder out = new StringBuilder("# " + (text("title").isEmpty() ? definition.title() : text("title"))
+                + " (`" + definition.name() + "`)\n\n");
         out.append(support());
         out.append("\n\n");
         dashboard(out);

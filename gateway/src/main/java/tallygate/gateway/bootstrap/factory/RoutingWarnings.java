@@ -51,7 +51,8 @@ public final class RoutingWarnings {
             return Optional.of("has resign: off, so it " + effect);
         }
         return provider.startsWith("wechatpay-v3") && resign.key().isEmpty()
-                ? Optional.of("has format: original without signing-key, so it " + effect)
+                ? Optional.of("has format: original without signing-key, so it " + effect
+                        + " (wechatpay-go does; wechatpay-java and WxJava do not, and need no key)")
                 : Optional.empty();
     }
 

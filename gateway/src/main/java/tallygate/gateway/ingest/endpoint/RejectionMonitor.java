@@ -2,10 +2,16 @@ package tallygate.gateway.ingest.endpoint;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import tallygate.callback.provider.Judgement;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
+import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /**
@@ -15,12 +21,21 @@ import tallygate.signature.Reason;
 public final class RejectionMonitor {
     static final String KIND = "endpoint-refuses-everything";
 
+    static final String OWN_MERCHANT = "own-merchant-rejected";
+
+    /** A forgery fails on its signature. These suggest a format or key that the endpoint is not set up for. */
+    private static final Set<Reason> UNSUPPORTED = EnumSet.of(
+            Reason.SIGNATURE_MISSING, Reason.ALGORITHM_NOT_ALLOWED, Reason.DECRYPT_FAILED, Reason.BODY_MALFORMED);
+
+    private static final int SEARCHED_BYTES_MAX = 4096;
+
     private final String endpoint;
     private final RejectionLimits.Alarm limits;
     private final Alerts alerts;
     private volatile int consecutive;
     private long firstNanos;
     private volatile boolean isRaised;
+    private volatile boolean hasRejectedOwn;
 
     RejectionMonitor(String endpoint, RejectionLimits.Alarm limits, Alerts alerts, MeterRegistry registry) {
         this.endpoint = endpoint;
@@ -35,12 +50,39 @@ public final class RejectionMonitor {
     /** Records a valid callback, whether or not it could be stored. */
     public void recordVerified() {
         if (consecutive != 0) {
-            reset();
+            endStreak();
         }
     }
 
     /** Called when the endpoint is removed or its keys change. */
-    synchronized void reset() {
+    void reset() {
+        endStreak();
+        if (hasRejectedOwn) {
+            hasRejectedOwn = false;
+            alerts.resolve(OWN_MERCHANT, endpoint);
+        }
+    }
+
+    /** Alerts at once if a rejected request names the endpoint's merchant, since other callbacks may keep arriving. */
+    public void checkOwnMerchant(RawRequest request, Judgement.Refused refused, List<String> merchantIds) {
+        if (merchantIds.isEmpty() || !UNSUPPORTED.contains(refused.reason())) {
+            return;
+        }
+        byte[] body = request.body();
+        String start = new String(body, 0, Math.min(body.length, SEARCHED_BYTES_MAX), StandardCharsets.ISO_8859_1);
+        if (merchantIds.stream().anyMatch(start::contains)) {
+            hasRejectedOwn = true;
+            alerts.raise(new Alert(
+                    OWN_MERCHANT,
+                    endpoint,
+                    Alert.Severity.WARNING,
+                    "A callback that names this endpoint's merchant was rejected. If it is genuine, add the missing key"
+                            + " and verify it again.",
+                    Map.of("reason", refused.reason().code(), "detail", refused.detail())));
+        }
+    }
+
+    private synchronized void endStreak() {
         consecutive = 0;
         if (isRaised) {
             isRaised = false;

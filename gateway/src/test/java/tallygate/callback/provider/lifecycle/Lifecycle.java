@@ -99,7 +99,8 @@ public record Lifecycle(String name, String provider, List<Step> steps, Map<Stri
         Map<String, Credentials.Value> keys = new HashMap<>();
         String secret = "00".repeat(32);
         for (CredentialKey key : PROVIDERS.named(provider).orElseThrow().keys()) {
-            if (key.kind() == CredentialKey.Kind.PUBLIC_KEY && key.isRequired()) {
+            if ((key.kind() == CredentialKey.Kind.PUBLIC_KEY || key.kind() == CredentialKey.Kind.CERTIFICATE)
+                    && key.isRequired()) {
                 keys.put(key.name(), new Credentials.Value.Text(PUBLIC_KEY));
             } else if (key.isRequired() || key.name().startsWith("secrets")) {
                 keys.put(
