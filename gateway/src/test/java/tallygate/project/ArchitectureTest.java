@@ -100,7 +100,7 @@ class ArchitectureTest {
             Map.entry("node", Set.of("alert", "ingest", "runtime", "task")),
             Map.entry("operations", Set.of("audit", "identity", "task")),
             Map.entry("ledger", Set.of()),
-            Map.entry("payment", Set.of("alert", "discrepancy", "ledger", "provider", "runtime", "task")),
+            Map.entry("payment", Set.of("alert", "audit", "discrepancy", "ledger", "provider", "runtime", "task")),
             Map.entry("privacy", Set.of()),
             Map.entry("reconcile", Set.of("alert", "audit", "discrepancy", "ledger", "payment", "task")),
             Map.entry("runtime", Set.of("alert", "task", "trace")),

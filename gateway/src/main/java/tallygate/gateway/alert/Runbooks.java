@@ -25,7 +25,7 @@ public final class Runbooks {
                     "event-conflict",
                     "event-quarantined",
                     "provider-fault" -> "webhooks";
-            case "database-down", "callbacks-not-stored", "plan-unsafe" -> "database";
+            case "database-down", "callbacks-not-stored", "booking-stalled", "plan-unsafe" -> "database";
             case "job-stale", "clock-skew", "clock-stops-work", "lane-order-unknown", "test" -> "nodes";
             case "state-unexplained", "illegal-move", "payload-unreadable", "audit-heads" -> "integrity";
             case "reconcile",

@@ -83,6 +83,7 @@ import tallygate.gateway.admin.web.AdminRouter;
 import tallygate.gateway.admin.web.PendingForms;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
+import tallygate.gateway.bootstrap.factory.EndpointFactory;
 import tallygate.gateway.bootstrap.factory.OidcFactory;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SelectionFactory;
@@ -167,7 +168,7 @@ public final class AdminModule {
     }
 
     private ApprovalStore approvals() {
-        return stores.approvals(requiresApproval());
+        return stores.approvals(requiresApproval(), EndpointFactory.adjustments(this::config, ids));
     }
 
     private SagaAdminStore sagaAdmin() {

@@ -5,6 +5,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 
 /**
@@ -12,6 +15,8 @@ import tallygate.callback.EffectKind;
  * entry is reversed in full and the effect is entered again.
  */
 public final class EntryRules {
+    private static final Pattern CORRECTION = Pattern.compile("(.*):([^:]+)-correction-(\\d{1,9})", Pattern.DOTALL);
+
     private final Balance balance;
     private final List<Entry> entries;
     private final Map<EffectKey, Entry> standing;
@@ -112,13 +117,17 @@ public final class EntryRules {
 
     private void add(Position position, long minor) {
         Fact source = position.source();
-        boolean isFirst = entries.stream().noneMatch(entry -> entry.effect().equals(position.effect()));
+        Optional<Entry> previous = entries.reversed().stream()
+                .filter(entry -> entry.effect().equals(position.effect()))
+                .findFirst();
         var entry = new Entry(
                 source.account(),
-                isFirst ? position.effect() : correctionKey(position.effect().kindCode(), position.effect()),
+                previous.isEmpty()
+                        ? position.effect()
+                        : correctionKey(position.effect().kindCode(), position.effect()),
                 position.effect(),
                 position.amount().orElseThrow().withMinor(minor),
-                position.order(),
+                position.order().isEmpty() ? previous.map(Entry::order).orElse("") : position.order(),
                 source.ids().isEmpty() && position.paymentKey().startsWith("#") ? "" : position.paymentKey(),
                 source.time(),
                 "",
@@ -152,6 +161,18 @@ public final class EntryRules {
         long number =
                 entries.stream().filter(entry -> entry.effect().equals(effect)).count();
         return new EffectKey(kind, effect.reference() + ":" + effect.kindCode() + "-correction-" + number);
+    }
+
+    /** The effect that a correction's key names; the key itself if it is none of a correction. */
+    public static EffectKey correctedEffect(EffectKey key) {
+        Matcher parts = CORRECTION.matcher(key.reference());
+        return parts.matches() ? new EffectKey(parts.group(2), parts.group(1)) : key;
+    }
+
+    /** How many entries of its effect came before the one with this key. Reversals have the odd numbers. */
+    public static int correctionNumber(EffectKey key) {
+        Matcher parts = CORRECTION.matcher(key.reference());
+        return parts.matches() ? Integer.parseInt(parts.group(3)) : 0;
     }
 
     private static EffectKind opposite(EffectKind kind) {

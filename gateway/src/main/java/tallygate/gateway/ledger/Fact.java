@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts.Mode;
 
 /**
@@ -43,9 +44,15 @@ public record Fact(
      * Whether the fact counts.
      *
      * @param carrierEvent for an undelivered repetition of another event, that event: the two are held and voided together
+     * @param coversMovement an operator has voided the movement itself, so every other event that reports it is voided too
      */
-    public record Admission(State state, String carrierEvent) {
+    public record Admission(State state, String carrierEvent, boolean coversMovement) {
         public static final Admission ADMITTED = new Admission(State.ADMITTED, "");
+        public static final Admission MOVEMENT_VOIDED = new Admission(State.VOIDED, "", true);
+
+        public Admission(State state, String carrierEvent) {
+            this(state, carrierEvent, false);
+        }
 
         /** The names are stored. */
         public enum State {
@@ -84,6 +91,39 @@ public record Fact(
 
     public boolean reports(EffectKey effect) {
         return report.isPresent() && report.get().effect().equals(effect);
+    }
+
+    public boolean isVoided() {
+        return admission.state() == Admission.State.VOIDED;
+    }
+
+    /**
+     * Whether the other event reports the money that this one does: as the same effect, or as another stage of the same
+     * payment. A webhook that names another amount for the effect is a rival claim, of which only one is true.
+     */
+    public boolean isSameMovement(Fact other) {
+        if (report.isEmpty() || other.report.isEmpty()) {
+            return false;
+        }
+        Report own = report.get();
+        Report theirs = other.report.get();
+        if (own.effect().equals(theirs.effect())) {
+            return !(claimsAmount() && other.claimsAmount()) || own.amount().equals(theirs.amount());
+        }
+        return collects()
+                && other.collects()
+                && paymentKey().equals(other.paymentKey())
+                && (own.basis() == Report.Basis.WHOLE_PAYMENT
+                        || theirs.basis() == Report.Basis.WHOLE_PAYMENT
+                        || (own.effect().is(EffectKind.PAID) && theirs.basis() == Report.Basis.CORRECTS_PAYMENT));
+    }
+
+    private boolean claimsAmount() {
+        return source == Source.WEBHOOK
+                && report.filter(own -> own.basis() == Report.Basis.INCREMENT
+                                && own.effect().sign() != 0)
+                        .flatMap(Report::amount)
+                        .isPresent();
     }
 
     boolean collects() {

@@ -50,6 +50,12 @@ public record Report(
         return new Report(other, amount, basis, reverses, uncapturedMinor, isFinal, deliveredOrder);
     }
 
+    /** The report once its effect has been delivered with this amount, which no rule changes any more. */
+    public Report deliveredAs(Money entered) {
+        Money delivered = entered.withMinor(Math.abs(entered.minor()));
+        return new Report(effect, Optional.of(delivered), basis, reverses, uncapturedMinor, true, deliveredOrder);
+    }
+
     long minor() {
         return amount.map(Money::minor).orElse(0L);
     }

@@ -45,6 +45,7 @@ import tallygate.gateway.mysql.operations.MySqlRevocationStore;
 import tallygate.gateway.mysql.operations.MySqlTaskImport;
 import tallygate.gateway.mysql.payment.BookingIntakeStore;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
+import tallygate.gateway.mysql.payment.MySqlLedgerCheckStore;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.payment.MySqlPaymentStore;
 import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
@@ -82,11 +83,13 @@ import tallygate.gateway.mysql.task.MySqlSelectionStore;
 import tallygate.gateway.mysql.task.MySqlTaskHealthStore;
 import tallygate.gateway.mysql.task.MySqlWorkStore;
 import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.LedgerCheckStore;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.privacy.PayloadVault;
@@ -224,6 +227,10 @@ public final class MySqlStores implements AutoCloseable {
                 openDedicated("booker", WORK_TIMEOUT).inTransactions(), DISCREPANCIES, lanes, cipher, context, newIds);
     }
 
+    public LedgerCheckStore ledgerCheck() {
+        return new MySqlLedgerCheckStore(pool, DISCREPANCIES);
+    }
+
     public SelectionStore selections() {
         return new MySqlSelectionStore(pool);
     }
@@ -345,7 +352,11 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public ApprovalStore approvals(boolean isRequired) {
-        return new MySqlApprovalStore(pool, cipher, isRequired);
+        return approvals(isRequired, AdjustmentTasks.NONE);
+    }
+
+    public ApprovalStore approvals(boolean isRequired, AdjustmentTasks adjustments) {
+        return new MySqlApprovalStore(pool, cipher, lanes, adjustments, isRequired);
     }
 
     public BulkStore bulk() {

@@ -2,6 +2,7 @@ package tallygate.gateway.operations;
 
 import java.time.Instant;
 import java.util.List;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
@@ -30,8 +31,31 @@ public sealed interface OperatorAction {
     /** Moves the task's payment to an order. */
     record AssignOrder(TaskId task, String order) implements OperatorAction {}
 
-    /** Declares that the task's event does not count in the ledger. */
+    /** Declares that the movement which the task's event reports does not count in the ledger. */
     record VoidEvent(TaskId task) implements OperatorAction {}
+
+    /** Counts the task's voided movement again. */
+    record UndoVoid(TaskId task) implements OperatorAction {}
+
+    /**
+     * Enters a movement of money by hand.
+     *
+     * @param amountMinor positive; the kind gives the sign
+     * @param paymentId the provider's id of the payment that it belongs to; may be empty
+     * @param reference the provider's id of the movement, so that its webhook is not booked again; may be empty
+     * @param isInShop the receivers have it already, so it is not delivered
+     */
+    record Adjust(
+            String endpoint,
+            String order,
+            EffectKind kind,
+            long amountMinor,
+            String currency,
+            Instant time,
+            String paymentId,
+            String reference,
+            boolean isInShop)
+            implements OperatorAction {}
 
     /**
      * Holds the tasks that an endpoint has received since its key leaked.

@@ -15,7 +15,6 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 
@@ -173,8 +172,7 @@ public final class Booker {
         Map<String, Integer> siblings = new HashMap<>();
         for (TaskChange change : booked.changes()) {
             due += change.action() == Action.DELIVER || change.action() == Action.REOPEN ? 1 : 0;
-            if (change.booking().info().has(Flag.SIBLING)
-                    && !change.task().info().has(Flag.SIBLING)) {
+            if (change.booking().info().isSibling() && !change.task().info().isSibling()) {
                 siblings.merge(change.task().event().endpoint(), 1, Integer::sum);
             }
         }

@@ -2,7 +2,10 @@ package tallygate.gateway.payment;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.task.EventSelector;
 import tallygate.signature.RawRequest;
 
 /** What booking needs from the running configuration. */
@@ -10,8 +13,8 @@ public interface BookingContext {
     /** Routes with default settings, and no provider keys. */
     BookingContext NONE = new BookingContext() {
         @Override
-        public Route route(String name) {
-            return Route.DEFAULT;
+        public Optional<Route> route(PaymentTask.Event event, String name, boolean isMain) {
+            return Optional.of(Route.plain(name));
         }
 
         @Override
@@ -21,14 +24,36 @@ public interface BookingContext {
     };
 
     /**
+     * @param events as configured; see {@link EventSelector}
      * @param orderWait how long an effect without an order waits for one
      * @param siblingWait the same for a payment whose order usually comes with another event
      */
-    record Route(Duration orderWait, Duration siblingWait, boolean isSaga, boolean sendsOriginal) {
-        public static final Route DEFAULT = new Route(Duration.ZERO, Duration.ZERO, false, false);
+    record Route(
+            String name,
+            List<String> events,
+            Duration orderWait,
+            Duration siblingWait,
+            boolean isSaga,
+            boolean sendsOriginal) {
+        public static Route plain(String name) {
+            return new Route(name, List.of(), Duration.ZERO, Duration.ZERO, false, false);
+        }
+
+        /** Whether {@code events} selects the entry as an event of the ledger's own. */
+        boolean selectsCorrection(Entry entry) {
+            var selector = new EventSelector(events);
+            return selector.selectsType(FollowUp.CORRECTION_TYPE)
+                    || selector.selectsKind(entry.key().kindCode());
+        }
     }
 
-    Route route(String name);
+    /**
+     * What has become of a route that had a task of a payment: itself while the account still feeds it, or else, for a main
+     * route, the endpoint's present one. Empty if it was removed.
+     *
+     * @param event any event of the payment
+     */
+    Optional<Route> route(PaymentTask.Event event, String name, boolean isMain);
 
     /** The events of a stored webhook; none if it no longer verifies. */
     List<PaymentEvent> read(String endpoint, RawRequest request);

@@ -2,10 +2,12 @@ package tallygate.gateway.payment;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
@@ -16,9 +18,12 @@ import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Position;
+import tallygate.gateway.ledger.Report;
+import tallygate.gateway.ledger.Report.Basis;
 import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.Payment.Member;
 import tallygate.gateway.payment.PaymentTask.Trigger;
+import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
@@ -35,7 +40,8 @@ public final class BookingPlanner {
     private final Supplier<TaskId> newIds;
     private final FactSet facts;
     private final Map<TaskId, Member> members = new LinkedHashMap<>();
-    private final Map<String, Map<EffectKey, Optional<TaskId>>> carriers = new LinkedHashMap<>();
+    private final Map<String, Map<EffectKey, Carrier>> carriers = new LinkedHashMap<>();
+    private final Set<TaskId> newTasks = new HashSet<>();
     private final Balance balance;
     private final List<Entry> entries;
     private final Map<EffectKey, Entry> standing;
@@ -55,29 +61,64 @@ public final class BookingPlanner {
         this.newIds = newIds;
         this.facts = new FactSet(before.facts());
         before.members().forEach(member -> members.put(member.task(), member));
-        before.carriers().forEach(carrier -> carriersOf(carrier.scope()).put(carrier.key(), carrier.task()));
+        before.carriers().forEach(carrier -> carriersOf(carrier.scope()).put(carrier.key(), carrier));
         this.tasks.forEach(this::admit);
         if (members.size() > TASKS_MAX) {
             throw new IllegalArgumentException("more than " + TASKS_MAX + " tasks belong to one payment");
         }
+        List<Entry> uncorrected =
+                correctsHistory() ? EntryRules.enter(Balance.of(facts.all()), before.entries()) : before.entries();
+        facts.correct(this.tasks);
         this.balance = Balance.of(facts.all());
-        this.entries = EntryRules.enter(balance, before.entries());
+        this.entries = EntryRules.enter(balance, uncorrected);
         this.standing = EntryRules.standing(entries);
     }
 
-    private Map<EffectKey, Optional<TaskId>> carriersOf(String scope) {
+    private Map<EffectKey, Carrier> carriersOf(String scope) {
         return carriers.computeIfAbsent(scope, _ -> new LinkedHashMap<>());
     }
 
     private void admit(PaymentTask task) {
-        facts.update(task);
         var member = new Member(
                 task.id(), task.scope(), task.event().route(), task.event().id());
+        boolean isNew = members.putIfAbsent(task.id(), member) == null;
+        facts.update(task, Payment.isRepetition(members.values(), task));
         String key = task.booking().effectKey();
-        // An earlier version has already chosen the carrier of its own tasks.
-        if (members.putIfAbsent(task.id(), member) == null && !key.isEmpty()) {
-            carriersOf(task.scope()).putIfAbsent(EffectKey.parse(EffectKeys.effect(key)), Optional.of(task.id()));
+        if (isNew) {
+            newTasks.add(task.id());
         }
+        // An earlier version has already chosen the carrier of its own tasks.
+        if (isNew && !key.isEmpty()) {
+            EffectKey effect = EffectKey.parse(EffectKeys.effect(key));
+            carriersOf(task.scope())
+                    .putIfAbsent(effect, new Carrier(task.scope(), effect, Optional.of(task.id()), false));
+            keepAmountsBefore(task);
+        }
+    }
+
+    /**
+     * During a rollback, an earlier version replaced a running total with its increase over what the ledger had delivered by
+     * then. Those deliveries become as final as that increase.
+     */
+    private void keepAmountsBefore(PaymentTask task) {
+        Optional<Report> total =
+                task.fact().report().filter(report -> report.isFinal() && report.basis() == Basis.RUNNING_TOTAL);
+        if (total.isEmpty()) {
+            return;
+        }
+        for (Entry entry : EntryRules.standing(before.entries()).values()) {
+            if (entry.effect().kindCode().equals(total.get().effect().kindCode())) {
+                facts.keepAmount(entry);
+            }
+        }
+    }
+
+    /** What an earlier version delivered must be entered first, or a correction would have nothing to reverse. */
+    private boolean correctsHistory() {
+        return tasks.stream().anyMatch(PaymentTask::hasCorrection)
+                && tasks.stream()
+                        .anyMatch(task ->
+                                newTasks.contains(task.id()) && task.info().isFromEarlierVersion());
     }
 
     /** False if the tasks only add to the payment, which is the usual case, so that its stored tasks need not be read. */
@@ -91,31 +132,38 @@ public final class BookingPlanner {
                 return true;
             }
         }
-        return entries.subList(before.entries().size(), entries.size()).stream()
-                .anyMatch(entry -> before.facts().stream().anyMatch(old -> old.reports(entry.effect())));
+        return hasWaitingReversal()
+                || entries.subList(before.entries().size(), entries.size()).stream()
+                        .anyMatch(entry -> before.facts().stream().anyMatch(old -> old.reports(entry.effect())));
+    }
+
+    private boolean hasWaitingReversal() {
+        return entries.stream()
+                .filter(Entry::isReversal)
+                .anyMatch(reversal -> carriers.values().stream().anyMatch(own -> {
+                    Carrier reversed = own.get(EffectKey.parse(reversal.reverses()));
+                    return reversed != null && reversed.reachesReceiver() && !own.containsKey(reversal.key());
+                }));
     }
 
     public BookingResult plan() {
-        Map<String, Member> routes = new LinkedHashMap<>();
-        members.values().forEach(member -> routes.put(member.scope(), member));
+        Map<String, Member> latestByScope = new LinkedHashMap<>();
+        members.values().forEach(member -> latestByScope.put(member.scope(), member));
         List<TaskChange> changes = new ArrayList<>(tasks.size());
-        for (Member route : routes.values()) {
-            List<TaskDraft> drafts = new ArrayList<>();
-            for (PaymentTask task : tasks) {
-                if (task.scope().equals(route.scope())) {
-                    drafts.add(new TaskDraft(task, facts.find(task.event().id()).orElse(task.fact())));
-                }
-            }
-            BookingContext.Route settings = context.route(route.route());
-            new RoutePlanner(this, route, settings, drafts, carriersOf(route.scope())).plan();
-            for (TaskDraft draft : drafts) {
-                reportIfUnbooked(draft, settings);
+        for (Member latest : latestByScope.values()) {
+            RouteTasks route = tasksOf(latest);
+            new RoutePlanner(this, route).plan();
+            for (TaskDraft draft : route.drafts) {
+                reportIfUnbooked(draft, route.settings);
                 reportWithdrawnSiblings(draft);
+                reportIfLateForVoid(draft);
+                draft.showVerdict(facts.isMovementVoided(draft.fact));
+                followRenamedRoute(draft);
                 draft.change().ifPresent(changes::add);
             }
         }
         List<Carrier> all = new ArrayList<>();
-        carriers.forEach((scope, own) -> own.forEach((key, task) -> all.add(new Carrier(scope, key, task))));
+        carriers.values().forEach(own -> all.addAll(own.values()));
         if (hasNews()) {
             findings.addAll(missingFrom(balanceBefore, balance));
         }
@@ -125,6 +173,47 @@ public final class BookingPlanner {
                 followUps,
                 findings,
                 missingFrom(balance, balanceBefore));
+    }
+
+    private RouteTasks tasksOf(Member latest) {
+        List<TaskDraft> drafts = new ArrayList<>();
+        for (PaymentTask task : tasks) {
+            if (task.scope().equals(latest.scope())) {
+                drafts.add(new TaskDraft(task, facts.find(task.event().id()).orElse(task.fact()), past(task)));
+            }
+        }
+        PaymentTask last = drafts.isEmpty() ? tasks.getLast() : drafts.getLast().task;
+        return new RouteTasks(
+                latest, configured(last, latest.route(), latest.scope()), drafts, carriersOf(latest.scope()));
+    }
+
+    private Optional<BookingContext.Route> configured(PaymentTask task, String route, String scope) {
+        return context.route(task.event(), route, scope.equals(Payment.MAIN) || scope.equals(Payment.IGNORED));
+    }
+
+    private TaskDraft.Past past(PaymentTask task) {
+        if (newTasks.contains(task.id())) {
+            return TaskDraft.Past.UNBOOKED;
+        }
+        for (Fact old : before.facts()) {
+            if (old.eventId().equals(task.event().id())) {
+                return switch (old.admission().state()) {
+                    case ADMITTED -> TaskDraft.Past.COUNTED;
+                    case HELD -> TaskDraft.Past.UNBOOKED;
+                    case VOIDED -> TaskDraft.Past.VOIDED;
+                };
+            }
+        }
+        return TaskDraft.Past.COUNTED;
+    }
+
+    /** A stored task that booking makes due again must not wait under a name that no node knows any more. */
+    private void followRenamedRoute(TaskDraft draft) {
+        boolean becomesDue =
+                draft.action == Action.REOPEN || draft.action == Action.DELIVER || draft.action == Action.WAIT;
+        if (becomesDue && draft.task.progress().trigger() != Trigger.BOOKING_LANE) {
+            configured(draft.task, draft.route, draft.task.scope()).ifPresent(route -> draft.route = route.name());
+        }
     }
 
     /** The conflicts of one balance that the other does not have. */
@@ -141,15 +230,15 @@ public final class BookingPlanner {
     }
 
     private void reportIfUnbooked(TaskDraft draft, BookingContext.Route settings) {
-        if (!draft.has(Flag.AWAITS_BOOKING) || draft.has(Flag.ADDITIONAL_ROUTE) || !admits(draft)) {
+        if (!draft.info().awaitsBooking() || draft.info().isOnAdditionalRoute() || !admits(draft)) {
             return;
         }
         // On other routes the carrier asks the provider for the amount first, and reports it if that fails.
-        boolean lacksAmount = (draft.has(Flag.IGNORED) || settings.sendsOriginal())
+        boolean lacksAmount = (draft.info().isIgnored() || settings.sendsOriginal())
                 && balance.positions().stream()
                         .filter(Position::lacksAmount)
                         .anyMatch(position -> draft.fact.reports(position.effect()));
-        if (draft.has(Flag.UNBOOKED) || lacksAmount) {
+        if (draft.info().has(Flag.UNBOOKED) || lacksAmount) {
             findings.add(LedgerFindings.unbooked(
                     draft.task,
                     draft.order,
@@ -159,10 +248,10 @@ public final class BookingPlanner {
         }
     }
 
-    /** A voided event takes its suppressed siblings with it, although one of them may be genuine. */
+    /** A rejected event takes its suppressed siblings with it, although one of them may be genuine. */
     private void reportWithdrawnSiblings(TaskDraft draft) {
         String event = draft.fact.eventId();
-        if (!draft.isVoided()
+        if (!draft.fact.isVoided()
                 || draft.fact
                         .report()
                         .filter(report -> report.effect().sign() != 0 && !standing.containsKey(report.effect()))
@@ -178,6 +267,22 @@ public final class BookingPlanner {
                 .toList();
         if (!siblings.isEmpty()) {
             findings.add(LedgerFindings.withdrawn(draft.task, draft.order, siblings));
+        }
+    }
+
+    /** The operator who voided the movement did not know of this event, which may show that the money moved after all. */
+    private void reportIfLateForVoid(TaskDraft draft) {
+        String event = draft.fact.eventId();
+        String voided = draft.fact.admission().carrierEvent();
+        if (draft.fact.isVoided()
+                && !draft.info().isOnAdditionalRoute()
+                && draft.fact
+                        .report()
+                        .filter(report -> report.effect().sign() != 0)
+                        .isPresent()
+                && before.facts().stream().noneMatch(old -> old.eventId().equals(event))
+                && before.facts().stream().anyMatch(old -> old.eventId().equals(voided) && old.isVoided())) {
+            findings.add(LedgerFindings.reportedAfterVoid(draft.task, draft.order, voided));
         }
     }
 
@@ -204,8 +309,17 @@ public final class BookingPlanner {
         return Optional.ofNullable(standing.get(effect));
     }
 
+    boolean isNew(Entry entry) {
+        return before.entries().stream().noneMatch(old -> old.key().equals(entry.key()));
+    }
+
     boolean isStanding(Entry entry) {
         return entry.equals(standing.get(entry.effect()));
+    }
+
+    boolean isVoided(EffectKey effect) {
+        return !standing.containsKey(effect)
+                && facts.all().stream().anyMatch(fact -> fact.reports(effect) && fact.isVoided());
     }
 
     boolean admits(TaskDraft draft) {
@@ -228,7 +342,7 @@ public final class BookingPlanner {
 
     /** An operator may have booked a payment of version 0.1.0 by hand. Only a new report of it, or an assignment, reopens it. */
     boolean mayReopen(TaskDraft draft) {
-        if (draft.has(Flag.TRACKED)) {
+        if (draft.info().isTracked()) {
             return hasNews();
         }
         return facts.all().stream()
@@ -238,30 +352,54 @@ public final class BookingPlanner {
                                         draft.fact.report().orElseThrow().effect())));
     }
 
-    TaskId addFollowUp(FollowUp.Purpose purpose, Entry entry, Member route, @Nullable TaskDraft source) {
-        Optional<PaymentTask> reporter = tasks.stream()
-                .filter(task -> !task.info().has(Flag.FOLLOW_UP) && task.fact().reports(entry.effect()))
+    /** The route's task of an admitted event that reports the effect. */
+    Optional<PaymentTask> reporter(RouteTasks route, EffectKey effect) {
+        return route.drafts.stream()
+                .filter(draft -> admits(draft) && draft.fact.reports(effect))
+                .map(draft -> draft.task)
                 .findFirst();
-        boolean isOriginal = purpose == FollowUp.Purpose.DELIVER && !entry.isCorrection();
-        var followUp = new FollowUp(
-                newIds.get(),
+    }
+
+    /** Makes a new task the entry's carrier. */
+    void deliver(FollowUp.Purpose purpose, Entry entry, RouteTasks route, @Nullable TaskDraft source) {
+        route.setCarrier(entry.key(), addFollowUp(purpose, entry, route, source));
+    }
+
+    /**
+     * The first entry of an effect that a route gets brings the provider's event.
+     *
+     * @return empty for what only history has caused: an upgrade delivers nothing by itself
+     */
+    Optional<TaskId> addFollowUp(FollowUp.Purpose purpose, Entry entry, RouteTasks route, @Nullable TaskDraft source) {
+        if (!hasNews()) {
+            return Optional.empty();
+        }
+        Optional<PaymentTask> reporter = reporter(route, entry.effect())
+                .or(() -> tasks.stream()
+                        .filter(task -> !task.info().isFollowUp() && task.fact().reports(entry.effect()))
+                        .findFirst());
+        boolean isFirst = purpose == FollowUp.Purpose.DELIVER
+                && (!entry.isCorrection()
+                        || entriesOf(entry.effect()).stream().noneMatch(other -> route.reachesReceiver(other.key())));
+        var member = new Member(newIds.get(), route.scope, route.settings.name(), "");
+        followUps.add(new FollowUp(
+                member.task(),
                 purpose,
                 entry,
-                route,
+                member,
                 reporter.orElse(tasks.getFirst()),
-                source != null ? Optional.of(source.task) : reporter.filter(_ -> isOriginal));
-        followUps.add(followUp);
-        members.put(followUp.id(), new Member(followUp.id(), route.scope(), route.route(), ""));
-        return followUp.id();
+                source != null ? Optional.of(source.task) : reporter.filter(_ -> isFirst)));
+        members.put(member.task(), member);
+        return Optional.of(member.task());
     }
 
     /** Notes that a sibling is not delivered, so that it shares its carrier's fate. */
-    void suppressed(TaskDraft sibling) {
-        if (sibling.task.scope().equals(Payment.MAIN)) {
+    void suppressed(TaskDraft sibling, RouteTasks route) {
+        if (route.scope.equals(Payment.MAIN)) {
             sibling.fact
                     .report()
                     .flatMap(report -> standingEntry(report.effect()))
-                    .flatMap(entry -> carriersOf(Payment.MAIN).getOrDefault(entry.key(), Optional.empty()))
+                    .flatMap(entry -> route.carrierId(entry.key()))
                     .map(members::get)
                     .ifPresent(carrier -> facts.follow(sibling.fact.eventId(), carrier.eventId()));
         }
@@ -269,5 +407,12 @@ public final class BookingPlanner {
 
     void reportLateOrder(TaskDraft draft) {
         findings.add(LedgerFindings.lateOrder(draft.task, draft.order));
+    }
+
+    void reportUndelivered(RouteTasks route, List<Entry> undelivered) {
+        if (hasNews()) {
+            PaymentTask task = route.drafts.isEmpty() ? tasks.getLast() : route.drafts.getFirst().task;
+            findings.add(LedgerFindings.undelivered(task, route, undelivered));
+        }
     }
 }

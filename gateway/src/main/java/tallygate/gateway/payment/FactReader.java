@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
@@ -18,10 +17,9 @@ import tallygate.gateway.ledger.Report.Basis;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskStatus;
 
-/** Converts a task's stored flags and columns into a typed fact, whichever version stored them. */
+/** Converts a task's stored columns into a typed fact, whichever version stored them. */
 final class FactReader {
     private final PaymentTask.Event event;
     private final PaymentTask.Booking row;
@@ -42,14 +40,14 @@ final class FactReader {
         this.row = row;
         this.progress = progress;
         this.current = current;
-        this.info = current.filter(_ -> !row.info().has(Flag.TRACKED))
+        this.info = current.filter(_ -> !row.info().isTracked())
                 .map(read -> EventRouting.to(event.route(), false, false)
                         .route(event.account(), read, EventRouting.Origin.SINGLE)
                         .getFirst()
                         .payment())
                 .orElse(row.info());
         String storedKey = row.effectKey().isEmpty() ? carrierKey : row.effectKey();
-        String key = row.info().has(Flag.LEDGER) || storedKey.isEmpty()
+        String key = !row.info().isFromEarlierVersion() || storedKey.isEmpty()
                 ? info.ledger().effect()
                 : EffectKeys.effect(storedKey);
         this.effect = key.isEmpty() ? Optional.empty() : Optional.of(EffectKey.parse(key));
@@ -64,13 +62,13 @@ final class FactReader {
                 effect.map(this::report),
                 reference(ids),
                 event.time(),
-                info.has(Flag.TEST) ? Mode.TEST : info.has(Flag.LIVE) ? Mode.LIVE : Mode.UNKNOWN,
+                info.mode(),
                 source(),
                 Fact.Admission.ADMITTED);
     }
 
     private List<String> ids() {
-        if (!info.has(Flag.TRACKED)) {
+        if (!info.isTracked()) {
             return distinct(Stream.of(
                     effect.filter(EffectKey::collects).map(EffectKey::reference).orElse(""), event.transactionId()));
         }
@@ -84,18 +82,19 @@ final class FactReader {
 
     private Report report(EffectKey key) {
         Basis basis = basis();
-        OptionalLong minor = row.amountMinor();
+        OptionalLong reported = row.info().ledger().reportedMinor();
+        OptionalLong minor = reported.isPresent() ? reported : row.amountMinor();
         String currency = row.currency();
         if (current.isPresent() && current.get().amountMinor().isPresent()) {
             minor = current.get().amountMinor();
             currency = current.get().currency();
         }
-        boolean isTracked = row.info().has(Flag.TRACKED);
+        boolean isTracked = row.info().isTracked();
         boolean isFinal = isEarlierCarrier()
                 && minor.isPresent()
-                && (isTracked ? row.info().has(Flag.BOOKED) : wasSent() && basis != Basis.RUNNING_TOTAL);
+                && (isTracked ? row.info().hasFinalAmount() : wasSent() && basis != Basis.RUNNING_TOTAL);
         // Receivers of version 0.1.0 booked "paid" only, so the whole payment's capture has not been counted.
-        boolean isUncounted = row.info().has(Flag.ALREADY_COUNTED)
+        boolean isUncounted = row.info().isAlreadyCounted()
                 || (!isTracked && basis == Basis.WHOLE_PAYMENT && key.is(EffectKind.CAPTURED));
         return new Report(
                 key,
@@ -104,31 +103,24 @@ final class FactReader {
                         : Optional.empty(),
                 basis,
                 info.reverses().isEmpty() ? Optional.empty() : Optional.of(EffectKey.parse(info.reverses())),
-                info.has(Flag.OFFSETS_UNCAPTURED) ? Report.RELEASE_ALREADY_OFFSET : info.uncapturedMinor(),
+                info.offsetsUncaptured() ? Report.RELEASE_ALREADY_OFFSET : info.uncapturedMinor(),
                 isFinal,
                 isEarlierCarrier() && wasSent() ? row.order() : "");
     }
 
     private Basis basis() {
-        if (!info.has(Flag.TRACKED)) {
+        if (!info.isTracked()) {
             return Basis.UNKNOWN;
         }
-        if (info.has(Flag.RUNNING_TOTAL)) {
-            return Basis.RUNNING_TOTAL;
-        }
-        if (info.has(Flag.LATEST_STATE)) {
-            return Basis.LATEST_STATE;
-        }
-        if (info.has(Flag.CAPTURED_FUNDS)) {
-            return Basis.CAPTURED_FUNDS;
-        }
-        if (info.has(Flag.CORRECTS_PAYMENT)) {
-            return Basis.CORRECTS_PAYMENT;
-        }
-        if (info.has(Flag.AFTER_TARGET)) {
-            return Basis.AFTER_TARGET;
-        }
-        return info.has(Flag.WHOLE_PAYMENT) ? Basis.WHOLE_PAYMENT : Basis.INCREMENT;
+        return switch (info.basis()) {
+            case INCREMENT -> Basis.INCREMENT;
+            case RUNNING_TOTAL -> Basis.RUNNING_TOTAL;
+            case LATEST_STATE -> Basis.LATEST_STATE;
+            case WHOLE_PAYMENT -> Basis.WHOLE_PAYMENT;
+            case CAPTURED_FUNDS -> Basis.CAPTURED_FUNDS;
+            case CORRECTS_PAYMENT -> Basis.CORRECTS_PAYMENT;
+            case AFTER_TARGET -> Basis.AFTER_TARGET;
+        };
     }
 
     private OrderReference reference(List<String> ids) {
@@ -140,12 +132,12 @@ final class FactReader {
                 && tier == Tier.PAYMENT) {
             return new OrderReference(row.order(), Tier.DELIVERED, PaymentFacts.FIRST_RANK);
         }
-        if (current.isPresent() && (row.order().isEmpty() || !row.info().has(Flag.TRACKED))) {
+        if (current.isPresent() && (row.order().isEmpty() || !row.info().isTracked())) {
             PaymentFacts facts = current.get().facts();
             return new OrderReference(facts.inheritsOrder() ? "" : current.get().bizId(), tier, facts.orderRank());
         }
         // Version 0.1.0 stored the number of some refunds as their order.
-        boolean isDoubtful = !info.has(Flag.TRACKED) && tier == Tier.MODIFICATION && wasSent();
+        boolean isDoubtful = !info.isTracked() && tier == Tier.MODIFICATION && wasSent();
         return new OrderReference(
                 isDoubtful ? "" : row.order(), tier, info.ledger().orderRank());
     }
@@ -162,21 +154,21 @@ final class FactReader {
     }
 
     private Fact.Source source() {
-        if (!row.info().has(Flag.LEDGER)) {
+        if (row.info().isFromEarlierVersion()) {
             // Version 0.1.0 stored no effect keys for every-event routes; such a task is delivered as it is.
             boolean isKeyless = row.effectKey().isEmpty() && row.carrier().isEmpty();
-            if (!row.info().has(Flag.TRACKED) && (isFinished() || isKeyless)) {
+            if (!row.info().isTracked() && (isFinished() || isKeyless)) {
                 return Fact.Source.UNVERIFIED_HISTORY;
             }
             if (isFinished()) {
                 return Fact.Source.HISTORY;
             }
         }
-        return info.has(Flag.RECONSTRUCTED) ? Fact.Source.RECOVERED : Fact.Source.WEBHOOK;
+        return info.isRecovered() ? Fact.Source.RECOVERED : Fact.Source.WEBHOOK;
     }
 
     private boolean isEarlierCarrier() {
-        return !row.info().has(Flag.LEDGER) && !row.effectKey().isEmpty();
+        return row.info().isFromEarlierVersion() && !row.effectKey().isEmpty();
     }
 
     private boolean isFinished() {

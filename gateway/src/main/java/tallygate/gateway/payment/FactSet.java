@@ -2,21 +2,23 @@ package tallygate.gateway.payment;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Fact.Admission;
 import tallygate.gateway.ledger.Fact.Admission.State;
 import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskStatus;
 
 /** A payment's facts, brought up to date with its tasks. An event counts once, however many routes have a task for it. */
@@ -35,20 +37,89 @@ final class FactSet {
         return Optional.ofNullable(facts.get(eventId));
     }
 
-    void update(PaymentTask task) {
-        assignment(task).ifPresent(assigned -> facts.put(assigned.eventId(), assigned));
-        if (task.info().has(Flag.FOLLOW_UP)) {
+    /**
+     * Adds the task's fact, or updates whether it is held or rejected.
+     *
+     * @param isRepetition the event came again after its first task had expired, which changes nothing
+     */
+    void update(PaymentTask task, boolean isRepetition) {
+        if (task.info().isFollowUp()) {
             return;
         }
         Fact known = facts.get(task.event().id());
-        Fact fact = known == null ? withOwnKey(task.fact()) : completed(known, task);
-        // Whether an event counts is decided on its main route, unless an operator voids it.
-        if (known == null
-                || !task.info().has(Flag.ADDITIONAL_ROUTE)
-                || task.info().has(Flag.VOIDED)) {
-            Admission before = fact.admission();
+        if (known == null) {
+            Fact fact = withOwnKey(task.fact());
+            put(fact.with(new Admission(wasCancelledUntried(task) ? State.VOIDED : state(task, State.ADMITTED), "")));
+            return;
+        }
+        Fact fact = completed(known, task);
+        // Whether an event is held or rejected is decided on its main route.
+        if (!known.isVoided() && !isRepetition && !task.info().isOnAdditionalRoute()) {
+            Admission before = known.admission();
             fact = fact.with(new Admission(state(task, before.state()), before.carrierEvent()));
         }
+        put(fact);
+    }
+
+    /** Applies what operators have recorded on the tasks. A void also covers the events that have arrived since. */
+    void correct(List<PaymentTask> tasks) {
+        Set<String> restored = new HashSet<>();
+        for (PaymentTask task : tasks) {
+            assignment(task).ifPresent(this::put);
+            if (task.info().isRestored()) {
+                find(task.event().id()).ifPresent(fact -> restored.addAll(restore(fact)));
+            }
+        }
+        for (PaymentTask task : tasks) {
+            if (task.info().isVoided() && !restored.contains(task.event().id())) {
+                find(task.event().id())
+                        .filter(fact -> !fact.isVoided())
+                        .ifPresent(fact -> put(fact.with(Admission.MOVEMENT_VOIDED)));
+            }
+        }
+        for (Fact voided : all()) {
+            if (voided.admission().coversMovement()) {
+                all().stream()
+                        .filter(other -> !other.isVoided() && voided.isSameMovement(other))
+                        .forEach(other -> put(other.with(new Admission(State.VOIDED, voided.eventId()))));
+            }
+        }
+    }
+
+    /** Admits the event and those that were voided with it, and returns their ids. */
+    private List<String> restore(Fact named) {
+        String voided = find(named.admission().carrierEvent())
+                .filter(Fact::isVoided)
+                .orElse(named)
+                .eventId();
+        List<Fact> restored = all().stream()
+                .filter(fact -> fact.isVoided()
+                        && (fact.eventId().equals(voided)
+                                || fact.admission().carrierEvent().equals(voided)))
+                .toList();
+        restored.forEach(fact -> put(fact.with(Admission.ADMITTED)));
+        return restored.stream().map(Fact::eventId).toList();
+    }
+
+    /** Whether the event was voided as part of its movement, rather than rejected alone. */
+    boolean isMovementVoided(Fact fact) {
+        return fact.admission().coversMovement()
+                || (fact.isVoided()
+                        && find(fact.admission().carrierEvent())
+                                .filter(other -> other.admission().coversMovement())
+                                .isPresent());
+    }
+
+    /** Fixes the amount of an entry's effect at what was delivered. */
+    void keepAmount(Entry entry) {
+        for (Fact fact : all()) {
+            if (fact.reports(entry.effect())) {
+                put(fact.with(fact.report().orElseThrow().deliveredAs(entry.amount())));
+            }
+        }
+    }
+
+    private void put(Fact fact) {
         facts.put(fact.eventId(), fact);
     }
 
@@ -61,6 +132,7 @@ final class FactSet {
                 && sibling.report()
                         .flatMap(Report::amount)
                         .equals(carrier.report().flatMap(Report::amount))
+                && !sibling.isVoided()
                 && carrier.admission().state() == State.ADMITTED) {
             facts.put(eventId, sibling.with(new Admission(sibling.admission().state(), carrierEvent)));
         }
@@ -116,20 +188,21 @@ final class FactSet {
                 known.admission());
     }
 
+    /** Resolving a task that is not held means "booked by hand", and leaves its event as it is. */
     private static State state(PaymentTask task, State before) {
-        PaymentInfo info = task.info();
-        PaymentTask.Progress progress = task.progress();
-        // Resolving a failed delivery means "booked by hand". Cancelling a held or untried task means "not genuine".
-        boolean isRejected = progress.status() == TaskStatus.COMPENSATED
-                && (info.has(Flag.AWAITS_BOOKING)
-                        || before == State.HELD
-                        || (!info.has(Flag.IGNORED)
-                                && progress.attempts() == 0
-                                && (info.has(Flag.LEDGER) || progress.epoch() == 0)));
-        if (before == State.VOIDED || info.has(Flag.VOIDED) || isRejected) {
+        boolean wasHeldByEarlierVersion = task.info().isFromEarlierVersion() && before == State.HELD;
+        if (task.isRejected() || (wasHeldByEarlierVersion && task.progress().status() == TaskStatus.COMPENSATED)) {
             return State.VOIDED;
         }
         // Reversing what the receiver may have applied means delivering it first, which must wait for the operator.
-        return task.isHeld() && !progress.isUncertain() ? State.HELD : State.ADMITTED;
+        return task.isHeld() && !task.progress().isUncertain() ? State.HELD : State.ADMITTED;
+    }
+
+    /** Earlier versions did not record whether a cancelled task had been held, so it may be a rejected one. */
+    private static boolean wasCancelledUntried(PaymentTask task) {
+        return task.info().isFromEarlierVersion()
+                && !task.info().isIgnored()
+                && task.progress().status() == TaskStatus.COMPENSATED
+                && task.progress().epoch() == 0;
     }
 }

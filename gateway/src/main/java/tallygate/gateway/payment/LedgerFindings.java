@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Conflict;
+import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.ledger.Report;
+import tallygate.gateway.task.EffectKeys;
 
 /** The discrepancies that booking opens. */
 public final class LedgerFindings {
@@ -15,6 +18,9 @@ public final class LedgerFindings {
     public static final String UNBOOKED = "unbooked-event";
 
     public static final String BOOKING_FAILED = "booking-failed";
+    public static final String DIFFERS = "ledger-differs";
+    public static final String UNDELIVERED = "correction-undelivered";
+
     private static final String FOUND_BY = "ledger";
     private static final int NAMED_MAX = 3;
 
@@ -82,6 +88,73 @@ public final class LedgerFindings {
                                 String.join(", ", siblings.subList(0, Math.min(siblings.size(), NAMED_MAX)))));
     }
 
+    static DiscrepancyFinding reportedAfterVoid(PaymentTask task, String order, String voidedEvent) {
+        return about(
+                task,
+                UNBOOKED,
+                "voided " + voidedEvent,
+                order,
+                task.booking().amountMinor(),
+                task.booking().currency(),
+                Sentence.of("ledger.reported-after-void", task.event().id(), voidedEvent, task.id()));
+    }
+
+    /** Names the entries that a route could not take. Its amount is their sum, if they share a currency. */
+    static DiscrepancyFinding undelivered(PaymentTask task, RouteTasks route, List<Entry> entries) {
+        Entry first = entries.getFirst();
+        String currency = first.amount().currency();
+        boolean hasOneCurrency =
+                entries.stream().allMatch(entry -> entry.amount().currency().equals(currency));
+        String cause = route.isRemoved
+                ? "ledger.route-removed"
+                : route.settings.isSaga()
+                        ? "ledger.route-is-saga"
+                        : route.isPassive ? "ledger.route-is-original" : "ledger.route-does-not-select";
+        Sentence steps = Sentence.clauses(entries.stream()
+                .map(entry -> Sentence.of("ledger.entry", entry.amount().text(), entry.order(), entry.publicKey()))
+                .toList());
+        return about(
+                task,
+                UNDELIVERED,
+                route.settings.name() + " " + first.key(),
+                first.order(),
+                hasOneCurrency
+                        ? OptionalLong.of(entries.stream()
+                                .mapToLong(entry -> entry.amount().minor())
+                                .sum())
+                        : OptionalLong.empty(),
+                hasOneCurrency ? currency : "",
+                Sentence.of("ledger.correction-undelivered", Sentence.of(cause, route.settings.name()), steps));
+    }
+
+    static DiscrepancyFinding differs(LedgerCheckStore.Difference difference) {
+        List<Sentence> details = difference.details();
+        Sentence detail = Sentence.of(
+                "check.differs",
+                difference.payment(),
+                Sentence.clauses(details.subList(0, Math.min(details.size(), NAMED_MAX))));
+        return new DiscrepancyFinding(
+                DIFFERS,
+                accountOf(difference.payment()),
+                difference.payment(),
+                FOUND_BY,
+                OptionalLong.empty(),
+                difference.order(),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                "",
+                detail.english(),
+                Optional.empty(),
+                detail,
+                DiscrepancyFinding.Delivery.UNAVAILABLE);
+    }
+
+    /** The account of a payment's key. A damaged key stands for itself. */
+    public static String accountOf(String payment) {
+        String account = EffectKeys.scope(payment);
+        return account.isEmpty() ? payment : account;
+    }
+
     /** The finding as the given group of its kind, for use after the earlier groups were resolved. */
     public static DiscrepancyFinding numbered(DiscrepancyFinding finding, int group) {
         return new DiscrepancyFinding(
@@ -124,6 +197,19 @@ public final class LedgerFindings {
 
     private static DiscrepancyFinding about(
             PaymentTask task, String kind, String reference, String order, String detail) {
+        PaymentTask.Booking booking = task.booking();
+        return about(
+                task, kind, reference, order, booking.amountMinor(), booking.currency(), Sentence.verbatim(detail));
+    }
+
+    private static DiscrepancyFinding about(
+            PaymentTask task,
+            String kind,
+            String reference,
+            String order,
+            OptionalLong minor,
+            String currency,
+            Sentence detail) {
         return new DiscrepancyFinding(
                 kind,
                 task.event().account(),
@@ -132,8 +218,11 @@ public final class LedgerFindings {
                 OptionalLong.of(task.id().value()),
                 order,
                 OptionalLong.empty(),
-                task.booking().amountMinor(),
-                task.booking().currency(),
-                detail);
+                minor,
+                currency,
+                detail.english(),
+                Optional.empty(),
+                detail,
+                DiscrepancyFinding.Delivery.UNAVAILABLE);
     }
 }

@@ -22,6 +22,19 @@ public interface LedgerStore {
         public static Cursor after(LedgerRow row) {
             return new Cursor(row.time(), row.effectKey());
         }
+
+        /** @throws IllegalArgumentException if the text is not what {@link #text} returns */
+        public static Cursor parse(String text) {
+            String[] parts = text.split("_", 2);
+            if (parts.length != 2 || !parts[0].matches("\\d{1,14}")) {
+                throw new IllegalArgumentException("not a cursor of the ledger");
+            }
+            return new Cursor(Instant.ofEpochMilli(Long.parseLong(parts[0])), parts[1]);
+        }
+
+        public String text() {
+            return time.toEpochMilli() + "_" + effectKey;
+        }
     }
 
     record Sum(String account, EffectKind kind, Money amount, long entries) {}

@@ -1,6 +1,7 @@
 package tallygate.gateway.payment;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.ledger.EffectKey;
@@ -29,8 +30,14 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
      * The task that delivers an entry to one route, or that holds the key of an effect whose amount is not known yet.
      *
      * @param task empty if the entry ended undelivered
+     * @param isLeftToOperator the route could not take the entry, and a discrepancy says what to book by hand
      */
-    public record Carrier(String scope, EffectKey key, Optional<TaskId> task) {}
+    public record Carrier(String scope, EffectKey key, Optional<TaskId> task, boolean isLeftToOperator) {
+        /** Whether the receiver has the entry or is going to, from a task or from an operator. */
+        boolean reachesReceiver() {
+            return task.isPresent() || isLeftToOperator;
+        }
+    }
 
     /** Joins two payments that an event has shown to be one. */
     public Payment merge(Payment other) {
@@ -47,15 +54,44 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
         return all;
     }
 
-    /** The task that delivers the entry to the main route, or else the ignored task that reported it. */
-    public Optional<TaskId> taskOf(Entry entry) {
-        return carrier(MAIN, entry).or(() -> carrier(IGNORED, entry)).flatMap(Carrier::task);
+    /** Whether the task's event already had an earlier task on the main route. Members are in the order of their booking. */
+    static boolean isRepetition(Collection<Member> members, PaymentTask task) {
+        for (Member member : members) {
+            boolean isMain = member.scope().equals(MAIN) || member.scope().equals(IGNORED);
+            if (isMain && member.eventId().equals(task.event().id())) {
+                return !member.task().equals(task.id());
+            }
+        }
+        return false;
     }
 
-    private Optional<Carrier> carrier(String scope, Entry entry) {
+    /** Oldest first, including those that have expired. */
+    public List<TaskId> taskIds() {
+        return members.stream().map(Member::task).toList();
+    }
+
+    /** Whether the event is voided or rejected, by itself or with the event that it repeats. */
+    public boolean isVoided(String eventId) {
+        return facts.stream()
+                .filter(fact -> fact.eventId().equals(eventId))
+                .anyMatch(fact -> fact.isVoided()
+                        || facts.stream()
+                                .anyMatch(other -> other.isVoided()
+                                        && other.eventId()
+                                                .equals(fact.admission().carrierEvent())));
+    }
+
+    /** The task that delivers the entry to the main route, or else the ignored task that reported it. */
+    public Optional<TaskId> taskOf(Entry entry) {
+        return carrier(MAIN, entry.key())
+                .or(() -> carrier(IGNORED, entry.key()))
+                .flatMap(Carrier::task);
+    }
+
+    Optional<Carrier> carrier(String scope, EffectKey key) {
         return carriers.stream()
                 .filter(carrier ->
-                        carrier.scope().equals(scope) && carrier.key().equals(entry.key()))
+                        carrier.scope().equals(scope) && carrier.key().equals(key))
                 .findFirst();
     }
 }

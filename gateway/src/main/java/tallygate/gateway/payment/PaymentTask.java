@@ -11,7 +11,6 @@ import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
@@ -124,13 +123,31 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
 
     /** See {@link Payment#MAIN}. */
     public String scope() {
-        if (info().has(Flag.IGNORED) && !info().has(Flag.NOT_SELECTED)) {
+        if (info().isIgnored() && !info().isDeclinedBySelect()) {
             return Payment.IGNORED;
         }
-        return info().has(Flag.ADDITIONAL_ROUTE) ? EffectKeys.routeScope("", event.route()) : Payment.MAIN;
+        return info().isOnAdditionalRoute() ? EffectKeys.routeScope("", event.route()) : Payment.MAIN;
     }
 
     boolean isHeld() {
         return progress.status() == TaskStatus.PENDING && progress.waitReason() == WaitReason.HELD;
+    }
+
+    /** Whether an operator has ended the task while it was held, which says that the event is not genuine. */
+    boolean isRejected() {
+        return progress.status() == TaskStatus.COMPENSATED && info().awaitsBooking();
+    }
+
+    /** Whether an operator has voided, restored or assigned it. */
+    boolean hasCorrection() {
+        return info().isVoided()
+                || info().isRestored()
+                || !info().ledger().assignedOrder().isEmpty();
+    }
+
+    public PaymentTask with(PaymentInfo other) {
+        var changed = new Booking(
+                booking.order, booking.amountMinor, booking.currency, booking.effectKey, booking.carrier, other);
+        return new PaymentTask(id, event, changed, progress, fact);
     }
 }

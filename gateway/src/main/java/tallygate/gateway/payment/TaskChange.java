@@ -5,11 +5,12 @@ import java.time.Duration;
 /**
  * What booking does to a task.
  *
+ * @param route the task's own, or the present name of that route
  * @param delay for {@link Action#WAIT}
  * @param relatedKey for a sibling, its carrier's effect key as receivers see it
  */
 public record TaskChange(
-        PaymentTask task, PaymentTask.Booking booking, Action action, Duration delay, String relatedKey) {
+        PaymentTask task, PaymentTask.Booking booking, String route, Action action, Duration delay, String relatedKey) {
     public enum Action {
         /** Status and due time stay. */
         KEEP,

@@ -15,16 +15,26 @@ import tallygate.gateway.task.TaskStatus;
 
 /** A task while {@link RoutePlanner} decides what it delivers. */
 final class TaskDraft {
+    /** Where the task's event stood in the payment before this booking. */
+    enum Past {
+        /** The task is new to the payment, or its event was held. */
+        UNBOOKED,
+        COUNTED,
+        VOIDED
+    }
+
     final PaymentTask task;
     /** The ledger's version of the task's fact; for a task that the ledger created, one that is never admitted. */
     final Fact fact;
 
     String order;
+    String route;
     Action action = Action.KEEP;
     Duration delay = Duration.ZERO;
     /** Its part in the payment is to be decided: it is new, was released, or has lost its entry. */
     boolean isUndecided;
 
+    private final Past past;
     private OptionalLong amountMinor;
     private String currency;
     private String effectKey;
@@ -32,24 +42,24 @@ final class TaskDraft {
     private Optional<TaskId> carrier;
     private PaymentInfo info;
 
-    TaskDraft(PaymentTask task, Fact fact) {
+    TaskDraft(PaymentTask task, Fact fact, Past past) {
         this.task = task;
         this.fact = fact;
+        this.past = past;
         this.order = task.booking().order();
+        this.route = task.event().route();
         this.amountMinor = task.booking().amountMinor();
         this.currency = task.booking().currency();
         this.effectKey = task.booking().effectKey();
         this.carrier = task.booking().carrier();
         this.info = task.info();
-        this.isUndecided = info.has(Flag.AWAITS_BOOKING) || task.progress().trigger() == Trigger.BOOKING_LANE;
+        this.isUndecided = (info.awaitsBooking() && !task.isRejected())
+                || task.progress().trigger() == Trigger.BOOKING_LANE
+                || (past == Past.UNBOOKED && !info.isFromEarlierVersion() && wasResolved());
     }
 
-    boolean has(Flag flag) {
-        return info.has(flag);
-    }
-
-    void set(Flag flag) {
-        info = info.with(flag);
+    PaymentInfo info() {
+        return info;
     }
 
     boolean is(TaskStatus status) {
@@ -60,12 +70,9 @@ final class TaskDraft {
         return !effectKey.isEmpty();
     }
 
+    /** Whether the worker that holds the task's lease is the one that books it. */
     boolean isOwnAttempt() {
         return task.progress().trigger() == Trigger.OWN_ATTEMPT;
-    }
-
-    boolean isVoided() {
-        return fact.admission().state() == Fact.Admission.State.VOIDED;
     }
 
     boolean isCancelled() {
@@ -77,17 +84,27 @@ final class TaskDraft {
         return is(TaskStatus.PENDING) && !task.isHeld() && action != Action.CANCEL;
     }
 
-    /** Whether the receiver may have booked it, or an operator who resolved it by hand. */
+    /** Whether an operator has ended the task as "booked by hand". The ledger ends only tasks that no longer count. */
+    boolean wasResolved() {
+        if (!is(TaskStatus.COMPENSATED) || task.info().isIgnored() || task.isRejected()) {
+            return false;
+        }
+        return switch (past) {
+            case COUNTED -> true;
+            // An earlier version's task shows no rejection.
+            case UNBOOKED -> !fact.isVoided() || task.info().isVoided();
+            case VOIDED -> isCarrier() && info.hasFinalAmount() && !info.isFromEarlierVersion();
+        };
+    }
+
+    /** Whether the receiver may have booked it, or an operator by hand. */
     boolean mayBeApplied() {
-        return task.progress().isUncertain()
-                || is(TaskStatus.SUCCESS)
-                || is(TaskStatus.PROCESSING)
-                || (is(TaskStatus.COMPENSATED) && !isVoided());
+        return task.progress().isUncertain() || is(TaskStatus.SUCCESS) || is(TaskStatus.PROCESSING) || wasResolved();
     }
 
     /** Whether the effect would follow a delivery that lacked it. */
     boolean wasSentWithoutEffect() {
-        return has(Flag.WITHHELD) && !has(Flag.BOOKED) && task.progress().attempts() > 0;
+        return info.withholdsEffect() && task.progress().attempts() > 0;
     }
 
     void takeKey(String key) {
@@ -102,45 +119,82 @@ final class TaskDraft {
         isUndecided = true;
     }
 
+    /** The event goes out without its effect. */
+    void withholdEffect() {
+        info = info.with(Flag.WITHHELD);
+    }
+
+    /** Ends the task for good, so that a later change of {@code select} does not bring it back either. */
+    void cancel() {
+        action = Action.CANCEL;
+        if (info.isDeclinedBySelect()) {
+            info = info.without(Flag.NOT_SELECTED).without(Flag.IGNORED);
+        }
+    }
+
     /** Makes the task's amount that of the entry. */
     void book(Entry entry) {
-        boolean isKeyedByEffect = entry.isCorrection() || wasSentWithoutEffect();
-        if (!has(Flag.BOOKED)) {
-            info = isKeyedByEffect ? info.with(Flag.WITHHELD) : info.without(Flag.WITHHELD);
+        if (!info.hasFinalAmount()) {
+            boolean isKeyedByEffect = entry.isCorrection() || wasSentWithoutEffect();
+            info = info.with(Flag.WITHHELD, isKeyedByEffect).with(Flag.BOOKED);
         }
-        set(Flag.BOOKED);
         if (entry.amount().minor() == 0
                 && fact.report().map(Report::basis).equals(Optional.of(Report.Basis.WHOLE_PAYMENT))) {
-            set(Flag.ALREADY_COUNTED);
+            info = info.with(Flag.ALREADY_COUNTED);
         } else if (entry.key().sign() != 0) {
             amountMinor = OptionalLong.of(Math.abs(entry.amount().minor()));
             currency = entry.amount().currency();
+            // Without the event's own amount, a damaged payment could not be rebuilt.
+            fact.report()
+                    .flatMap(Report::amount)
+                    .filter(reported -> reported.minor() != amountMinor.getAsLong())
+                    .ifPresent(reported -> info = info.withReportedAmount(reported.minor()));
         }
     }
 
     void follow(TaskId task, String key) {
         carrier = Optional.of(task);
         relatedKey = key;
-        set(Flag.SIBLING);
+        info = info.with(Flag.SIBLING);
     }
 
     /** Whether the route gets the task although another one carries its effect. */
     boolean isDeliveredSibling() {
-        return info.deliversSiblings() && !has(Flag.RECONSTRUCTED);
+        return info.deliversSiblings() && !info.isRecovered();
+    }
+
+    /** Shows on the task whether its event is voided, once the operators' corrections are booked. */
+    void showVerdict(boolean isMovementVoided) {
+        boolean isShown = info.isVoided() || (isMovementVoided && !info.isFromEarlierVersion());
+        info = info.with(Flag.VOIDED, fact.isVoided() && isShown).without(Flag.RESTORED);
     }
 
     /** Empty if nothing changes. Rows of earlier versions stay as they are unless they are about to be delivered. */
     Optional<TaskChange> change() {
-        PaymentTask.Booking before = task.booking();
-        boolean isUntouched = action == Action.KEEP && task.progress().trigger() == Trigger.NONE;
-        if (!has(Flag.LEDGER)) {
-            boolean isFinished = !is(TaskStatus.PENDING) && !is(TaskStatus.PROCESSING);
-            if ((action == Action.KEEP || action == Action.RECHECK)
-                    && effectKey.equals(before.effectKey())
-                    && (isUntouched || isFinished || !isUndecided)) {
-                return isUntouched ? Optional.empty() : Optional.of(new TaskChange(task, before, action, delay, ""));
-            }
-            info = info.enteredAs(
+        PaymentTask.Booking after = info.isFromEarlierVersion() && staysAsStored()
+                ? task.with(task.info().with(Flag.VOIDED, info.isVoided()).without(Flag.RESTORED))
+                        .booking()
+                : new PaymentTask.Booking(order, amountMinor, currency, effectKey, carrier, bookedInfo());
+        return isUntouched() && after.equals(task.booking())
+                ? Optional.empty()
+                : Optional.of(new TaskChange(task, after, route, action, delay, relatedKey));
+    }
+
+    private boolean isUntouched() {
+        return action == Action.KEEP && task.progress().trigger() == Trigger.NONE;
+    }
+
+    private boolean staysAsStored() {
+        boolean isFinished = !is(TaskStatus.PENDING) && !is(TaskStatus.PROCESSING);
+        return (action == Action.KEEP || action == Action.RECHECK)
+                && effectKey.equals(task.booking().effectKey())
+                && (isUntouched() || isFinished || !isUndecided);
+    }
+
+    private PaymentInfo bookedInfo() {
+        PaymentInfo booked = info;
+        if (info.isFromEarlierVersion()) {
+            booked = info.enteredAs(
                     fact.ids(),
                     fact.report().map(report -> report.effect().toString()).orElse(""),
                     fact.report()
@@ -148,15 +202,11 @@ final class TaskDraft {
                             .map(Object::toString)
                             .orElse(""));
         } else if (isOwnAttempt()) {
-            info = info.enteredAs(fact.ids(), info.ledger().effect(), info.reverses());
+            booked = info.enteredAs(fact.ids(), info.ledger().effect(), info.reverses());
         }
-        // A held task is booked again when it is released.
-        info = task.isHeld() && action == Action.KEEP
-                ? info.with(Flag.AWAITS_BOOKING)
-                : info.without(Flag.AWAITS_BOOKING);
-        var after = new PaymentTask.Booking(order, amountMinor, currency, effectKey, carrier, info);
-        return isUntouched && after.equals(before)
-                ? Optional.empty()
-                : Optional.of(new TaskChange(task, after, action, delay, relatedKey));
+        // A held task is booked again when it is released, and a rejected one is recognised by the flag.
+        boolean isRestored = past == Past.VOIDED && !fact.isVoided();
+        boolean staysHeld = task.isHeld() && action == Action.KEEP;
+        return booked.with(Flag.AWAITS_BOOKING, staysHeld || (task.isRejected() && !isRestored));
     }
 }

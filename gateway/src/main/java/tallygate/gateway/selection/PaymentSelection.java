@@ -56,18 +56,16 @@ public final class PaymentSelection {
     public Optional<Outcome> screen(LeasedTask task) {
         try {
             Payment payment = payments.find(task.source(), task.payment());
-            List<TaskId> members = StoredPayments.taskIds(payment);
-            return store.decisions(members)
-                            .getOrDefault(task.route(), Decision.NOT_SELECTED)
-                            .isSelected()
+            Map<String, Decision> stored = store.decisions(payment.taskIds());
+            return stored.getOrDefault(task.route(), Decision.NOT_SELECTED).isSelected()
                     ? Optional.empty()
-                    : screen(task, payment);
+                    : screen(task, payment, stored);
         } catch (StoreException | IllegalArgumentException e) {
             return Optional.of(new Outcome.Park("select could not read its payment: " + e.getMessage(), Duration.ZERO));
         }
     }
 
-    private Optional<Outcome> screen(LeasedTask task, Payment payment) {
+    private Optional<Outcome> screen(LeasedTask task, Payment payment, Map<String, Decision> stored) {
         SelectingRoutes selecting = routes.apply(task.endpoint(), task.route());
         SelectingRoutes.Selector own = selecting.byRoute().get(task.route());
         if (own == null) {
@@ -80,7 +78,8 @@ public final class PaymentSelection {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         boolean hasEffect = !task.payment().ledger().effect().isEmpty();
-        Map<String, Verdict> verdicts = decide(selecting, payment, id, waiting, hasEffect);
+        var earlier = EarlierDecisions.of(selecting, payment, stored, payments);
+        Map<String, Verdict> verdicts = decide(selecting, payment, earlier, id, waiting, hasEffect);
         Verdict verdict = verdicts.getOrDefault(task.route(), new Verdict.Wait());
         if (isSelected(verdict)) {
             return Optional.empty();
@@ -88,20 +87,26 @@ public final class PaymentSelection {
         if (verdict instanceof Verdict.Failed(String error)) {
             return Optional.of(new Outcome.Permanent(error));
         }
-        boolean isLeftOver = hasEffect
-                && !selecting.mainTakesAll()
-                && verdicts.values().stream().noneMatch(PaymentSelection::isSelected);
+        boolean isUnselected = hasEffect && verdicts.values().stream().noneMatch(PaymentSelection::isSelected);
+        boolean isLeftOver = isUnselected && !selecting.mainTakesAll();
+        Optional<String> formerOwner = earlier.complete(stored).entrySet().stream()
+                .filter(decision ->
+                        decision.getValue().isSelected() && !selecting.fed().contains(decision.getKey()))
+                .map(Map.Entry::getKey)
+                .findFirst();
         // The undecided route may have no task for this event, so this one must stay to report the money.
         if (verdict instanceof Verdict.Wait || (isLeftOver && verdicts.containsValue(new Verdict.Wait()))) {
             return Optional.of(waitForFields(task, own.waitMax()));
         }
-        if (isLeftOver && movesMoney(payment)) {
+        if (isUnselected && formerOwner.isPresent()) {
+            report(CONFLICT, task, payment, Sentence.of("selection.route-gone", formerOwner.get(), task.eventId()));
+        } else if (isLeftOver && movesMoney(payment)) {
             report(NOT_SELECTED, task, payment, Sentence.of("selection.none"));
         } else if (verdict instanceof Verdict.TakenBy(String other, boolean wasByDefault) && wasByDefault) {
             report(CONFLICT, task, payment, Sentence.of("selection.conflict", other, task.route()));
         }
         return Optional.of(
-                store.ignore(task.lease(), task.route(), StoredPayments.taskIds(payment))
+                store.ignore(task.lease(), task.route(), payment.taskIds())
                         ? LeasedHandler.ENDED_WITHOUT_CALL
                         : new Outcome.Park("its payment has just been selected", PAUSE_MIN));
     }
@@ -114,13 +119,20 @@ public final class PaymentSelection {
         }
         TaskRow task = found.get();
         Payment payment = payments.find(task.source(), task.payment());
-        return decide(routes.apply(task.endpoint(), task.route()), payment, id, Set.of(), true).values().stream()
+        SelectingRoutes selecting = routes.apply(task.endpoint(), task.route());
+        var earlier = EarlierDecisions.of(selecting, payment, store.decisions(payment.taskIds()), payments);
+        return decide(selecting, payment, earlier, id, Set.of(), true).values().stream()
                 .anyMatch(PaymentSelection::isSelected);
     }
 
     /** @param storesDefaults false for an event without an effect, which may come long before the payment is made */
     private Map<String, Verdict> decide(
-            SelectingRoutes selecting, Payment payment, TaskId task, Set<String> waiting, boolean storesDefaults) {
+            SelectingRoutes selecting,
+            Payment payment,
+            EarlierDecisions earlier,
+            TaskId task,
+            Set<String> waiting,
+            boolean storesDefaults) {
         List<Evidence.Event> events = payments.events(payment, task, UnaryOperator.identity());
         Map<String, Evidence> evidence = new LinkedHashMap<>();
         selecting
@@ -129,9 +141,10 @@ public final class PaymentSelection {
         Map<String, Decision> before = payment.members().isEmpty()
                 ? Map.of()
                 : store.change(
-                        StoredPayments.taskIds(payment),
-                        stored -> decisions(new SelectionRules(evidence, stored, waiting), storesDefaults));
-        var rules = new SelectionRules(evidence, before, waiting);
+                        payment.taskIds(),
+                        stored -> decisions(
+                                new SelectionRules(evidence, earlier.complete(stored), waiting), storesDefaults));
+        var rules = new SelectionRules(evidence, earlier.complete(before), waiting);
         return evidence.keySet().stream().collect(Collectors.toMap(route -> route, rules::verdict));
     }
 

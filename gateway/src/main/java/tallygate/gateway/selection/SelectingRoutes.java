@@ -2,20 +2,26 @@ package tallygate.gateway.selection;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.callback.handler.SelectExpression;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.RouteConfig;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.EffectKeys;
 
 /**
  * The routes of one endpoint that have {@code select}.
  *
- * @param mainTakesAll whether the endpoint's main route gets every payment
+ * @param main the endpoint's main route
+ * @param fed all routes of the endpoint, with or without {@code select}
  */
-public record SelectingRoutes(Map<String, Selector> byRoute, boolean mainTakesAll) {
+public record SelectingRoutes(Map<String, Selector> byRoute, String main, Set<String> fed) {
     public record Selector(SelectExpression expression, Duration waitMax) {}
 
     /** @param route is included even if the endpoint no longer feeds it */
@@ -25,11 +31,22 @@ public record SelectingRoutes(Map<String, Selector> byRoute, boolean mainTakesAl
                 .findFirst();
         String main = found.map(EndpointConfig::route).orElse(route);
         Map<String, Selector> byRoute = new LinkedHashMap<>();
-        Stream.concat(Stream.of(main, route), found.stream().flatMap(known -> known.additionalRoutes().stream()))
-                .distinct()
+        Set<String> fed = new LinkedHashSet<>(List.of(main, route));
+        found.ifPresent(known -> fed.addAll(known.additionalRoutes()));
+        fed.stream()
                 .flatMap(name -> Stream.ofNullable(config.routes().get(name)))
                 .forEach(settings -> selector(settings).ifPresent(selector -> byRoute.put(settings.name(), selector)));
-        return new SelectingRoutes(byRoute, !byRoute.containsKey(main));
+        return new SelectingRoutes(byRoute, main, fed);
+    }
+
+    /** Whether the endpoint's main route gets every payment. */
+    boolean mainTakesAll() {
+        return !byRoute.containsKey(main);
+    }
+
+    /** See {@link Payment#MAIN}. */
+    String scopeOf(String route) {
+        return route.equals(main) ? Payment.MAIN : EffectKeys.routeScope("", route);
     }
 
     private static Optional<Selector> selector(RouteConfig route) {

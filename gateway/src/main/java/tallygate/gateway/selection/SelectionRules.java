@@ -38,7 +38,7 @@ record SelectionRules(Map<String, Evidence> evidence, Map<String, Decision> stor
         if (own.error().isPresent()) {
             return new Verdict.Failed(own.error().get());
         }
-        boolean isTaken = evidence.keySet().stream().anyMatch(this::hasTaken);
+        boolean isTaken = stored.values().stream().anyMatch(Decision::isSelected);
         // The events that another route's decision was based on may have expired.
         if (own.isFalse() || (isTaken && (before != null || own.answers().isEmpty()))) {
             return new Verdict.Decided(Decision.NOT_SELECTED, false);

@@ -14,7 +14,6 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -52,10 +51,6 @@ public final class StoredPayments {
         return tasks.find(id);
     }
 
-    static List<TaskId> taskIds(Payment payment) {
-        return payment.members().stream().map(Payment.Member::task).toList();
-    }
-
     /** Leaves out held and voided events and those whose payload has expired. Without a payment, the task's own event. */
     List<Evidence.Event> events(Payment payment, TaskId task, UnaryOperator<TaskContent> filter) {
         if (payment.members().isEmpty()) {
@@ -83,7 +78,7 @@ public final class StoredPayments {
 
     private Optional<Evidence.Event> event(TaskId id, boolean isFollowOn, UnaryOperator<TaskContent> filter) {
         return tasks.find(id)
-                .filter(row -> !row.payment().has(Flag.FOLLOW_UP))
+                .filter(row -> !row.payment().isFollowUp())
                 .flatMap(row -> tasks.content(id)
                         .map(content -> new Evidence.Event(
                                 deliveries.apply(row, filter.apply(content)),

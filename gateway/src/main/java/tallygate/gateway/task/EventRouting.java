@@ -133,12 +133,7 @@ public record EventRouting(
                 | Flag.BOOKED.when(selfContained || !movesMoney)
                 | Flag.EVERY_EVENT.when(route.everyEvent())
                 | Flag.ORIGINAL_FORMAT.when(route.originalFormat())
-                | Flag.RUNNING_TOTAL.when(facts.basis() == PaymentFacts.Basis.RUNNING_TOTAL)
-                | Flag.LATEST_STATE.when(facts.basis() == PaymentFacts.Basis.LATEST_STATE)
-                | Flag.WHOLE_PAYMENT.when(facts.basis() == PaymentFacts.Basis.WHOLE_PAYMENT)
-                | Flag.CAPTURED_FUNDS.when(facts.basis() == PaymentFacts.Basis.CAPTURED_FUNDS)
-                | Flag.CORRECTS_PAYMENT.when(facts.basis() == PaymentFacts.Basis.CORRECTS_PAYMENT)
-                | Flag.AFTER_TARGET.when(facts.basis() == PaymentFacts.Basis.AFTER_TARGET)
+                | PaymentInfo.bitOf(facts.basis())
                 | Flag.DISPUTE.when(
                         event.bizType().equals("dispute") && route.events().selectsType(event))
                 | Flag.UNBOOKED.when(facts.unbooked())

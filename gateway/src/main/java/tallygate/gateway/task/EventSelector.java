@@ -42,7 +42,11 @@ public final class EventSelector {
 
     /** Whether the event is selected regardless of its effect. */
     boolean selectsType(PaymentEvent event) {
-        return (types.isEmpty() && effects.isEmpty()) || matches(types, event.eventType());
+        return selectsType(event.eventType());
+    }
+
+    public boolean selectsType(String type) {
+        return (types.isEmpty() && effects.isEmpty()) || matches(types, type);
     }
 
     /** Whether an {@code effect:} entry matches the kind. */

@@ -26,6 +26,8 @@ public record PaymentInfo(
         Ledger ledger) {
     public static final PaymentInfo NONE = new PaymentInfo(0, List.of(), "", 0, "", List.of(), Ledger.NONE);
 
+    private static final List<PaymentFacts.Basis> BASES = List.of(PaymentFacts.Basis.values());
+
     /**
      * What only the ledger reads.
      *
@@ -34,6 +36,7 @@ public record PaymentInfo(
      * @param sourceTask for a task that the ledger created, the task whose payload it delivers
      * @param sourceEvent that task's event id
      * @param assignedOrder an operator's choice
+     * @param reportedMinor the event's own amount, if booking has replaced it with that of an entry
      */
     public record Ledger(
             String effect,
@@ -41,19 +44,21 @@ public record PaymentInfo(
             Optional<TaskId> sourceTask,
             String sourceEvent,
             String assignedOrder,
-            long assignedAtMillis) {
+            long assignedAtMillis,
+            OptionalLong reportedMinor) {
         public static final Ledger NONE = of("", PaymentFacts.FIRST_RANK);
 
         public static Ledger of(String effect, int orderRank) {
-            return new Ledger(effect, orderRank, Optional.empty(), "", "", 0);
+            return new Ledger(effect, orderRank, Optional.empty(), "", "", 0, OptionalLong.empty());
         }
 
         public static Ledger followUp(String effect, Optional<TaskId> sourceTask, String sourceEvent) {
-            return new Ledger(effect, PaymentFacts.FIRST_RANK, sourceTask, sourceEvent, "", 0);
+            return new Ledger(effect, PaymentFacts.FIRST_RANK, sourceTask, sourceEvent, "", 0, OptionalLong.empty());
         }
 
         Ledger withEffect(String other) {
-            return new Ledger(other, orderRank, sourceTask, sourceEvent, assignedOrder, assignedAtMillis);
+            return new Ledger(
+                    other, orderRank, sourceTask, sourceEvent, assignedOrder, assignedAtMillis, reportedMinor);
         }
     }
 
@@ -95,7 +100,7 @@ public record PaymentInfo(
         ALREADY_COUNTED(1 << 19),
         /** The ledger decides what the task delivers. Absent on the tasks of versions before 0.3.0. */
         LEDGER(1 << 20),
-        /** The task must be booked before it may be delivered. */
+        /** The task must be booked before it may be delivered. One that ended while it was held keeps the flag. */
         AWAITS_BOOKING(1 << 21),
         /** The event may have moved money but has no effect. */
         UNBOOKED(1 << 22),
@@ -107,7 +112,9 @@ public record PaymentInfo(
         CORRECTS_PAYMENT(1 << 26),
         AFTER_TARGET(1 << 27),
         /** With {@link #IGNORED}: the route's {@code select} does not match the payment. The task keeps its route's scope. */
-        NOT_SELECTED(1 << 28);
+        NOT_SELECTED(1 << 28),
+        /** An operator has undone the void of the event, and the ledger has yet to book that. */
+        RESTORED(1 << 29);
 
         private final int bit;
 
@@ -132,6 +139,132 @@ public record PaymentInfo(
 
     public boolean has(Flag flag) {
         return (flags & flag.bit) != 0;
+    }
+
+    public boolean isTracked() {
+        return has(Flag.TRACKED);
+    }
+
+    /** Whether a version without the ledger stored the task, and the ledger has not taken it over. */
+    public boolean isFromEarlierVersion() {
+        return !has(Flag.LEDGER);
+    }
+
+    public boolean awaitsBooking() {
+        return has(Flag.AWAITS_BOOKING);
+    }
+
+    public boolean isIgnored() {
+        return has(Flag.IGNORED);
+    }
+
+    public boolean isDeclinedBySelect() {
+        return has(Flag.NOT_SELECTED);
+    }
+
+    public boolean isOnAdditionalRoute() {
+        return has(Flag.ADDITIONAL_ROUTE);
+    }
+
+    public boolean isFollowUp() {
+        return has(Flag.FOLLOW_UP);
+    }
+
+    public boolean isSibling() {
+        return has(Flag.SIBLING);
+    }
+
+    public boolean isRecovered() {
+        return has(Flag.RECONSTRUCTED);
+    }
+
+    public boolean isVoided() {
+        return has(Flag.VOIDED);
+    }
+
+    public boolean isRestored() {
+        return has(Flag.RESTORED);
+    }
+
+    public boolean isTest() {
+        return has(Flag.TEST);
+    }
+
+    public boolean forwardsOriginal() {
+        return has(Flag.ORIGINAL_FORMAT);
+    }
+
+    /** Whether the task's amount is what its effect alone moves. */
+    public boolean hasFinalAmount() {
+        return has(Flag.BOOKED);
+    }
+
+    /** Whether the event goes out without its effect, which could not be booked. */
+    public boolean withholdsEffect() {
+        return has(Flag.WITHHELD) && !has(Flag.BOOKED);
+    }
+
+    public boolean isAlreadyCounted() {
+        return has(Flag.ALREADY_COUNTED);
+    }
+
+    public boolean offsetsUncaptured() {
+        return has(Flag.OFFSETS_UNCAPTURED);
+    }
+
+    public PaymentFacts.Mode mode() {
+        return isTest() ? PaymentFacts.Mode.TEST : has(Flag.LIVE) ? PaymentFacts.Mode.LIVE : PaymentFacts.Mode.UNKNOWN;
+    }
+
+    public PaymentFacts.Basis basis() {
+        for (PaymentFacts.Basis basis : BASES) {
+            if ((flags & bitOf(basis)) != 0) {
+                return basis;
+            }
+        }
+        return PaymentFacts.Basis.INCREMENT;
+    }
+
+    static int bitOf(PaymentFacts.Basis basis) {
+        return switch (basis) {
+            case INCREMENT -> 0;
+            case RUNNING_TOTAL -> Flag.RUNNING_TOTAL.bit;
+            case LATEST_STATE -> Flag.LATEST_STATE.bit;
+            case WHOLE_PAYMENT -> Flag.WHOLE_PAYMENT.bit;
+            case CAPTURED_FUNDS -> Flag.CAPTURED_FUNDS.bit;
+            case CORRECTS_PAYMENT -> Flag.CORRECTS_PAYMENT.bit;
+            case AFTER_TARGET -> Flag.AFTER_TARGET.bit;
+        };
+    }
+
+    public PaymentInfo with(Flag flag, boolean isSet) {
+        return isSet ? with(flag) : without(flag);
+    }
+
+    public PaymentInfo withAssignment(String order, long atMillis) {
+        return with(new Ledger(
+                ledger.effect,
+                ledger.orderRank,
+                ledger.sourceTask,
+                ledger.sourceEvent,
+                order,
+                atMillis,
+                ledger.reportedMinor));
+    }
+
+    public PaymentInfo withReportedAmount(long minor) {
+        return with(new Ledger(
+                ledger.effect,
+                ledger.orderRank,
+                ledger.sourceTask,
+                ledger.sourceEvent,
+                ledger.assignedOrder,
+                ledger.assignedAtMillis,
+                OptionalLong.of(minor)));
+    }
+
+    private PaymentInfo with(Ledger other) {
+        return new PaymentInfo(flags, ids, reverses, uncapturedMinor, batchId, formerAccounts, other);
     }
 
     public PaymentInfo with(Flag flag) {

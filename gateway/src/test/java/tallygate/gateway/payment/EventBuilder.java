@@ -28,7 +28,7 @@ public final class EventBuilder {
     private String type;
     private int rank = PaymentFacts.FIRST_RANK;
     private boolean isUnbooked;
-    private int second;
+    private Instant time = START;
 
     private EventBuilder(String id) {
         this.id = id;
@@ -113,7 +113,11 @@ public final class EventBuilder {
     }
 
     public EventBuilder second(int value) {
-        second = value;
+        return at(START.plusSeconds(value));
+    }
+
+    public EventBuilder at(Instant value) {
+        time = value;
         return this;
     }
 
@@ -140,7 +144,7 @@ public final class EventBuilder {
                 amount,
                 amount.isPresent() ? "EUR" : "",
                 "",
-                Optional.of(START.plusSeconds(second)),
+                Optional.of(time),
                 effect,
                 new byte[32],
                 ("{\"id\":\"" + id + "\"}").getBytes(StandardCharsets.UTF_8),

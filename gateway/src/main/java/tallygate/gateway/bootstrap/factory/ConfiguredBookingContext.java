@@ -7,10 +7,11 @@ import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.Judgement;
+import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
-import tallygate.config.RouteConfig;
 import tallygate.config.SagaHandlerConfig;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.PaymentTask;
 import tallygate.signature.RawRequest;
 
 /**
@@ -25,15 +26,38 @@ public record ConfiguredBookingContext(
     }
 
     @Override
-    public Route route(String name) {
-        RouteConfig route = config.get().routes().get(name);
-        return route == null
-                ? Route.DEFAULT
-                : new Route(
+    public Optional<Route> route(PaymentTask.Event event, String name, boolean isMain) {
+        GatewayConfig current = config.get();
+        return presentName(current.endpoints(), event, name, isMain)
+                .map(current.routes()::get)
+                .map(route -> new Route(
+                        route.name(),
+                        route.events(),
                         route.orderWait(),
                         route.siblingWait(),
                         route.handler() instanceof SagaHandlerConfig,
-                        route.sendsOriginal());
+                        route.sendsOriginal()));
+    }
+
+    private static Optional<String> presentName(
+            List<EndpointConfig> endpoints, PaymentTask.Event event, String route, boolean isMain) {
+        EndpointConfig closest = null;
+        for (EndpointConfig endpoint : endpoints) {
+            boolean isOwn = endpoint.name().equals(event.endpoint());
+            if (isOwn
+                    || endpoint.account().equals(event.account())
+                    || endpoint.formerly().contains(event.account())) {
+                if (endpoint.route().equals(route)
+                        || endpoint.additionalRoutes().contains(route)) {
+                    return Optional.of(route);
+                }
+                closest = isOwn || closest == null ? endpoint : closest;
+            }
+        }
+        // Without an endpoint, as for imported tasks, a route counts for as long as it is defined.
+        return closest == null
+                ? Optional.of(route)
+                : Optional.of(closest.route()).filter(_ -> isMain);
     }
 
     @Override

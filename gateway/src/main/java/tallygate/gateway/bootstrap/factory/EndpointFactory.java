@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.config.EndpointConfig;
@@ -18,8 +19,10 @@ import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.ingest.endpoint.EndpointTable;
 import tallygate.gateway.ingest.endpoint.IpAllowList;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
+import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.EventSelector;
+import tallygate.gateway.task.TaskId;
 
 /** Builds endpoints and ingest limits from the configuration. */
 public final class EndpointFactory {
@@ -51,6 +54,19 @@ public final class EndpointFactory {
                 endpoint.clientNames().stream()
                         .map(name -> name.toLowerCase(Locale.ROOT))
                         .collect(Collectors.toSet()));
+    }
+
+    public static AdjustmentTasks adjustments(Supplier<GatewayConfig> configuration, Supplier<TaskId> newIds) {
+        return new AdjustmentTasks(
+                name -> {
+                    GatewayConfig config = configuration.get();
+                    return config.endpoints().stream()
+                            .filter(endpoint -> endpoint.name().equals(name))
+                            .findFirst()
+                            .map(endpoint -> new AdjustmentTasks.Target(
+                                    endpoint.account(), endpoint.provider(), routing(config, endpoint)));
+                },
+                newIds);
     }
 
     static EventRouting routing(GatewayConfig config, EndpointConfig endpoint) {

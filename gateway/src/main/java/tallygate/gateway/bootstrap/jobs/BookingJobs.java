@@ -9,6 +9,7 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingHandOver;
+import tallygate.gateway.payment.LedgerMonitor;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.runtime.BackgroundJob;
@@ -33,6 +34,7 @@ public final class BookingJobs {
     private final HandOver worker;
     private final PaymentStore payments;
     private final Booker booker;
+    private final LedgerMonitor monitor;
     private final JobScheduler jobs;
     private final BackgroundJob newEvents;
     private volatile LedgerState state = LedgerState.COMPLETE;
@@ -47,6 +49,7 @@ public final class BookingJobs {
         this.payments = stores.payments(context, newIds);
         this.booker = new Booker(stores.booker(context, newIds), payments, delivery, runtime);
         this.jobs = runtime.newScheduler();
+        this.monitor = new LedgerMonitor(stores.ledgerCheck(), stores.ledger(), stores.discrepancies(), runtime);
         this.newEvents = jobs.definePaced("ledger-booking", RETRY_DELAY, booker::bookNew);
         Gauge.builder("tallygate.ledger.complete", () -> state == LedgerState.COMPLETE ? 1 : 0)
                 .description("1 once the tasks of earlier versions are in the ledger and no such node is running.")
@@ -58,6 +61,10 @@ public final class BookingJobs {
         // The job keeps its released name, which is a metric label.
         jobs.definePaced("payment-linking", RETRY_DELAY, booker::bookDue).start();
         jobs.definePaced("ledger-history", HISTORY_INTERVAL, this::enterHistory).start();
+        jobs.definePaced("ledger-check", LedgerMonitor.INTERVAL, monitor::checkChanged)
+                .start();
+        jobs.schedule("ledger-sweep", LedgerMonitor.INTERVAL, monitor::sweep);
+        jobs.schedule("booking-delay", LedgerMonitor.INTERVAL, monitor::watchBooking);
     }
 
     private NextRun enterHistory() {

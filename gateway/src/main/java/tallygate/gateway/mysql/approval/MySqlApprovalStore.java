@@ -17,6 +17,8 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.LocalizedText;
@@ -66,11 +68,17 @@ public final class MySqlApprovalStore implements ApprovalStore {
     private final EditPayloadHandler edits;
     private final List<ActionHandler<?>> handlers;
 
-    public MySqlApprovalStore(Transactor transactor, PayloadCipher cipher, boolean isRequired) {
+    public MySqlApprovalStore(
+            Transactor transactor,
+            PayloadCipher cipher,
+            LaneIds lanes,
+            AdjustmentTasks adjustments,
+            boolean isRequired) {
         this.transactor = transactor;
         this.isRequired = isRequired;
         this.edits = new EditPayloadHandler(cipher);
         this.handlers = List.of(
+                new AdjustHandler(adjustments, lanes, cipher),
                 new AssignOrderHandler(),
                 new DeliverMissingHandler(),
                 edits,
@@ -82,6 +90,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 new RewrapKeysHandler(cipher),
                 new SettleSagaHandler(),
                 new StartJobHandler(),
+                new UndoVoidHandler(),
                 new VoidEventHandler());
     }
 

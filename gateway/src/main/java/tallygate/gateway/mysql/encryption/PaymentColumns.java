@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.mysql.jdbc.Row;
@@ -41,6 +42,7 @@ public final class PaymentColumns {
         if (!ledger.assignedOrder().isEmpty()) {
             lines.add(assignment(ledger.assignedOrder(), ledger.assignedAtMillis()));
         }
+        ledger.reportedMinor().ifPresent(minor -> lines.add(new Header("reported", Long.toString(minor))));
         return lines.isEmpty() ? null : RequestBytes.headers(lines);
     }
 
@@ -69,6 +71,7 @@ public final class PaymentColumns {
         long uncaptured = 0;
         String effect = "";
         int rank = PaymentFacts.FIRST_RANK;
+        OptionalLong reported = OptionalLong.empty();
         String[] source = {"", ""};
         String[] assigned = {"0", ""};
         for (Header line : RequestBytes.headers(RowValues.bytes(row, column + 1))) {
@@ -81,6 +84,7 @@ public final class PaymentColumns {
                 case "effect" -> effect = line.value();
                 case "rank" -> rank = Integer.parseInt(line.value());
                 case "source" -> source = pair(line);
+                case "reported" -> reported = OptionalLong.of(Long.parseLong(line.value()));
                 case "assigned" -> assigned = pair(line);
                 default -> {
                     // Written by a newer version.
@@ -89,13 +93,13 @@ public final class PaymentColumns {
         }
         Optional<TaskId> sourceTask =
                 source[0].isEmpty() ? Optional.empty() : Optional.of(new TaskId(Long.parseLong(source[0])));
-        var ledger =
-                new PaymentInfo.Ledger(effect, rank, sourceTask, source[1], assigned[1], Long.parseLong(assigned[0]));
+        var ledger = new PaymentInfo.Ledger(
+                effect, rank, sourceTask, source[1], assigned[1], Long.parseLong(assigned[0]), reported);
         return new PaymentInfo(row.getInt(column), ids, reverses, uncaptured, batchId, formerAccounts, ledger);
     }
 
     /** The line that records an operator's choice of order. The last one counts. */
-    public static Header assignment(String order, long atMillis) {
+    private static Header assignment(String order, long atMillis) {
         return new Header("assigned", atMillis + " " + order);
     }
 

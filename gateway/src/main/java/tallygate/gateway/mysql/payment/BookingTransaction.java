@@ -10,26 +10,31 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.PaymentEvent;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
-import tallygate.gateway.mysql.ingest.FollowUpInserts;
+import tallygate.gateway.mysql.ingest.LedgerTaskInserts;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.payment.PaymentTaskRows.Damage;
+import tallygate.gateway.mysql.payment.PaymentTaskRows.PayloadReader;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingPlanner;
 import tallygate.gateway.payment.BookingResult;
 import tallygate.gateway.payment.FollowUp;
 import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.TaskChange;
-import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 
 /**
@@ -61,7 +66,13 @@ final class BookingTransaction {
             LaneIds lanes,
             PayloadCipher cipher,
             BookingContext context,
-            Supplier<TaskId> newIds) {}
+            Supplier<TaskId> newIds) {
+        List<PaymentEvent> readPayload(JdbcSession session, TaskId task, String endpoint) throws SQLException {
+            return MySqlAdminStore.content(session, task, cipher)
+                    .map(content -> context.read(endpoint, content.request()))
+                    .orElse(List.of());
+        }
+    }
 
     /** Tasks that are connected by payment ids, with the keys of those ids. */
     private static final class Group {
@@ -72,7 +83,8 @@ final class BookingTransaction {
     private record Planned(Group group, Payment before, BookingPlanner planner) {}
 
     private final JdbcSession session;
-    private final Tools tools;
+    private final BookingContext context;
+    private final Supplier<TaskId> newIds;
     private final PaymentRows payments;
     private final Map<TaskId, Damage> damaged = new HashMap<>();
     private final PaymentTaskRows taskRows;
@@ -80,12 +92,40 @@ final class BookingTransaction {
     private final EntryWriter entries = new EntryWriter();
     private final List<BookingResult> results = new ArrayList<>();
     private boolean hasReadTasks;
+    private boolean readsAllTasks;
 
     BookingTransaction(JdbcSession session, Tools tools) {
+        this(session, tools.context(), tools.newIds(), tools::readPayload);
+    }
+
+    private BookingTransaction(
+            JdbcSession session, BookingContext context, Supplier<TaskId> newIds, PayloadReader payloads) {
         this.session = session;
-        this.tools = tools;
+        this.context = context;
+        this.newIds = newIds;
         this.payments = new PaymentRows(session, true);
-        this.taskRows = new PaymentTaskRows(session, tools.cipher(), tools.context(), damaged);
+        this.taskRows = new PaymentTaskRows(session, payloads, damaged);
+    }
+
+    /**
+     * The task's payment as booking all its tasks would leave it. Locks them and writes nothing.
+     *
+     * @throws StoreException REFUSED if the payment cannot be booked
+     */
+    static Payment dryRun(JdbcSession session, PaymentTask task) throws SQLException {
+        var unused = new AtomicLong();
+        var booking = new BookingTransaction(
+                session, BookingContext.NONE, () -> new TaskId(unused.incrementAndGet()), PayloadReader.NONE);
+        booking.readsAllTasks = true;
+        booking.plan(List.of(task), LedgerHistory.state(session) != LedgerState.COMPLETE);
+        return booking.results.stream()
+                .map(BookingResult::payment)
+                .filter(payment -> payment.members().stream()
+                        .anyMatch(member -> member.task().equals(task.id())))
+                .findFirst()
+                .orElseThrow(() -> new StoreException(
+                        StoreException.Kind.REFUSED,
+                        "the payment of task " + task.id() + " is damaged; rebuild it first"));
     }
 
     PaymentTaskRows taskRows() {
@@ -96,7 +136,7 @@ final class BookingTransaction {
     /** @param mayHaveHistory whether tasks of earlier versions may be missing from the ledger */
     List<TaskChange> plan(List<PaymentTask> given, boolean mayHaveHistory) throws SQLException {
         given.forEach(task -> tasks.put(task.id(), task));
-        if (mayHaveHistory || given.stream().anyMatch(task -> !task.info().has(Flag.LEDGER))) {
+        if (mayHaveHistory || given.stream().anyMatch(task -> task.info().isFromEarlierVersion())) {
             addRelated(given);
         }
         Collection<Group> groups = groups();
@@ -115,7 +155,7 @@ final class BookingTransaction {
                 var planned = new Planned(group, before, planner(before, group.tasks));
                 boolean joinsPayments =
                         group.keys.stream().filter(payments::exists).count() > 1;
-                if (joinsPayments || planned.planner().needsAllTasks()) {
+                if (readsAllTasks || joinsPayments || planned.planner().needsAllTasks()) {
                     incomplete.add(planned);
                 } else {
                     accept(planned);
@@ -189,7 +229,7 @@ final class BookingTransaction {
     }
 
     private BookingPlanner planner(Payment before, List<PaymentTask> own) {
-        return new BookingPlanner(before, own, tools.context(), tools.newIds());
+        return new BookingPlanner(before, own, context, newIds);
     }
 
     private void planWithAllTasks(List<Planned> incomplete) throws SQLException {
@@ -217,7 +257,7 @@ final class BookingTransaction {
             String cause = e instanceof IllegalArgumentException ? String.valueOf(e.getMessage()) : e.toString();
             for (PaymentTask task : group.tasks) {
                 if (task.progress().trigger() != PaymentTask.Trigger.NONE
-                        || !task.info().has(Flag.LEDGER)) {
+                        || task.info().isFromEarlierVersion()) {
                     damaged.put(task.id(), new Damage(task.event().account(), cause));
                 }
             }
@@ -256,32 +296,32 @@ final class BookingTransaction {
         return results.stream().anyMatch(result -> !result.followUps().isEmpty());
     }
 
-    void write(TaskUpdates.Leases leases) throws SQLException {
+    void write(Tools tools, TaskUpdates.Leases leases) throws SQLException {
         payments.write();
         entries.write(session);
         var updates = new TaskUpdates(session, tools.lanes(), tools.cipher());
         updates.apply(changes(), leases, hasReadTasks || tools.cipher().isEnabled());
         List<FollowUp> followUps =
                 results.stream().flatMap(result -> result.followUps().stream()).toList();
-        FollowUpInserts.insert(session, followUps, tools.lanes(), tools.cipher());
+        LedgerTaskInserts.insertFollowUps(session, followUps, tools.lanes(), tools.cipher());
         for (FollowUp followUp : followUps) {
             if (followUp.purpose() == FollowUp.Purpose.UNDELIVERED) {
                 updates.auditCancelled(followUp.id(), "");
             }
         }
-        report();
-        resolveEarlierFailures();
+        report(tools);
+        resolveEarlierFailures(tools);
         for (Map.Entry<TaskId, Damage> task : damaged.entrySet()) {
             defer(session, tools, task.getKey(), task.getValue());
         }
     }
 
-    private void report() throws SQLException {
+    private void report(Tools tools) throws SQLException {
         Set<List<String>> opened = new HashSet<>();
         for (BookingResult result : results.reversed()) {
             for (DiscrepancyFinding finding : result.findings()) {
                 if (opened.add(List.of(finding.source(), finding.reference(), finding.kind()))) {
-                    open(finding);
+                    open(tools, finding);
                 }
             }
             for (DiscrepancyFinding finding : result.settled()) {
@@ -297,7 +337,7 @@ final class BookingTransaction {
         }
     }
 
-    private void resolveEarlierFailures() throws SQLException {
+    private void resolveEarlierFailures(Tools tools) throws SQLException {
         for (PaymentTask task : tasks.values()) {
             if (taskRows.wasDeferred(task.id()) && !damaged.containsKey(task.id())) {
                 session.update(CLEAR_ERROR, task.id());
@@ -314,7 +354,7 @@ final class BookingTransaction {
     }
 
     /** Events that arrive after an operator has resolved their group start a new one. */
-    private void open(DiscrepancyFinding finding) throws SQLException {
+    private void open(Tools tools, DiscrepancyFinding finding) throws SQLException {
         DiscrepancyFinding numbered = finding;
         for (int group = 2;
                 tools.discrepancies().opener().open(session, numbered) instanceof DiscrepancyStore.Opened.Settled

@@ -3,7 +3,6 @@ package tallygate.gateway.mysql.payment;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -11,7 +10,7 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.payment.Payment;
-import tallygate.gateway.task.TaskId;
+import tallygate.gateway.payment.StoredEntry;
 
 /** Collects the new and changed rows of {@code ledger_entry} of one transaction. */
 final class EntryWriter {
@@ -28,28 +27,25 @@ final class EntryWriter {
                     + " VALUES(overlong)",
             ROW);
 
-    private record Row(Entry entry, long task, String provider) {}
+    private record Row(StoredEntry entry, String provider) {}
 
     private final List<Row> inserts = new ArrayList<>();
     private final List<Row> updates = new ArrayList<>();
 
     void add(Payment before, Payment after, String provider) {
-        for (int i = 0; i < after.entries().size(); i++) {
-            Row row = row(after, i, provider);
-            // An effect of a kind that only a custom definition knows is delivered once, but is no money.
-            if (row.entry().key().kind().isPresent()) {
-                if (i >= before.entries().size()) {
-                    inserts.add(row);
-                } else if (!row.equals(row(before, i, provider))) {
-                    updates.add(row);
-                }
+        List<StoredEntry> stored = StoredEntry.of(before);
+        List<StoredEntry> wanted = StoredEntry.of(after);
+        for (int i = 0; i < wanted.size(); i++) {
+            if (i >= stored.size()) {
+                insert(wanted.get(i), provider);
+            } else if (!wanted.get(i).equals(stored.get(i))) {
+                updates.add(new Row(wanted.get(i), provider));
             }
         }
     }
 
-    private static Row row(Payment payment, int index, String provider) {
-        Entry entry = payment.entries().get(index);
-        return new Row(entry, payment.taskOf(entry).map(TaskId::value).orElse(0L), provider);
+    void insert(StoredEntry entry, String provider) {
+        inserts.add(new Row(entry, provider));
     }
 
     void write(JdbcSession session) throws SQLException {
@@ -58,19 +54,19 @@ final class EntryWriter {
     }
 
     private static void bind(Params to, Row row) throws SQLException {
-        Entry entry = row.entry();
+        StoredEntry entry = row.entry();
         var overlong = new LongIds();
         to.add(entry.time())
-                .addBlob(overlong.column("effect_key", entry.publicKey()))
+                .addBlob(overlong.column("effect_key", entry.effectKey()))
                 .addBlob(overlong.column("account", entry.account()))
                 .add(row.provider())
-                .add(entry.key().kindCode())
+                .add(entry.kind())
                 .add(entry.amount().minor())
                 .add(entry.amount().currency())
                 .addBlob(overlong.column("order_id", entry.order()))
                 .addBlob(overlong.column("payment_id", entry.paymentId()))
-                .addBlob(entry.isCorrection() ? IdColumns.column(entry.account() + ":" + entry.effect()) : null)
-                .add(row.task())
+                .addBlob(entry.corrects().isEmpty() ? null : IdColumns.column(entry.corrects()))
+                .add(entry.task())
                 .add(entry.isTest() ? 1 : 0)
                 .add(entry.isUnverified() ? 1 : 0)
                 .addBlob(overlong.bytes());

@@ -47,9 +47,8 @@ public final class LedgerHistory {
             + " AS is_wanted FROM async_task FORCE INDEX (PRIMARY) WHERE id > ? ORDER BY id LIMIT ?";
     private static final String OF_ORDER =
             "SELECT id FROM async_task FORCE INDEX (k_biz) WHERE biz_id = ? AND " + OF_A_PAYMENT + " LIMIT 1000";
-    private static final MultiRowSql BY_TRANSACTION = by("k_txn", "provider_txn_id");
-    private static final MultiRowSql BY_PAYMENT = by("k_payment", "payment_ref");
-    private static final MultiRowSql BY_EFFECT = by("uk_effect", "effect_key");
+    private static final Lookups OF_EARLIER = Lookups.where(EARLIER);
+    private static final Lookups OF_ALL = Lookups.where("TRUE");
     private static final List<EffectKind> NAMED_BY_ID =
             List.of(EffectKind.PAID, EffectKind.CAPTURED, EffectKind.AUTHORISED);
 
@@ -58,11 +57,21 @@ public final class LedgerHistory {
 
     private LedgerHistory() {}
 
-    private static MultiRowSql by(String index, String column) {
-        return MultiRowSql.of(
-                "SELECT id, source FROM async_task FORCE INDEX (%s) WHERE %s IN ((…)) AND %s"
-                        .formatted(index, column, EARLIER),
-                "?");
+    /** Finds tasks by transaction, payment and effect. */
+    private record Lookups(MultiRowSql byTransaction, MultiRowSql byPayment, MultiRowSql byEffect) {
+        static Lookups where(String condition) {
+            return new Lookups(
+                    by("k_txn", "provider_txn_id", condition),
+                    by("k_payment", "payment_ref", condition),
+                    by("uk_effect", "effect_key", condition));
+        }
+
+        private static MultiRowSql by(String index, String column, String condition) {
+            return MultiRowSql.of(
+                    "SELECT id, source FROM async_task FORCE INDEX (%s) WHERE %s IN ((…)) AND %s"
+                            .formatted(index, column, condition),
+                    "?");
+        }
     }
 
     static LedgerState state(JdbcSession session) throws SQLException {
@@ -113,6 +122,22 @@ public final class LedgerHistory {
 
     /** The earlier tasks that share an id or an effect with these. A few of them may belong to other payments. */
     static Set<TaskId> related(JdbcSession session, Collection<PaymentTask> tasks) throws SQLException {
+        return related(session, OF_EARLIER, tasks);
+    }
+
+    /** The same, of any version. */
+    static Set<TaskId> allRelated(JdbcSession session, Collection<PaymentTask> tasks) throws SQLException {
+        return related(session, OF_ALL, tasks);
+    }
+
+    /** The tasks of any version that name this key of a payment. */
+    static Set<TaskId> allNaming(JdbcSession session, String account, String key) throws SQLException {
+        List<String> effectKeys = key.startsWith("#") ? List.of(account + ":" + key.substring(1)) : List.of();
+        return find(session, OF_ALL, Set.of(account), List.of(key), effectKeys);
+    }
+
+    private static Set<TaskId> related(JdbcSession session, Lookups lookups, Collection<PaymentTask> tasks)
+            throws SQLException {
         Set<String> accounts = new HashSet<>();
         Set<String> ids = new LinkedHashSet<>();
         Set<String> effectKeys = new LinkedHashSet<>();
@@ -126,14 +151,25 @@ public final class LedgerHistory {
                 }
             }
         }
+        return find(session, lookups, accounts, ids, effectKeys);
+    }
+
+    private static Set<TaskId> find(
+            JdbcSession session,
+            Lookups lookups,
+            Set<String> accounts,
+            Collection<String> ids,
+            Collection<String> effectKeys)
+            throws SQLException {
         Set<TaskId> found = new HashSet<>();
-        for (MultiRowSql query : List.of(BY_TRANSACTION, BY_PAYMENT, BY_EFFECT)) {
-            Batches.forEach(session, query, IdColumns.columns(query.equals(BY_EFFECT) ? effectKeys : ids), row -> {
-                if (accounts.contains(EffectKeys.account(row.text("source")))) {
-                    found.add(row.taskId("id"));
-                }
-            });
-        }
+        Row.Handler collect = row -> {
+            if (accounts.contains(EffectKeys.account(row.text("source")))) {
+                found.add(row.taskId("id"));
+            }
+        };
+        Batches.forEach(session, lookups.byTransaction(), IdColumns.columns(ids), collect);
+        Batches.forEach(session, lookups.byPayment(), IdColumns.columns(ids), collect);
+        Batches.forEach(session, lookups.byEffect(), IdColumns.columns(effectKeys), collect);
         return found;
     }
 

@@ -81,7 +81,7 @@ public final class MySqlPaymentStore implements PaymentStore {
                     leased.add(change.task().id());
                 }
             }
-            booking.write(new TaskUpdates.Leases(leased, owner, duration));
+            booking.write(tools, new TaskUpdates.Leases(leased, owner, duration));
             return new Booked(changes, booking.hasFollowUps());
         });
     }
@@ -127,7 +127,7 @@ public final class MySqlPaymentStore implements PaymentStore {
     private Booked book(JdbcSession session, List<TaskId> tasks, boolean mayHaveHistory) throws SQLException {
         var booking = new BookingTransaction(session, tools);
         List<TaskChange> changes = booking.plan(booking.taskRows().lock(tasks), mayHaveHistory);
-        booking.write(TaskUpdates.Leases.NONE);
+        booking.write(tools, TaskUpdates.Leases.NONE);
         return new Booked(changes, booking.hasFollowUps());
     }
 
@@ -165,7 +165,7 @@ public final class MySqlPaymentStore implements PaymentStore {
                 return Optional.empty();
             }
             List<TaskChange> changes = booking.plan(own, state != LedgerState.COMPLETE);
-            booking.write(TaskUpdates.Leases.NONE);
+            booking.write(tools, TaskUpdates.Leases.NONE);
             return changes.stream()
                     .filter(change -> change.task().id().equals(lease.id()))
                     .map(TaskChange::booking)

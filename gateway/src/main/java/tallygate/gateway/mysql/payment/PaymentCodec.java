@@ -67,6 +67,7 @@ final class PaymentCodec {
             text("scope", carrier.scope());
             text("key", carrier.key().toString());
             number("task", carrier.task().map(TaskId::value).orElse(0L));
+            flag("byHand", carrier.isLeftToOperator());
             out.writeEndObject();
         }
         out.writeEndArray();
@@ -99,6 +100,7 @@ final class PaymentCodec {
         word("source", fact.source(), Fact.Source.WEBHOOK);
         word("state", fact.admission().state(), Fact.Admission.State.ADMITTED);
         text("follows", fact.admission().carrierEvent());
+        flag("movement", fact.admission().coversMovement());
         out.writeEndObject();
     }
 
@@ -169,7 +171,8 @@ final class PaymentCodec {
                         node -> new Payment.Carrier(
                                 text(node, "scope"),
                                 key(node, "key").orElseThrow(() -> damaged("key")),
-                                Optional.ofNullable(node.get("task")).map(task -> new TaskId(task.asLong())))));
+                                Optional.ofNullable(node.get("task")).map(task -> new TaskId(task.asLong())),
+                                node.path("byHand").asBoolean())));
     }
 
     private static Fact fact(JsonNode node) {
@@ -193,7 +196,10 @@ final class PaymentCodec {
                 Instant.ofEpochMilli(node.path("time").asLong()),
                 word(node, "mode", PaymentFacts.Mode.LIVE),
                 word(node, "source", Fact.Source.WEBHOOK),
-                new Fact.Admission(word(node, "state", Fact.Admission.State.ADMITTED), text(node, "follows")));
+                new Fact.Admission(
+                        word(node, "state", Fact.Admission.State.ADMITTED),
+                        text(node, "follows"),
+                        node.path("movement").asBoolean()));
     }
 
     private static Entry entry(JsonNode node) {

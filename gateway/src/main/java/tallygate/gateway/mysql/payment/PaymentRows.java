@@ -84,6 +84,11 @@ final class PaymentRows {
         return stored.containsKey(key);
     }
 
+    boolean holdsPayment(String key) {
+        Row row = stored.get(key);
+        return row != null && row.state() != null;
+    }
+
     /** The key of the row that holds the payment; the key itself if it is unknown. */
     String root(String key) {
         String root = key;

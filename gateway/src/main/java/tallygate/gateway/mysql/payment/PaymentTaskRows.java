@@ -5,27 +5,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.PaymentEvent;
-import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.mysql.operations.MySqlAdminStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
-import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -34,7 +31,7 @@ import tallygate.gateway.task.WaitReason;
 /** Locks tasks and reads them as the ledger sees them. */
 final class PaymentTaskRows {
     /** An attempt is certainly not applied only if it is recorded as refused or as too early. */
-    private static final MultiRowSql LOCK = MultiRowSql.of("""
+    private static final String SELECT = """
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
                t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
                t.effect_key, t.effect_of, t.status, t.wait_reason, t.lease_epoch, t.attempts, t.overlong,
@@ -50,8 +47,10 @@ final class PaymentTaskRows {
           FROM async_task t FORCE INDEX (PRIMARY)
          WHERE t.id IN ((…))
          ORDER BY t.id
-           FOR UPDATE
-        """.formatted(BookingTransaction.DEFERRED), "?");
+        """.formatted(BookingTransaction.DEFERRED);
+
+    private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
+    private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " FOR UPDATE", "?");
 
     /** A locked row, before its fact is read. */
     record Locked(
@@ -66,20 +65,31 @@ final class PaymentTaskRows {
     }
 
     private final JdbcSession session;
-    private final PayloadCipher cipher;
-    private final BookingContext context;
+    private final PayloadReader payloads;
     private final Map<TaskId, Damage> damaged;
     private final Set<TaskId> deferred = new HashSet<>();
 
     /** Why a task cannot be booked. */
     record Damage(String account, String cause) {}
 
+    /** Reads the events of a task's stored request. */
+    @FunctionalInterface
+    interface PayloadReader {
+        PayloadReader NONE = (_, _, _) -> List.of();
+
+        List<PaymentEvent> read(JdbcSession session, TaskId task, String endpoint) throws SQLException;
+    }
+
     /** @param damaged receives the rows that cannot be read */
-    PaymentTaskRows(JdbcSession session, PayloadCipher cipher, BookingContext context, Map<TaskId, Damage> damaged) {
+    PaymentTaskRows(JdbcSession session, PayloadReader payloads, Map<TaskId, Damage> damaged) {
         this.session = session;
-        this.cipher = cipher;
-        this.context = context;
+        this.payloads = payloads;
         this.damaged = damaged;
+    }
+
+    /** Takes the tasks of version 0.1.0 as they were stored, and leaves out damaged rows. */
+    static PaymentTaskRows withoutPayloads(JdbcSession session) {
+        return new PaymentTaskRows(session, PayloadReader.NONE, new HashMap<>());
     }
 
     /** Leaves out tasks that no longer exist. */
@@ -91,13 +101,24 @@ final class PaymentTaskRows {
         return tasks;
     }
 
+    /** The same without locks, and without reading payloads again. */
+    List<PaymentTask> read(Collection<TaskId> ids) throws SQLException {
+        return rows(READ, ids).stream()
+                .map(row -> row.with(row.progress(), Optional.empty()))
+                .toList();
+    }
+
     List<Locked> lockRows(Collection<TaskId> ids) throws SQLException {
+        return rows(LOCK, ids);
+    }
+
+    private List<Locked> rows(MultiRowSql select, Collection<TaskId> ids) throws SQLException {
         List<TaskId> sorted =
                 ids.stream().sorted(Comparator.comparingLong(TaskId::value)).toList();
         List<Locked> rows = new ArrayList<>();
-        Batches.forEach(session, LOCK, sorted, found -> {
+        Batches.forEach(session, select, sorted, found -> {
             try {
-                rows.add(read(found));
+                rows.add(parse(found));
                 if (found.getBoolean("was_deferred")) {
                     deferred.add(rows.getLast().id());
                 }
@@ -117,13 +138,12 @@ final class PaymentTaskRows {
 
     /** Version 0.1.0 stored no payment ids and misread some amounts, so its webhooks are read again. */
     private Optional<PaymentEvent> readAgain(Locked row) throws SQLException {
-        if (row.booking().info().has(Flag.TRACKED) || row.event().endpoint().isEmpty()) {
+        if (row.booking().info().isTracked() || row.event().endpoint().isEmpty()) {
             return Optional.empty();
         }
         String eventId = row.event().id();
         try {
-            return MySqlAdminStore.content(session, row.id(), cipher).stream()
-                    .flatMap(content -> context.read(row.event().endpoint(), content.request()).stream())
+            return payloads.read(session, row.id(), row.event().endpoint()).stream()
                     .filter(event -> event.eventId().equals(eventId)
                             || event.facts().formerEventId().equals(eventId))
                     .findFirst();
@@ -135,7 +155,7 @@ final class PaymentTaskRows {
         }
     }
 
-    private static Locked read(Row row) throws SQLException {
+    private static Locked parse(Row row) throws SQLException {
 
         PaymentInfo info = PaymentColumns.read(row);
 

@@ -64,6 +64,7 @@ final class TaskUpdates {
         payload_key = IF(payload IS NULL, 0, payload_key), payload = COALESCE(payload, '{}')\
         """);
 
+    private static final String SET_ROUTE = "UPDATE async_task SET route = ? WHERE id = ?";
     private static final String SET_FACTS = "UPDATE async_task SET payment_facts = ?, payment_ref = ? WHERE id = ?";
 
     /** The newest line for a column comes first, because readers take the first. */
@@ -152,7 +153,7 @@ final class TaskUpdates {
                         + old.status().code())
                 .add(task.info().flags())
                 .add((isLeased ? TaskStatus.PROCESSING : status(change)).code())
-                .add(lanes.of(task.event().route()))
+                .add(lanes.of(change.route()))
                 .add(keepsState ? -1 : delay.toMillis() * 1000)
                 .add(wait.code())
                 .add(isLeased ? leases.owner() : 0)
@@ -185,6 +186,9 @@ final class TaskUpdates {
         }
         if (overlong.bytes() != null) {
             session.update(ADD_OVERLONG, overlong.bytes(), task.id());
+        }
+        if (!change.route().equals(task.event().route())) {
+            session.update(SET_ROUTE, change.route(), task.id());
         }
         PaymentInfo info = booking.info();
         if (!info.ids().equals(task.info().ids())

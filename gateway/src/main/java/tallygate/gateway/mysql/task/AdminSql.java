@@ -27,9 +27,16 @@ public final class AdminSql {
     public static final String CONTENT = "SELECT " + PayloadRows.COLUMNS
             + ", payment_flags, payment_facts FROM async_task WHERE id = ? AND payload IS NOT NULL";
 
+    /**
+     * Only a task that ends while it is held keeps {@code AWAITS_BOOKING}, by which the ledger tells a rejection from "booked by
+     * hand". Assignments take effect from left to right.
+     */
     public static final String CHANGE = """
         UPDATE async_task
-           SET status = ?, retry_count = IF(? = {task.pending}, 0, retry_count), crashes = 0, wait_reason = {wait.none},
+           SET status = ?, retry_count = IF(? = {task.pending}, 0, retry_count), crashes = 0,
+               payment_flags = IF(status = {task.compensated} AND wait_reason <> {wait.held},
+                                  payment_flags & ~{flag.awaits_booking}, payment_flags),
+               wait_reason = {wait.none},
                next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s
          WHERE id = ? AND status = ?
         """.formatted(WorkSql.RECHECK);

@@ -5,14 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static tallygate.gateway.payment.EventBuilder.event;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,24 +17,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.openjdk.jmh.annotations.Mode;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.PaymentFacts.Basis;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
-import tallygate.gateway.mysql.encryption.PayloadCipher;
-import tallygate.gateway.mysql.encryption.PayloadKeys;
-import tallygate.gateway.mysql.encryption.WrappingKeys;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
-import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
@@ -84,6 +72,11 @@ class BookingTest {
     void empty() {
         rig.empty();
         rig.execute("UPDATE ledger_history SET last_task_id = 0, is_complete = TRUE");
+    }
+
+    @AfterEach
+    void theLedgerAddsUp() {
+        assertThat(rig.stores().ledgerCheck().checkAll()).isEmpty();
     }
 
     @AfterAll
@@ -246,9 +239,7 @@ class BookingTest {
         rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "forged");
         bookDue();
         assertThat(deliverAll()).as("its undelivered sibling goes with it").containsExactly("-100 on B");
-        assertThat(discrepancies("unbooked-event"))
-                .as("the sibling may have been genuine")
-                .isOne();
+        assertThat(discrepancies("unbooked-event")).isZero();
         assertThatThrownBy(() -> rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "again"))
                 .hasMessageContaining("already voided");
     }
@@ -477,49 +468,7 @@ class BookingTest {
         return rig.number("SELECT COUNT(*) FROM discrepancy WHERE status = 0 AND kind = '" + kind + "'");
     }
 
-    /** A store that calls the observer before each statement and commit. If that throws, the connection is dropped. */
     private PaymentStore observed(Runnable observer) {
-        Transactor watched = transactor(observer);
-        Transactor plain = transactor(() -> {});
-        var cipher = new PayloadCipher(new PayloadKeys(WrappingKeys.NONE, plain));
-        return new MySqlPaymentStore(
-                watched,
-                new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain),
-                new LaneIds(plain),
-                cipher,
-                BookingContext.NONE,
-                rig.ids()::next);
-    }
-
-    private Transactor transactor(Runnable observer) {
-        return new Transactor() {
-            @Override
-            public <T> T run(String what, Mode mode, Work<T> work) {
-                try (Connection connection = rig.database().connect()) {
-                    return Transactor.inside(
-                            new JdbcSession(watch(Connection.class, connection, observer)), what, mode, work);
-                } catch (SQLException e) {
-                    throw new IllegalStateException(e);
-                }
-            }
-        };
-    }
-
-    private static <T> T watch(Class<T> type, T real, Runnable observer) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
-                    if (method.getName().startsWith("execute")
-                            || method.getName().equals("commit")) {
-                        observer.run();
-                    }
-                    try {
-                        Object result = method.invoke(real, arguments);
-                        return result instanceof PreparedStatement statement
-                                ? watch(PreparedStatement.class, statement, observer)
-                                : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
+        return new ObservedBookings(rig, BookingContext.NONE).store(observer);
     }
 }

@@ -35,6 +35,8 @@ public final class DiscrepancyKinds {
             "order-late",
             "unbooked-event",
             "booking-failed",
+            "correction-undelivered",
+            "ledger-differs",
             "not-selected",
             "selection-conflict",
             "signature-stale",

@@ -11,14 +11,28 @@ import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskStatus;
 
-/** Inserts the tasks that the ledger creates, inside its transaction. */
-public final class FollowUpInserts {
-    private FollowUpInserts() {}
+/** Inserts the tasks that the gateway creates for the ledger, inside the caller's transaction. */
+public final class LedgerTaskInserts {
+    private LedgerTaskInserts() {}
 
-    public static void insert(JdbcSession session, List<FollowUp> followUps, LaneIds lanes, PayloadCipher cipher)
+    public static void insertFollowUps(
+            JdbcSession session, List<FollowUp> followUps, LaneIds lanes, PayloadCipher cipher) throws SQLException {
+        insert(session, followUps.stream().map(followUp -> row(followUp, lanes)).toList(), cipher);
+    }
+
+    /** They wait in the booking lane, like a provider's events. */
+    public static void insertEvents(JdbcSession session, List<NewTask> tasks, LaneIds lanes, PayloadCipher cipher)
             throws SQLException {
-        List<InsertRow> rest =
-                followUps.stream().map(followUp -> row(followUp, lanes)).toList();
+        insert(
+                session,
+                tasks.stream()
+                        .map(task -> InsertRow.of(task, lanes.of(task.route()), 0, Duration.ZERO))
+                        .toList(),
+                cipher);
+    }
+
+    private static void insert(JdbcSession session, List<InsertRow> rows, PayloadCipher cipher) throws SQLException {
+        List<InsertRow> rest = rows;
         while (!rest.isEmpty()) {
             int size = IntakeSql.INSERT.fit(rest.size());
             if (!InsertRow.insert(session, rest.subList(0, size), cipher)) {

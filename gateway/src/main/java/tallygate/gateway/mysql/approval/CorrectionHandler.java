@@ -1,0 +1,73 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.mysql.approval.ActionHandler.Change;
+import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.mysql.payment.Corrections;
+import tallygate.gateway.operations.Approval;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.payment.Correction;
+import tallygate.gateway.task.TaskId;
+
+/** A correction of a task's payment. The approver sees the entries that it adds; any change of the payment outdates it. */
+abstract class CorrectionHandler<A extends OperatorAction> implements ActionHandler<A> {
+    private static final int ENTRIES_MAX = 6;
+    private static final int ORDER_LENGTH_MAX = 60;
+
+    /** @param detail as the proposal has it */
+    abstract Correction correction(String detail);
+
+    /** The state afterwards, for the audit log. */
+    abstract String result(String detail);
+
+    @Override
+    public List<Permission> approvers() {
+        return List.of(Permission.OPERATE);
+    }
+
+    final Proposal propose(JdbcSession session, TaskId task, String detail, LocalizedText action) throws SQLException {
+        Correction.Preview preview = Corrections.preview(session, task, correction(detail));
+        List<Entry> booked = preview.standing();
+        LocalizedText present = booked.isEmpty()
+                ? TaskAmounts.summary(session, List.of(task))
+                : LocalizedText.of(
+                        "effect.booked",
+                        TaskAmounts.sums(booked.stream().map(Entry::amount).toList()),
+                        TaskAmounts.orders(booked.stream().map(Entry::order).toList()));
+        return new Proposal(
+                ActionHandler.onTask(names().getFirst(), task),
+                detail,
+                action.append(present).append(describe(preview.entries())));
+    }
+
+    private static LocalizedText describe(List<Entry> entries) {
+        if (entries.isEmpty()) {
+            return LocalizedText.of("effect.no-entries");
+        }
+        String named = entries.stream()
+                .limit(ENTRIES_MAX)
+                .map(entry -> entry.amount().text() + " → " + TextColumns.truncate(entry.order(), ORDER_LENGTH_MAX))
+                .collect(Collectors.joining("; "));
+        return LocalizedText.of("effect.entries", named + (entries.size() > ENTRIES_MAX ? "; …" : ""));
+    }
+
+    @Override
+    public final String fingerprint(JdbcSession session, Approval.Action target) throws SQLException {
+        return Corrections.fingerprint(session, new TaskId(Long.parseLong(target.objectId())));
+    }
+
+    @Override
+    public final Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
+        return Corrections.record(session, approved.task(), correction(approved.detail()))
+                ? Optional.of(new Change("", result(approved.detail())))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,37 @@
+package tallygate.gateway.mysql.approval;
+
+import java.sql.SQLException;
+import java.util.List;
+import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction.UndoVoid;
+import tallygate.gateway.payment.Correction;
+
+/** Counts a voided movement or a rejected event again. */
+final class UndoVoidHandler extends CorrectionHandler<UndoVoid> {
+    @Override
+    public Class<UndoVoid> type() {
+        return UndoVoid.class;
+    }
+
+    @Override
+    public List<String> names() {
+        return List.of("void-undo");
+    }
+
+    @Override
+    public Proposal propose(JdbcSession session, UndoVoid action) throws SQLException {
+        return propose(session, action.task(), "", LocalizedText.of("effect.undo-void", action.task()));
+    }
+
+    @Override
+    Correction correction(String detail) {
+        return new Correction.UndoVoid();
+    }
+
+    @Override
+    String result(String detail) {
+        return "counts again";
+    }
+}

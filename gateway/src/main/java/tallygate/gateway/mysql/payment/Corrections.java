@@ -1,0 +1,117 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.payment.Correction;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+
+/** Previews and records operators' corrections, inside the caller's transaction. */
+public final class Corrections {
+    private static final String NOW = "SELECT UTC_TIMESTAMP(3) AS now";
+    /** The new epoch stops a node that is about to book the task from memory, where the correction is missing. */
+    private static final String RECORD = """
+        UPDATE async_task
+           SET payment_flags = ?, payment_facts = ?, link_due = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3),
+               lease_epoch = lease_epoch + (lane = %d AND status = {task.pending})
+         WHERE id = ? AND payment_flags = ?
+        """.formatted(LaneIds.BOOKING);
+
+    private Corrections() {}
+
+    /**
+     * Stores nothing.
+     *
+     * @throws StoreException REFUSED if the correction does not apply to the task
+     */
+    public static Correction.Preview preview(JdbcSession session, TaskId id, Correction correction)
+            throws SQLException {
+        PaymentTask task = lock(session, id).orElseThrow(() -> refused(id, "does not exist or belongs to no payment"));
+        Payment before = BookingTransaction.dryRun(session, task);
+        Optional<String> obstacle = obstacle(task, before, correction);
+        if (obstacle.isPresent()) {
+            throw refused(id, obstacle.get());
+        }
+        Payment after = BookingTransaction.dryRun(session, task.with(correction.recordedOn(task.info(), now(session))));
+        List<Entry> added = new ArrayList<>(after.entries());
+        added.removeAll(before.entries());
+        List<Entry> standing = EntryRules.standing(before.entries()).values().stream()
+                .filter(entry ->
+                        correction instanceof Correction.Assign || task.fact().reports(entry.effect()))
+                .toList();
+        return new Correction.Preview(standing, added);
+    }
+
+    /** Makes the task due for booking. Returns false, with nothing done, if the correction does not apply to it. */
+    public static boolean record(JdbcSession session, TaskId id, Correction correction) throws SQLException {
+        Optional<PaymentTask> task = lock(session, id);
+        if (task.isEmpty()
+                || obstacle(task.get(), BookingTransaction.dryRun(session, task.get()), correction)
+                        .isPresent()) {
+            return false;
+        }
+        PaymentInfo info = correction.recordedOn(task.get().info(), now(session));
+        int changed = session.prepare(RECORD, info.flags())
+                .addBlob(PaymentColumns.facts(info))
+                .addAll(id, task.get().info().flags())
+                .update();
+        return changed == 1;
+    }
+
+    /** Changes with the payment's entries and with every correction, even one that the ledger has not booked yet. */
+    public static String fingerprint(JdbcSession session, TaskId id) throws SQLException {
+        Optional<PaymentTask> task = lock(session, id);
+        if (task.isEmpty()) {
+            return "";
+        }
+        Payment payment = BookingTransaction.dryRun(session, task.get());
+        Stream<String> entries = payment.entries().stream()
+                .map(entry -> entry.key() + " " + entry.amount().text() + " " + entry.order());
+        Stream<String> corrections = payment.facts().stream()
+                .filter(fact -> fact.isVoided() || fact.source() == Fact.Source.OPERATOR)
+                .map(fact -> fact.eventId() + " " + fact.time() + " "
+                        + fact.reference().order());
+        return Stream.concat(entries, corrections).sorted().collect(Collectors.joining("\n", "payment\n", ""));
+    }
+
+    private static Optional<PaymentTask> lock(JdbcSession session, TaskId id) throws SQLException {
+        return PaymentTaskRows.withoutPayloads(session).lock(List.of(id)).stream()
+                .filter(task -> !task.info().isFromEarlierVersion()
+                        || task.info().needsBooking(task.fact().report().isPresent()))
+                .findFirst();
+    }
+
+    private static Optional<String> obstacle(PaymentTask task, Payment payment, Correction correction) {
+        if (correction instanceof Correction.Assign) {
+            return Optional.empty();
+        }
+        if (task.info().isFollowUp()) {
+            return Optional.of("was created by the ledger; name the task of the provider's event instead");
+        }
+        boolean isVoided = payment.isVoided(task.event().id());
+        return correction instanceof Correction.UndoVoid
+                ? Optional.of("is not voided").filter(_ -> !isVoided)
+                : Optional.of("is already voided").filter(_ -> isVoided);
+    }
+
+    private static long now(JdbcSession session) throws SQLException {
+        return session.prepare(NOW).one(row -> row.instant("now")).toEpochMilli();
+    }
+
+    private static StoreException refused(TaskId task, String why) {
+        return new StoreException(StoreException.Kind.REFUSED, "task " + task + " " + why + "; nothing was done");
+    }
+}

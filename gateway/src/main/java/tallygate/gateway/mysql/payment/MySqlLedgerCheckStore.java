@@ -1,0 +1,288 @@
+package tallygate.gateway.mysql.payment;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.jdbc.TextColumns;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.payment.LedgerCheckStore;
+import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentCheck;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskId;
+
+/** Checks a page of payments with a few plain reads. Only one that seems to differ is checked again, under its lock. */
+public final class MySqlLedgerCheckStore implements LedgerCheckStore {
+    private static final int PAGE_SIZE = 128;
+    private static final int AUDIT_TEXT_MAX = 8_000;
+
+    /** Leaves a payment ten seconds for its other events, so that it is checked once. */
+    private static final String NEW_TASKS = """
+        SELECT id, source, payment_flags, payment_facts
+          FROM async_task FORCE INDEX (PRIMARY)
+         WHERE id > ?
+           AND id <= (TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3) - INTERVAL 10 SECOND) DIV 1000) << 22
+         ORDER BY id
+         LIMIT ?
+        """;
+
+    private static final String PAYMENTS =
+            "SELECT id, payment_key, part_of IS NULL AS is_root FROM payment WHERE id > ? ORDER BY id LIMIT ?";
+    private static final String CLAIM = """
+        UPDATE ledger_check SET next_step_time = UTC_TIMESTAMP(3) + INTERVAL 60 SECOND
+         WHERE name = ? AND next_step_time <= UTC_TIMESTAMP(3)
+        """;
+    private static final String CURSOR = "SELECT position FROM ledger_check WHERE name = ?";
+    private static final String ADVANCE = """
+        UPDATE ledger_check SET position = ?, next_step_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND WHERE name = ?
+        """;
+    /** Held events are inserted with a placeholder in {@code link_due}, so the time of their last change counts. */
+    private static final String BOOKING_DELAY = """
+        SELECT COALESCE(TIMESTAMPDIFF(SECOND, MIN(since), UTC_TIMESTAMP(3)), 0)
+          FROM ((SELECT next_retry_time AS since FROM async_task
+                  WHERE status = {task.pending} AND lane = %d ORDER BY next_retry_time LIMIT 1)
+                UNION ALL
+                (SELECT GREATEST(link_due, updated_at) FROM async_task
+                  WHERE link_due <= UTC_TIMESTAMP(3) ORDER BY link_due LIMIT 1)) waiting
+        """.formatted(LaneIds.BOOKING);
+
+    private final Transactor database;
+    private final DiscrepancyWriter discrepancies;
+
+    public MySqlLedgerCheckStore(Transactor database, DiscrepancyWriter discrepancies) {
+        this.database = database;
+        this.discrepancies = discrepancies;
+    }
+
+    /** @param suspects by payment key, an order under which to look for its rows */
+    private record Screened(int checked, Map<String, String> suspects, String cursor, boolean isLast) {}
+
+    @Override
+    public Page check(Scan scan, String cursor, Period period) {
+        Screened page = database.read("check ledger", session -> switch (scan) {
+            case CHANGED -> changed(session, number(cursor));
+            case PAYMENTS -> payments(session, number(cursor), period);
+            case ROWS -> rows(session, cursor, period);
+        });
+        List<Difference> differences = new ArrayList<>();
+        page.suspects().forEach((payment, order) -> check(payment, order).ifPresent(differences::add));
+        return new Page(page.checked(), differences, page.cursor(), page.isLast());
+    }
+
+    private static long number(String cursor) {
+        return cursor.isEmpty() ? 0 : Long.parseLong(cursor);
+    }
+
+    private static Screened changed(JdbcSession session, long after) throws SQLException {
+        List<Long> ids = new ArrayList<>();
+        Set<String> keys = new HashSet<>();
+        session.prepare(NEW_TASKS, after, PAGE_SIZE).forEach(row -> {
+            ids.add(row.getLong("id"));
+            paymentKey(row).ifPresent(keys::add);
+        });
+        return screen(session, keys, Period.ALWAYS, ids, after);
+    }
+
+    /** Empty also for a damaged task, which booking reports. */
+    private static Optional<String> paymentKey(Row task) throws SQLException {
+        try {
+            PaymentInfo info = PaymentColumns.read(task);
+            String effect = info.ledger().effect();
+            String id = effect.isEmpty()
+                    ? info.paymentId()
+                    : EffectKey.parse(effect).lookupKey();
+            return id.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(PaymentRows.key(info.account(task.text("source")), id));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Screened payments(JdbcSession session, long after, Period period) throws SQLException {
+        List<Long> ids = new ArrayList<>();
+        Set<String> keys = new LinkedHashSet<>();
+        session.prepare(PAYMENTS, after, PAGE_SIZE).forEach(row -> {
+            ids.add(row.getLong("id"));
+            if (row.getBoolean("is_root")) {
+                keys.add(row.text("payment_key"));
+            }
+        });
+        return screen(session, keys, period, ids, after);
+    }
+
+    /** @param ids of the rows that the page has read */
+    private static Screened screen(JdbcSession session, Set<String> keys, Period period, List<Long> ids, long after)
+            throws SQLException {
+        var stored = new PaymentRows(session, false);
+        stored.load(keys);
+        Map<String, Payment> payments = new LinkedHashMap<>();
+        Map<String, String> suspects = new LinkedHashMap<>();
+        for (String root : keys.stream()
+                .map(stored::root)
+                .filter(stored::exists)
+                .distinct()
+                .toList()) {
+            Optional<Payment> payment = decode(stored, root);
+            if (payment.isEmpty()) {
+                suspects.put(root, "");
+            } else if (payment.get().facts().stream().anyMatch(fact -> period.contains(fact.time()))) {
+                payments.put(root, payment.get());
+            }
+        }
+        int checked = payments.size() + suspects.size();
+        Set<StoredEntry> rows = EntryRows.byKey(
+                session,
+                payments.values().stream()
+                        .flatMap(payment -> StoredEntry.of(payment).stream())
+                        .toList());
+        Map<TaskId, PaymentTask> tasks = new HashMap<>();
+        PaymentTaskRows.withoutPayloads(session)
+                .read(payments.values().stream()
+                        .flatMap(payment -> payment.taskIds().stream())
+                        .toList())
+                .forEach(task -> tasks.put(task.id(), task));
+        payments.forEach((key, payment) -> {
+            if (!addsUp(payment, rows, tasks)) {
+                suspects.put(key, "");
+            }
+        });
+        return new Screened(
+                checked, suspects, Long.toString(ids.isEmpty() ? after : ids.getLast()), ids.size() < PAGE_SIZE);
+    }
+
+    private static boolean addsUp(Payment payment, Set<StoredEntry> rows, Map<TaskId, PaymentTask> tasks) {
+        try {
+            return PaymentCheck.differences(
+                            payment,
+                            StoredEntry.of(payment).stream()
+                                    .filter(rows::contains)
+                                    .toList(),
+                            payment.taskIds().stream()
+                                    .flatMap(id -> Stream.ofNullable(tasks.get(id)))
+                                    .toList())
+                    .isEmpty();
+        } catch (IllegalArgumentException | ArithmeticException _) {
+            return false;
+        }
+    }
+
+    private static Optional<Payment> decode(PaymentRows stored, String root) {
+        try {
+            return Optional.of(stored.payment(root));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Screened rows(JdbcSession session, String cursor, Period period) throws SQLException {
+        LedgerStore.Cursor after =
+                cursor.isEmpty() ? new LedgerStore.Cursor(period.from(), "") : LedgerStore.Cursor.parse(cursor);
+        List<StoredEntry> rows = EntryRows.page(session, after, period.until(), PAGE_SIZE);
+        var stored = new PaymentRows(session, false);
+        stored.load(rows.stream().map(MySqlLedgerCheckStore::paymentKey).toList());
+        Map<String, List<StoredEntry>> expected = new HashMap<>();
+        Map<String, String> suspects = new LinkedHashMap<>();
+        for (StoredEntry row : rows) {
+            String root = stored.root(paymentKey(row));
+            if (!expected.computeIfAbsent(
+                            root, _ -> StoredEntry.of(decode(stored, root).orElse(Payment.EMPTY)))
+                    .contains(row)) {
+                suspects.put(root, row.order());
+            }
+        }
+        String next = rows.isEmpty()
+                ? cursor
+                : new LedgerStore.Cursor(
+                                rows.getLast().time(),
+                                IdColumns.text(rows.getLast().effectKey()))
+                        .text();
+        return new Screened(rows.size(), suspects, next, rows.size() < PAGE_SIZE);
+    }
+
+    private static String paymentKey(StoredEntry row) {
+        return PaymentRows.key(row.account(), LockedLedger.idOf(row));
+    }
+
+    @Override
+    public Optional<Difference> check(String payment, String order) {
+        return database.transaction("check payment", session -> new LockedLedger(session, payment, order).check());
+    }
+
+    @Override
+    public Optional<String> claim(Scan scan) {
+        return database.autocommit(
+                "claim ledger check",
+                session -> session.update(CLAIM, scan.name()) == 1
+                        ? session.prepare(CURSOR, scan.name()).first(row -> row.text("position"))
+                        : Optional.empty());
+    }
+
+    @Override
+    public void advance(Scan scan, String cursor, Duration pause) {
+        database.update("advance ledger check", ADVANCE, cursor.getBytes(StandardCharsets.UTF_8), pause, scan.name());
+    }
+
+    @Override
+    public Optional<Difference> rebuild(String payment, String order, Actor actor, String reason) {
+        return database.transaction("rebuild payment", session -> {
+            var ledger = new LockedLedger(session, payment, order);
+            Optional<Difference> found = ledger.check();
+            Optional<Difference> left = ledger.rebuild();
+            AuditSql.write(
+                    session,
+                    actor,
+                    new AuditSql.Entry(
+                            "ledger-rebuild", "payment", ledger.key(), describe(found), describe(left), reason));
+            if (left.isEmpty()) {
+                discrepancies
+                        .resolver()
+                        .resolve(
+                                session,
+                                LedgerFindings.accountOf(ledger.key()),
+                                ledger.key(),
+                                LedgerFindings.DIFFERS,
+                                "The payment was rebuilt.");
+            }
+            return left;
+        });
+    }
+
+    private static String describe(Optional<Difference> difference) {
+        return difference
+                .map(found -> found.details().stream().map(Sentence::english).collect(Collectors.joining("; ")))
+                .map(text -> TextColumns.truncate(text, AUDIT_TEXT_MAX))
+                .orElse("adds up");
+    }
+
+    @Override
+    public Duration bookingDelay() {
+        long seconds = database.read(
+                "read booking delay", session -> session.prepare(BOOKING_DELAY).number());
+        return Duration.ofSeconds(Math.max(0, seconds));
+    }
+}

@@ -1,0 +1,98 @@
+package tallygate.gateway.operations;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tallygate.callback.EffectKind;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
+import tallygate.callback.provider.read.BusinessDigest;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.TaskId;
+import tallygate.signature.RawRequest;
+
+/** Turns an adjustment into an event, with a task for each route that an event of its endpoint would have now. */
+public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supplier<TaskId> newIds) {
+    public static final String EVENT_TYPE = "tallygate.adjustment";
+
+    /** For a process that has no endpoints. */
+    public static final AdjustmentTasks NONE = new AdjustmentTasks(_ -> Optional.empty(), () -> {
+        throw new IllegalStateException("there is no endpoint");
+    });
+
+    /** What an adjustment needs of its endpoint. */
+    public record Target(String account, String provider, EventRouting routing) {}
+
+    /** That of the main route first; none if the endpoint does not exist. */
+    public List<NewTask> of(OperatorAction.Adjust adjustment) {
+        return endpoints
+                .apply(adjustment.endpoint())
+                .map(endpoint -> tasks(adjustment, endpoint))
+                .orElse(List.of());
+    }
+
+    private List<NewTask> tasks(OperatorAction.Adjust adjustment, Target endpoint) {
+        PaymentEvent event = event(adjustment, "adjustment-" + newIds.get());
+        return endpoint.routing().route(endpoint.account(), event, EventRouting.Origin.SINGLE).stream()
+                .map(routed -> new NewTask(
+                        newIds.get(),
+                        routed.source(),
+                        adjustment.endpoint(),
+                        endpoint.provider(),
+                        routed.route(),
+                        routed.event(),
+                        routed.effectKey(),
+                        new RawRequest("", "", "", "", List.of(), event.content(), ""),
+                        new NewTask.Start.Due(),
+                        routed.payment()))
+                .toList();
+    }
+
+    private static PaymentEvent event(OperatorAction.Adjust adjustment, String id) {
+        String reference = adjustment.reference().isEmpty() ? id : adjustment.reference();
+        byte[] content = JsonNodeFactory.instance
+                .objectNode()
+                .put("adjustment", id)
+                .put("reference", adjustment.reference())
+                .toString()
+                .getBytes(StandardCharsets.UTF_8);
+        return new PaymentEvent(
+                id,
+                EVENT_TYPE,
+                bizType(adjustment.kind()),
+                adjustment.order(),
+                reference,
+                "",
+                OptionalLong.of(adjustment.amountMinor()),
+                adjustment.currency(),
+                "",
+                Optional.of(adjustment.time()),
+                Optional.of(new PaymentEvent.Effect(adjustment.kind().code(), reference)),
+                new BusinessDigest().add("event", id).bytes(),
+                content,
+                "",
+                new PaymentFacts(
+                        adjustment.paymentId(),
+                        List.of(),
+                        false,
+                        PaymentFacts.Basis.INCREMENT,
+                        "",
+                        0,
+                        PaymentFacts.Mode.UNKNOWN,
+                        "",
+                        ""));
+    }
+
+    private static String bizType(EffectKind kind) {
+        return switch (kind) {
+            case AUTHORISED, PAID, CAPTURED, PAYMENT_REVERSED -> "payment";
+            case REFUNDED, REFUND_REVERSED -> "refund";
+            case CHARGED_BACK, CHARGEBACK_REVERSED -> "dispute";
+        };
+    }
+}

@@ -1,0 +1,87 @@
+package tallygate.gateway.payment;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
+
+/** Runs {@link PaymentCheck} over stored payments. Every method may throw {@link tallygate.gateway.task.StoreException}. */
+public interface LedgerCheckStore {
+    /** The ways to come upon payments. The names are stored. */
+    enum Scan {
+        /** Those with new tasks, oldest first. */
+        CHANGED,
+        /** All, in the order of their arrival. */
+        PAYMENTS,
+        /** Those that a row of {@code ledger_entry} names, which finds rows that no payment has. */
+        ROWS
+    }
+
+    /**
+     * A payment that does not add up.
+     *
+     * @param payment its key, {@code account:id}
+     * @param order an order under which it has rows; may be empty
+     */
+    record Difference(String payment, String order, List<Sentence> details) {}
+
+    /**
+     * @param checked payments, or rows for {@link Scan#ROWS}
+     * @param cursor where the next page starts
+     */
+    record Page(int checked, List<Difference> differences, String cursor, boolean isLast) {}
+
+    /** @param until exclusive */
+    record Period(Instant from, Instant until) {
+        public static final Period ALWAYS = new Period(Instant.EPOCH, Instant.parse("9999-01-01T00:00:00Z"));
+
+        public boolean contains(Instant time) {
+            return !time.isBefore(from) && time.isBefore(until);
+        }
+    }
+
+    /**
+     * Checks one page and stores nothing.
+     *
+     * @param cursor empty for the first page
+     * @throws IllegalArgumentException if the cursor is none of this scan
+     */
+    Page check(Scan scan, String cursor, Period period);
+
+    /** Checks one payment again; empty if it adds up. */
+    Optional<Difference> check(String payment, String order);
+
+    /** The cursor of a background scan whose next page is due. Other nodes get none until {@link #advance} or a timeout. */
+    Optional<String> claim(Scan scan);
+
+    void advance(Scan scan, String cursor, Duration pause);
+
+    /**
+     * Rewrites a payment's rows from its record, or the record from its rows and tasks if that is damaged. It is audited.
+     *
+     * @param order an order under which the payment may have further rows; may be empty
+     * @return what still differs
+     * @throws tallygate.gateway.task.StoreException REFUSED if nothing is stored under the key
+     */
+    Optional<Difference> rebuild(String payment, String order, Actor actor, String reason);
+
+    /** How long the longest-waiting event has been due for booking; zero if none is. */
+    Duration bookingDelay();
+
+    /** Checks every payment and row, for as long as that takes. */
+    default List<Difference> checkAll() {
+        Map<String, Difference> found = new LinkedHashMap<>();
+        for (Scan scan : List.of(Scan.PAYMENTS, Scan.ROWS)) {
+            Page page = new Page(0, List.of(), "", false);
+            while (!page.isLast()) {
+                page = check(scan, page.cursor(), Period.ALWAYS);
+                page.differences().forEach(difference -> found.putIfAbsent(difference.payment(), difference));
+            }
+        }
+        return List.copyOf(found.values());
+    }
+}

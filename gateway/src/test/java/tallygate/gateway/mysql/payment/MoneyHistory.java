@@ -1,0 +1,92 @@
+package tallygate.gateway.mysql.payment;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tallygate.gateway.mysql.payment.SimulatedRoutes.Kind;
+
+/** One run of the money simulation. Any selection of its steps is a valid run too, which is how a failure is shortened. */
+record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step> steps) {
+    /** What can happen, and how often. */
+    enum Act {
+        /** A webhook arrives, and its node books it at once. */
+        SEND(12),
+        /** It stays in its node's queue. */
+        SEND_UNBOOKED(4),
+        SEND_HELD(1),
+        FORGE(1),
+        BOOK_QUEUE(3),
+        BOOK_DUE(6),
+        /** A booking loses its connection at some statement. */
+        BOOK_AND_FAIL(1),
+        CLAIM(7),
+        /** A running attempt ends, with any outcome. */
+        RESPOND(12),
+        /** All retries become due. */
+        WAIT(3),
+        DELIVER_ALL(4),
+        /** The node dies with its queue and its attempts, some of which the receiver has applied. */
+        CRASH(2),
+        RESOLVE(3),
+        RETRY(1),
+        REVOKE_KEY(2),
+        RELEASE(2),
+        VOID(3),
+        UNDO_VOID(2),
+        ASSIGN(3),
+        EXPIRE(2),
+        RENAME_ROUTE(1),
+        TOGGLE_ADDITIONAL_ROUTE(1),
+        /** Version 0.2.0 books and delivers a webhook. */
+        ROLL_BACK(3),
+        ENTER_HISTORY(1),
+        /** The payment's record is destroyed and rebuilt. */
+        REBUILD(1);
+
+        private final int weight;
+
+        Act(int weight) {
+            this.weight = weight;
+        }
+    }
+
+    /** @param choice picks the event, task or outcome among those that exist at the time */
+    record Step(Act act, int choice) {}
+
+    private static final int STEPS = 36;
+
+    static MoneyHistory of(long seed) {
+        var random = new SplittableRandom(seed);
+        // Each run does without some acts, so that the others meet more often.
+        List<Act> acts = Stream.of(Act.values())
+                .filter(act -> act.weight > 3 || random.nextInt(3) > 0)
+                .flatMap(act -> Collections.nCopies(act.weight, act).stream())
+                .toList();
+        Kind kind =
+                List.of(Kind.HTTP, Kind.HTTP, Kind.HTTP, Kind.NARROW, Kind.SAGA).get(random.nextInt(5));
+        SimulatedPayment[] payments = SimulatedPayment.values();
+        return new MoneyHistory(
+                payments[random.nextInt(payments.length + 2) % payments.length],
+                new SimulatedRoutes(kind, kind != Kind.SAGA && random.nextInt(3) == 0, false, random.nextInt(3) == 0),
+                Stream.generate(() -> new Step(acts.get(random.nextInt(acts.size())), random.nextInt(1 << 20)))
+                        .limit(STEPS)
+                        .toList());
+    }
+
+    /** Drops steps for as long as the run still fails. */
+    MoneyHistory shortened(Predicate<MoneyHistory> fails) {
+        MoneyHistory shortest = this;
+        for (int size : List.of(8, 3, 1, 1)) {
+            for (int end = shortest.steps.size(); end >= size; end -= size) {
+                List<Step> fewer = new ArrayList<>(shortest.steps);
+                fewer.subList(end - size, end).clear();
+                var candidate = new MoneyHistory(payment, routes, fewer);
+                shortest = fails.test(candidate) ? candidate : shortest;
+            }
+        }
+        return shortest;
+    }
+}

@@ -1,0 +1,592 @@
+package tallygate.gateway.mysql.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static tallygate.gateway.mysql.payment.SimulatedRoutes.ACCOUNT;
+import static tallygate.gateway.mysql.payment.SimulatedRoutes.ADDITIONAL;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import tallygate.callback.Delivery;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.mysql.RealRig;
+import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.payment.MoneyHistory.Step;
+import tallygate.gateway.mysql.payment.SimulatedNode.Response;
+import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.LedgerCheckStore;
+import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.LedgerRow;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.StateChange;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskContent;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskQuery;
+import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.worker.DeliveryFactory;
+import tallygate.signature.RawRequest;
+
+/** Plays one history against the real stores, lets operators clear up, and judges the ledger and every receiver. */
+final class MoneyWorld {
+    private static final Actor OPERATOR = new Actor("operator", "simulation");
+    private static final String PAYMENT = ACCOUNT + ":pay_1";
+    private static final Pattern ENTRY_KEY = Pattern.compile("\\((" + ACCOUNT + ":[^)]+)\\)");
+    private static final String OLDER_NODE = """
+        INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
+        VALUES (7, 1, 'old', '0.2.0', '', 0, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), UTC_TIMESTAMP(3))
+            ON DUPLICATE KEY UPDATE incarnation = incarnation + 1
+        """;
+
+    private final RealRig rig;
+    private final Statement sql;
+    private final SimulatedPayment payment;
+    private final BookingContext context;
+    private final PaymentStore payments;
+    private final LedgerCheckStore check;
+    private final ApprovalStore approvals;
+    private final SimulatedNode node;
+    private final SimulatedReceiver main;
+    private final SimulatedReceiver additional = new SimulatedReceiver(false);
+    private final List<String> log = new ArrayList<>();
+
+    private final Set<String> sent = new HashSet<>();
+    private final Set<TaskId> repetitions = new HashSet<>();
+    private final Set<TaskId> resolved = new HashSet<>();
+    private final Set<String> voided = new HashSet<>();
+    private SimulatedRoutes routes;
+    private String order = SimulatedPayment.ORDER;
+    private boolean isCorrected;
+    private boolean hasExpired;
+    private boolean wasRebuilt;
+    private boolean wasAdditionalRemoved;
+    private long lastChecked;
+
+    MoneyWorld(RealRig rig, Statement sql, MoneyHistory history) {
+        this.rig = rig;
+        this.sql = sql;
+        this.payment = history.payment();
+        this.routes = history.routes();
+        this.context = new ConfiguredBookingContext(() -> routes.config(), _ -> Optional.empty());
+        this.payments = rig.stores().payments(context, rig.ids()::next);
+        this.check = rig.stores().ledgerCheck();
+        this.approvals = rig.stores().approvals(false);
+        this.main = new SimulatedReceiver(routes.main() == SimulatedRoutes.Kind.SAGA);
+        this.node = new SimulatedNode(rig, payments, this::receiver);
+        for (String table : List.of(
+                "async_task", "task_attempt", "payment", "ledger_entry", "discrepancy", "key_revocation", "node")) {
+            execute("DELETE FROM " + table);
+        }
+        execute("UPDATE ledger_history SET last_task_id = 0, is_complete = TRUE");
+    }
+
+    List<String> log() {
+        return log;
+    }
+
+    private SimulatedReceiver receiver(String route) {
+        return route.equals(ADDITIONAL) ? additional : main;
+    }
+
+    void play(List<Step> steps) {
+        for (Step step : steps) {
+            log.add(step.act().name());
+            log.set(log.size() - 1, step.act() + " " + perform(step));
+            checkStep();
+        }
+        log.add("the provider sends what is left, and operators clear up");
+        clearUp();
+        judge();
+    }
+
+    private String perform(Step step) {
+        int choice = step.choice();
+        return switch (step.act()) {
+            case SEND -> send(pickEvent(choice), false) + done(() -> node.bookQueue(choice % 3 == 0));
+            case SEND_UNBOOKED -> send(pickEvent(choice), false);
+            case SEND_HELD -> send(pickEvent(choice), true);
+            case FORGE -> send(SimulatedPayment.FORGED, false);
+            case BOOK_QUEUE -> done(() -> node.bookQueue(choice % 2 == 0));
+            case BOOK_DUE -> done(this::bookDue);
+            case BOOK_AND_FAIL -> done(() -> bookAndFail(choice % 12));
+            case CLAIM -> done(() -> node.claim(1 + choice % 4));
+            case RESPOND -> node.respond(choice / 7, Response.values()[choice % 7]);
+            case WAIT -> done(this::makeRetriesDue);
+            case DELIVER_ALL -> done(this::deliverAll);
+            case CRASH -> done(() -> crash(choice % 2 == 0));
+            case RESOLVE -> onTask(choice, task -> isOpen(task) && !isHeld(task), this::resolve);
+            case RETRY -> onTask(choice, task -> task.status() == TaskStatus.FAILED, this::retry);
+            case REVOKE_KEY -> done(this::revokeKey);
+            case RELEASE -> onTask(choice, MoneyWorld::isHeld, task -> decideHeld(task, choice % 2 == 0));
+            case VOID ->
+                onTask(choice, task -> isVoidable(task) && !voided.contains(movement(task)), this::voidMovement);
+            case UNDO_VOID -> onTask(choice, task -> voided.contains(movement(task)), this::undoVoid);
+            case ASSIGN -> onTask(choice, _ -> true, task -> assign(task, "order-" + choice % 3));
+            case EXPIRE -> done(this::expire);
+            case RENAME_ROUTE -> reload(!routes.isRenamed(), routes.hasAdditional());
+            case TOGGLE_ADDITIONAL_ROUTE -> reload(routes.isRenamed(), !routes.hasAdditional());
+            case ROLL_BACK -> rollBack(pickEvent(choice));
+            case ENTER_HISTORY -> done(this::enterHistory);
+            case REBUILD -> done(this::rebuild);
+        };
+    }
+
+    private static String done(Runnable act) {
+        act.run();
+        return "";
+    }
+
+    // The provider and the gateway
+
+    /** Mostly one that has not been sent. */
+    private PaymentEvent pickEvent(int choice) {
+        List<PaymentEvent> unsent = payment.events().stream()
+                .filter(event -> !sent.contains(event.eventId()))
+                .toList();
+        List<PaymentEvent> events = unsent.isEmpty() || choice % 5 == 0 ? payment.events() : unsent;
+        return events.get(choice / 5 % events.size());
+    }
+
+    /** An event that comes again after its task has expired is too old, and is held. */
+    private String send(PaymentEvent event, boolean isHeld) {
+        boolean isRepeated = !sent.add(event.eventId());
+        if (isRepeated && event.equals(SimulatedPayment.FORGED)) {
+            return "";
+        }
+        // Intake drops a held event that moves no money and that the main route ignores.
+        boolean canBeHeld =
+                routes.main() != SimulatedRoutes.Kind.NARROW || !event.eventId().equals("authorised");
+        for (NewTask task :
+                node.receive(event, routes.routing(), (isHeld && canBeHeld) || (isRepeated && hasExpired))) {
+            if (!task.payment().isIgnored()) {
+                receiver(task.route()).select(event);
+            }
+            if (isRepeated && !task.payment().isOnAdditionalRoute()) {
+                repetitions.add(task.id());
+            }
+        }
+        return event.eventId();
+    }
+
+    private List<TaskId> due() {
+        execute("UPDATE async_task SET next_retry_time = UTC_TIMESTAMP(3) WHERE status = 0 AND wait_reason = 0 AND"
+                + " lane = "
+                + LaneIds.BOOKING);
+        execute("UPDATE async_task SET link_due = UTC_TIMESTAMP(3) WHERE link_due IS NOT NULL");
+        return payments.due(Duration.ofDays(1));
+    }
+
+    private void bookDue() {
+        List<TaskId> due = due();
+        if (!due.isEmpty()) {
+            payments.book(due);
+        }
+    }
+
+    private void bookAndFail(int statements) {
+        var left = new AtomicInteger(statements);
+        try {
+            new ObservedBookings(rig, context)
+                    .store(() -> {
+                        if (left.getAndDecrement() == 0) {
+                            throw new StoreException(StoreException.Kind.UNAVAILABLE, "connection lost");
+                        }
+                    })
+                    .book(due());
+        } catch (StoreException e) {
+            assertThat(e).hasMessage("connection lost");
+        }
+    }
+
+    /** A saga goes on waiting for its order. */
+    private void makeRetriesDue() {
+        execute("UPDATE async_task SET next_retry_time = UTC_TIMESTAMP(3) WHERE status = 0 AND wait_reason <> 5 AND"
+                + " attempts > 0");
+    }
+
+    private void deliverAll() {
+        bookDue();
+        makeRetriesDue();
+        while (node.claim(100)) {
+            node.completeAll();
+            bookDue();
+        }
+    }
+
+    private void crash(boolean receiverApplies) {
+        node.crash(receiverApplies);
+        execute("UPDATE async_task SET next_retry_time = UTC_TIMESTAMP(3) WHERE status = 1");
+        node.takeOverExpiredLeases();
+    }
+
+    /** What retention does after the dedup memory. The forged event stays until an operator has seen to it. */
+    private void expire() {
+        node.bookQueue(false);
+        enterHistory();
+        bookDue();
+        bookResolved();
+        String ended = " WHERE status IN (2, 4) AND event_id <> 'forged' AND (biz_id <> '' OR effect_key IS NULL)";
+        execute("DELETE FROM task_attempt WHERE task_id IN (SELECT id FROM async_task" + ended + ")");
+        execute("DELETE FROM async_task" + ended);
+        hasExpired = true;
+    }
+
+    private String reload(boolean isRenamed, boolean hasAdditional) {
+        wasAdditionalRemoved |= routes.hasAdditional() && !hasAdditional;
+        routes = new SimulatedRoutes(routes.main(), routes.everyEvent(), isRenamed, hasAdditional);
+        return routes.toString();
+    }
+
+    /** Version 0.2.0 knows no corrections, and computes a running total's increase from the tasks. Its clock is behind. */
+    private String rollBack(PaymentEvent event) {
+        node.bookQueue(false);
+        bookDue();
+        String effect = event.effect().orElseThrow().key();
+        List<TaskRow> tasks = tasks(_ -> true);
+        boolean isFirst = tasks.isEmpty()
+                && effect.startsWith("paid:")
+                && event.bizId().equals(order)
+                && event.facts().basis() == PaymentFacts.Basis.INCREMENT;
+        boolean isRefund = effect.startsWith("refunded:")
+                && tasks.stream()
+                        .anyMatch(task ->
+                                task.bizId().equals(order) && task.effectKey().contains(":paid:"))
+                && tasks.stream()
+                        .noneMatch(task -> isHeld(task)
+                                || task.effectKey().contains("-correction-")
+                                || task.payment().ledger().effect().equals(effect)
+                                || task.effectKey().endsWith(effect));
+        if (!(isFirst || isRefund)
+                || isCorrected
+                || hasExpired
+                || wasRebuilt
+                || routes.everyEvent()
+                || routes.hasAdditional()) {
+            return "";
+        }
+        long minor = event.amountMinor().orElseThrow();
+        boolean isTotal = event.facts().basis() == PaymentFacts.Basis.RUNNING_TOTAL;
+        if (isTotal) {
+            minor = Math.max(
+                    0,
+                    minor
+                            - tasks.stream()
+                                    .filter(task -> task.effectKey().contains(":refunded:"))
+                                    .mapToLong(task -> task.amountMinor().orElseThrow())
+                                    .sum());
+        }
+        enterHistory();
+        long id = rig.ids().next().value();
+        execute("UPDATE ledger_history SET last_task_id = " + id);
+        execute(OLDER_NODE);
+        id -= 30_000L << 22;
+        // Flag 1 is tracked, 8 booked and 256 a running total.
+        execute("""
+            INSERT INTO async_task (id, source, endpoint, route, event_id, provider_txn_id, biz_id, amount_minor, currency, effect_key,
+                                    occurred_at, status, lease_epoch, attempts, payment_flags, payment_facts, content_digest)
+            VALUES (%d, 'shop', 'shop', '%s', '%s', 'pay_1', 'A', %d, 'EUR', 'shop:%s', '%s', 2, 1, 1, %d, 'id: pay_1\\n', REPEAT(0x00, 32))
+            """.formatted(
+                        id,
+                        routes.mainName(),
+                        event.eventId(),
+                        minor,
+                        effect,
+                        Params.text(event.occurredAt().orElseThrow()),
+                        isTotal ? 265 : 9));
+        sent.add(event.eventId());
+        main.select(event);
+        main.receive(delivery(rig.row(new TaskId(id))));
+        return event.eventId();
+    }
+
+    private void enterHistory() {
+        for (int batch = 0; payments.enterHistory() != LedgerState.COMPLETE; batch++) {
+            assertThat(batch).as("batches of history").isLessThan(10);
+        }
+    }
+
+    /** Expired tasks take with them what only they knew, such as a void, so the payment must still have all of them. */
+    private void rebuild() {
+        enterHistory();
+        deliverAll();
+        if (!hasExpired && !ledger().isEmpty()) {
+            execute("UPDATE payment SET state = '{}' WHERE state IS NOT NULL");
+            assertThat(check.rebuild(PAYMENT, "", OPERATOR, "damaged")).isEmpty();
+            wasRebuilt = true;
+        }
+    }
+
+    // Operators
+
+    private String onTask(int choice, Predicate<TaskRow> condition, Consumer<TaskRow> act) {
+        List<TaskRow> tasks = tasks(condition);
+        if (tasks.isEmpty()) {
+            return "";
+        }
+        TaskRow task = tasks.get(choice / 3 % tasks.size());
+        act.accept(task);
+        return task.route() + " " + task.eventId();
+    }
+
+    private List<TaskRow> tasks(Predicate<TaskRow> condition) {
+        return rig.admin().list(TaskQuery.newest(500)).reversed().stream()
+                .filter(condition)
+                .toList();
+    }
+
+    /** A suppressed sibling is shown with its carrier's status. */
+    private static boolean isOpen(TaskRow task) {
+        return (task.status() == TaskStatus.PENDING || task.status() == TaskStatus.FAILED)
+                && !task.payment().isSibling();
+    }
+
+    private static boolean isHeld(TaskRow task) {
+        return task.status() == TaskStatus.PENDING && task.waitReason() == WaitReason.HELD;
+    }
+
+    private String movement(TaskRow task) {
+        return payment.movementOf(task.eventId());
+    }
+
+    private boolean isVoidable(TaskRow task) {
+        return !movement(task).isEmpty();
+    }
+
+    private void change(TaskRow task, TaskStatus to) {
+        rig.admin().change(new StateChange(task.id(), task.status(), to, OPERATOR, "simulated"));
+    }
+
+    private void resolve(TaskRow task) {
+        change(task, TaskStatus.COMPENSATED);
+        resolved.add(task.id());
+    }
+
+    /** The operator books what each resolved task carries, unless the receiver has it already. */
+    private void bookResolved() {
+        tasks(task -> resolved.contains(task.id()))
+                .forEach(task -> receiver(task.route()).receive(delivery(task)));
+    }
+
+    private static Delivery delivery(TaskRow task) {
+        var request = new RawRequest("", "", "", "", List.of(), new byte[0], "");
+        return DeliveryFactory.of(task, new TaskContent(request, new byte[0]));
+    }
+
+    private void retry(TaskRow task) {
+        change(task, TaskStatus.PENDING);
+    }
+
+    private void revokeKey() {
+        approvals.request(
+                new OperatorAction.RevokeKey(ACCOUNT, "key:leaked", SimulatedPayment.MIDNIGHT), OPERATOR, "leaked");
+        rig.stores().revocations().step(500);
+        execute("DELETE FROM key_revocation");
+    }
+
+    /** The forged event is rejected on the main route, and an obvious duplicate may be. All else is released. */
+    private void decideHeld(TaskRow task, boolean rejectsDuplicates) {
+        boolean isForged = task.eventId().equals(SimulatedPayment.FORGED.eventId())
+                && !task.payment().isOnAdditionalRoute();
+        if (isForged
+                || (rejectsDuplicates
+                        && repetitions.contains(task.id())
+                        && task.effectKey().isEmpty())) {
+            change(task, TaskStatus.COMPENSATED);
+        } else {
+            rig.admin().release(task.id(), OPERATOR, "genuine");
+        }
+    }
+
+    private void voidMovement(TaskRow task) {
+        approvals.request(new OperatorAction.VoidEvent(task.id()), OPERATOR, "simulated");
+        voided.add(movement(task));
+        isCorrected = true;
+    }
+
+    private void undoVoid(TaskRow task) {
+        bookDue();
+        approvals.request(new OperatorAction.UndoVoid(task.id()), OPERATOR, "simulated");
+        voided.remove(movement(task));
+        bookDue();
+    }
+
+    /** Assignments are ordered by the database's clock, so the next one must not share this one's millisecond. */
+    private void assign(TaskRow task, String wanted) {
+        approvals.request(new OperatorAction.AssignOrder(task.id(), wanted), OPERATOR, "simulated");
+        execute("DO SLEEP(0.001)");
+        order = wanted;
+        isCorrected = true;
+    }
+
+    private void clearUp() {
+        payment.events().stream()
+                .filter(event -> !sent.contains(event.eventId()))
+                .forEach(event -> send(event, false));
+        node.bookQueue(false);
+        enterHistory();
+        for (int round = 0; round < 3; round++) {
+            deliverAll();
+            for (TaskRow task : tasks(task -> isHeld(task) || task.status() == TaskStatus.FAILED)) {
+                if (isHeld(task)) {
+                    decideHeld(task, true);
+                } else {
+                    retry(task);
+                }
+            }
+            if (round == 1) {
+                bookDue();
+                voidForged();
+            }
+        }
+        deliverAll();
+        checkStep();
+        bookResolved();
+        bookWhatDiscrepanciesName();
+    }
+
+    private void voidForged() {
+        for (TaskRow task : tasks(task -> task.eventId().equals(SimulatedPayment.FORGED.eventId())
+                && !task.payment().isOnAdditionalRoute()
+                && !task.payment().awaitsBooking())) {
+            approvals.request(new OperatorAction.VoidEvent(task.id()), OPERATOR, "forged");
+        }
+    }
+
+    private void bookWhatDiscrepanciesName() {
+        List<LedgerRow> ledger = ledger();
+        var query = new DiscrepancyQuery(
+                Set.of(DiscrepancyStatus.OPEN), Optional.empty(), Optional.empty(), Long.MAX_VALUE, 200);
+        for (DiscrepancyRow row : rig.stores().discrepancies().list(query).reversed()) {
+            DiscrepancyFinding finding = row.finding();
+            assertThat(finding.kind()).as(finding.detail()).isIn(LedgerFindings.UNDELIVERED, LedgerFindings.UNBOOKED);
+            if (finding.kind().equals(LedgerFindings.UNDELIVERED)) {
+                boolean isAdditional = finding.reference().startsWith(ADDITIONAL);
+                assertThat(
+                                isAdditional
+                                        ? wasAdditionalRemoved
+                                        : routes.main() != SimulatedRoutes.Kind.HTTP || wasRebuilt)
+                        .as("the route could have taken this: %s", finding.detail())
+                        .isTrue();
+                ENTRY_KEY
+                        .matcher(finding.detail())
+                        .results()
+                        .flatMap(key -> ledger.stream()
+                                .filter(entry -> entry.effectKey().equals(key.group(1))))
+                        .forEach(entry -> (isAdditional ? additional : main)
+                                .bookByHand(
+                                        key(entry),
+                                        entry.order(),
+                                        entry.amount().minor()));
+            }
+        }
+    }
+
+    // The judges
+
+    private void checkStep() {
+        assertThat(check.check(PAYMENT, order)
+                        .map(difference ->
+                                Sentence.clauses(difference.details()).english()))
+                .isEmpty();
+        String fed = "'" + routes.mainName() + "', '" + (routes.hasAdditional() ? ADDITIONAL : "") + "'";
+        assertThat(number("SELECT COUNT(*) FROM async_task WHERE id > " + lastChecked
+                        + " AND status = 0 AND route NOT IN (" + fed + ")"))
+                .as("new tasks for a route that does not exist")
+                .isZero();
+        lastChecked = rig.ids().next().value();
+    }
+
+    private void judge() {
+        assertThat(check.checkAll()).isEmpty();
+        assertThat(tasks(task -> isOpen(task) && !task.bizId().isEmpty()))
+                .as("unfinished tasks")
+                .isEmpty();
+        List<LedgerRow> ledger = ledger();
+        long net = payment.net(voided);
+        assertThat(ledger.stream().mapToLong(row -> row.amount().minor()).sum())
+                .as("the ledger's net")
+                .isEqualTo(net);
+        if (!voided.contains("payment")) {
+            assertThat(orders(ledger, _ -> true))
+                    .as("the ledger's orders")
+                    .isEqualTo(net == 0 ? Map.of() : Map.of(order, net));
+        }
+        long byDay = IntStream.of(-1, 0)
+                .mapToObj(day -> SimulatedPayment.MIDNIGHT.plus(Duration.ofDays(day)))
+                .flatMap(from -> rig.stores().ledger().sums(from, from.plus(Duration.ofDays(1)), false).stream())
+                .mapToLong(sum -> sum.amount().minor())
+                .sum();
+        assertThat(byDay).as("the daily totals").isEqualTo(net);
+        assertThat(main.orders()).as("the main receiver").isEqualTo(orders(ledger, main::selects));
+        assertThat(additional.orders()).as("the additional receiver").isEqualTo(orders(ledger, additional::selects));
+    }
+
+    private List<LedgerRow> ledger() {
+        var all = new LedgerStore.Filter(
+                Instant.EPOCH, SimulatedPayment.MIDNIGHT.plus(Duration.ofDays(1)), List.of(), "", false);
+        return rig.stores().ledger().page(all, Optional.empty(), 1000);
+    }
+
+    private static EffectKey key(LedgerRow row) {
+        return EffectKey.parse(EffectKeys.effect(row.effectKey()));
+    }
+
+    private static Map<String, Long> orders(List<LedgerRow> ledger, Predicate<EffectKey> selects) {
+        Map<String, Long> orders = new TreeMap<>();
+        ledger.stream()
+                .filter(row -> !row.order().isEmpty() && selects.test(EntryRules.correctedEffect(key(row))))
+                .forEach(row -> orders.merge(row.order(), row.amount().minor(), Long::sum));
+        orders.values().removeIf(net -> net == 0);
+        return orders;
+    }
+
+    private void execute(String statement) {
+        try {
+            sql.execute(statement);
+        } catch (SQLException e) {
+            throw new IllegalStateException(statement, e);
+        }
+    }
+
+    private long number(String query) {
+        try (ResultSet row = sql.executeQuery(query)) {
+            row.next();
+            return row.getLong(1);
+        } catch (SQLException e) {
+            throw new IllegalStateException(query, e);
+        }
+    }
+}

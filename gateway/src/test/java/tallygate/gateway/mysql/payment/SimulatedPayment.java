@@ -1,0 +1,114 @@
+package tallygate.gateway.mysql.payment;
+
+import static tallygate.gateway.payment.EventBuilder.event;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts.Basis;
+import tallygate.gateway.payment.EventBuilder;
+
+/** The provider's side of the simulation: one payment's events, and what they really amount to. */
+enum SimulatedPayment {
+    /** Three events report the payment and name a cart before the order. One refund fails. */
+    CHECKOUT(
+            List.of(
+                    new Sent(event("charge", "paid:pay_1", 9000), "payment"),
+                    new Sent(event("session", "paid:pay_1", 9000).order("cart").rank(2), "payment"),
+                    new Sent(event("intent", "paid:pay_1", 9000).order("A"), "payment"),
+                    new Sent(event("refund-1", "refunded:1", 700), "refund 1"),
+                    new Sent(event("refund-1-updated", "refunded:1", 700), "refund 1"),
+                    new Sent(event("refund-2", "refunded:2", 50), "refund 2"),
+                    new Sent(event("refund-2-failed", "refund-reversed:2", 50).reverses("refunded:2"), "")),
+            Map.of("payment", 9000L, "refund 1", -700L, "refund 2", 0L)),
+    RUNNING_TOTALS(
+            List.of(
+                    new Sent(event("paid", "paid:pay_1", 10_000).order("A"), "payment"),
+                    new Sent(event("total-1", "refunded:1", 1000).basis(Basis.RUNNING_TOTAL), ""),
+                    new Sent(event("total-2", "refunded:2", 3000).basis(Basis.RUNNING_TOTAL), ""),
+                    new Sent(event("total-3", "refunded:3", 6000).basis(Basis.RUNNING_TOTAL), "")),
+            Map.of("payment", 10_000L, "refunds", -6000L)),
+    /** Booked as paid when it is authorised, and then captured in part. */
+    PARTIAL_CAPTURE(
+            List.of(
+                    new Sent(event("authorised", "paid:pay_1", 7300).order("A"), "payment"),
+                    new Sent(event("capture", "captured:c1", 5000).basis(Basis.CORRECTS_PAYMENT), ""),
+                    new Sent(event("refund", "refunded:1", 400), "refund")),
+            Map.of("payment", 5000L, "refund", -400L)),
+    FAILED_CAPTURE(
+            List.of(
+                    new Sent(event("authorised", "authorised:pay_1", 4400).order("A"), ""),
+                    new Sent(event("capture-1", "captured:c1", 3000), "capture 1"),
+                    new Sent(event("capture-2", "captured:c2", 1400), "capture 2"),
+                    new Sent(
+                            event("capture-2-failed", "payment-reversed:c2", 1400)
+                                    .reverses("captured:c2"),
+                            "")),
+            Map.of("capture 1", 3000L, "capture 2", 0L)),
+    /** Reported whole twice, as captured and as paid. */
+    TWO_STAGES(
+            List.of(
+                    new Sent(
+                            event("captured", "captured:pay_1", 2500)
+                                    .basis(Basis.WHOLE_PAYMENT)
+                                    .order("A"),
+                            "payment"),
+                    new Sent(
+                            event("settled", "paid:pay_1", 2500)
+                                    .basis(Basis.WHOLE_PAYMENT)
+                                    .order("A"),
+                            "payment"),
+                    new Sent(event("chargeback", "charged-back:1", 2500), "chargeback")),
+            Map.of("payment", 2500L, "chargeback", -2500L));
+
+    static final String ORDER = "A";
+
+    /** The first event of every payment happens at midnight, where two days meet. */
+    static final Instant MIDNIGHT = Instant.parse("2026-03-02T00:00:00Z");
+
+    /** Signed with a leaked key. No money has moved. */
+    static final PaymentEvent FORGED =
+            event("forged", "refund-reversed:forged", 333).at(MIDNIGHT).build();
+
+    /** @param movement the one that a void of this event takes out; empty if the simulation never voids the event */
+    private record Sent(EventBuilder event, String movement) {}
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Map<String, PaymentEvent> events = new LinkedHashMap<>();
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Map<String, String> movements = new HashMap<>();
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Map<String, Long> amounts;
+
+    SimulatedPayment(List<Sent> sent, Map<String, Long> amounts) {
+        this.amounts = amounts;
+        for (Sent one : sent) {
+            PaymentEvent event = one.event()
+                    .at(Instant.parse("2026-03-02T00:00:00Z").plusSeconds(events.size()))
+                    .build();
+            events.put(event.eventId(), event);
+            movements.put(event.eventId(), one.movement());
+        }
+    }
+
+    List<PaymentEvent> events() {
+        return List.copyOf(events.values());
+    }
+
+    String movementOf(String eventId) {
+        return movements.getOrDefault(eventId, "");
+    }
+
+    long net(Set<String> voidedMovements) {
+        return amounts.entrySet().stream()
+                .filter(movement -> !voidedMovements.contains(movement.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+}

@@ -1,0 +1,79 @@
+package tallygate.gateway.mysql.payment;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import tallygate.config.GatewayConfig;
+import tallygate.config.Loading;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.EventSelector;
+
+/** The configuration of the simulated endpoint, which a run can change. */
+record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean hasAdditional) {
+    static final String ACCOUNT = "shop";
+    static final String ADDITIONAL = "audit";
+
+    private static final Map<SimulatedRoutes, GatewayConfig> PARSED = new ConcurrentHashMap<>();
+
+    enum Kind {
+        HTTP(List.of()),
+        /** It selects no reversal, so it cannot take a correction. */
+        NARROW(List.of("effect:paid", "effect:captured", "effect:refunded")),
+        SAGA(List.of("effect:*"));
+
+        @SuppressWarnings("ImmutableEnumChecker")
+        private final List<String> events;
+
+        Kind(List<String> events) {
+            this.events = events;
+        }
+    }
+
+    String mainName() {
+        return isRenamed ? "orders-v2" : "orders";
+    }
+
+    boolean feeds(String route) {
+        return route.equals(mainName()) || (hasAdditional && route.equals(ADDITIONAL));
+    }
+
+    EventRouting routing() {
+        var additional = new EventRouting.Subscription(ADDITIONAL, EventSelector.ALL, !everyEvent, false);
+        return new EventRouting(
+                new EventRouting.Subscription(mainName(), new EventSelector(main.events), everyEvent, false),
+                hasAdditional ? List.of(additional) : List.of(),
+                true,
+                List.of());
+    }
+
+    GatewayConfig config() {
+        return PARSED.computeIfAbsent(this, SimulatedRoutes::parse);
+    }
+
+    private GatewayConfig parse() {
+        String http = "{ kind: http, url: \"http://127.0.0.1:9/\" }";
+        String text = """
+            mode: development
+            endpoints:
+              - { name: shop, provider: stripe, secrets: [whsec_simulated], route: %1$s, additional-routes: [%2$s] }
+            routes:
+              %1$s: { handler: %3$s, order-wait: %4$s%5$s }
+              audit: { handler: %6$s, order-wait: 0s }
+            sagas:
+              participants: { stock: { url: "http://127.0.0.1:9/" } }
+              definitions: { order: { steps: [{ name: book, participant: stock, action: /book, compensation: /undo }] } }
+            """.formatted(
+                        mainName(),
+                        hasAdditional ? ADDITIONAL : "",
+                        main == Kind.SAGA ? "{ kind: saga, saga: order }" : http,
+                        main == Kind.SAGA ? "1h" : "0s",
+                        main.events.isEmpty() ? "" : ", events: [\"" + String.join("\", \"", main.events) + "\"]",
+                        http);
+        Loading loading = GatewayConfig.parse(text, Path.of("."), Map.of());
+        if (loading instanceof Loading.Loaded loaded) {
+            return loaded.config();
+        }
+        throw new IllegalStateException(loading.toString());
+    }
+}
