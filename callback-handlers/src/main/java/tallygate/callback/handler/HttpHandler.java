@@ -36,8 +36,21 @@ final class HttpHandler implements NonBlockingHandler {
     private final ResponseClassifier classifier;
     private final StatusUrls statusUrls;
     private final HttpCalls calls;
+    private final Consumer<Called.Answered> observer;
 
     HttpHandler(HttpConfig config, HandlerTools tools) {
+        this(config, tools, _ -> {});
+        if (config.secrets().isEmpty() && config.format() instanceof HttpConfig.Format.Envelope) {
+            log.warn(
+                    "url={} is called without a signature; set a secret so that the receiver can authenticate"
+                            + " deliveries",
+                    target.shown());
+        }
+    }
+
+    /** @param observer sees every response */
+    HttpHandler(HttpConfig config, HandlerTools tools, Consumer<Called.Answered> observer) {
+        this.observer = observer;
         this.config = config;
         this.target = HttpTarget.of(config.url());
         this.tools = tools;
@@ -49,12 +62,6 @@ final class HttpHandler implements NonBlockingHandler {
                 new HttpCalls.Limits(timeouts.connect(), timeouts.silence(), timeouts.total(), RESPONSE_BYTES_MAX),
                 config.client().withDefaults(tools.clientDefaults()),
                 tools.nanos());
-        if (config.secrets().isEmpty() && config.format() instanceof HttpConfig.Format.Envelope) {
-            log.warn(
-                    "url={} is called without a signature; set a secret so that the receiver can authenticate"
-                            + " deliveries",
-                    target.shown());
-        }
     }
 
     @Override
@@ -136,7 +143,10 @@ final class HttpHandler implements NonBlockingHandler {
             long started,
             Consumer<FailedCall> onFailedCall) {
         Outcome outcome = switch (result) {
-            case Called.Answered answer -> classifier.apply(answer);
+            case Called.Answered answer -> {
+observer.accept(answer);
+yield classifier.apply(answer);
+}
             case Called.NotSent notSent -> notSentOutcome(notSent);
             case Called.NoAnswer(String why) -> new Outcome.Unknown(why);
         };

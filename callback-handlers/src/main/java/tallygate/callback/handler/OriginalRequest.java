@@ -58,6 +58,7 @@ final class OriginalRequest {
                 headers.add(header);
             }
         }
+        headers.add(new Header(DeliveryMark.HEADER, DeliveryMark.of(target)));
         return new HttpCall(request.method(), target.withResource(resource(target, delivery)), headers, request.body());
     }
 

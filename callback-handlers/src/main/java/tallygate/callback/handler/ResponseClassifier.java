@@ -91,6 +91,7 @@ final class ResponseClassifier {
     /** Anything but the script's success response is retried, as the provider would do. */
     Outcome ofOriginal(Called.Answered answer, HttpConfig.SuccessWhen success) {
         return configured(answer, success).orElseGet(() -> switch (answer.status()) {
+            case DeliveryMark.LOOP_STATUS -> new Outcome.Misconfigured(describe(answer) + ": the route's url may lead back to the gateway");
             case 401, 403, 404 -> new Outcome.Misconfigured(describe(answer));
             case 425, 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
             default -> notSuccess(answer);
@@ -98,7 +99,7 @@ final class ResponseClassifier {
     }
 
     /** Legacy scripts print byte order marks and line breaks around their response. */
-    private static String trimmedBody(Called.Answered answer) {
+    static String trimmedBody(Called.Answered answer) {
         String text = new String(answer.body(), StandardCharsets.UTF_8);
         return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
     }

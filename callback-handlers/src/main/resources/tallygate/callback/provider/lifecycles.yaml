@@ -9,10 +9,12 @@
 #
 # A step is a list of webhooks. `type` is for providers that send the event type outside the signed or encrypted content.
 # A webhook without a body is the provider's usual sample.
+# `harmless` is what `check-receiver` sends instead of a payment: an event that no receiver acts on. ${live} is true or false.
 
 stripe:
   currency: USD
   decimals: { ISK: 2, UGX: 2, MGA: 0 }
+  harmless: '{"id":"evt_${event}","object":"event","api_version":"2025-03-31.basil","created":${epoch},"livemode":${live},"pending_webhooks":1,"request":{"id":null,"idempotency_key":null},"type":"tallygate.check","data":{"object":{"id":"check_${event}","object":"tallygate.check","metadata":{}}}}'
   # As in real traffic, only the Checkout Session names the order.
   checkout:
     - body: '{"id":"evt_${event}","object":"event","api_version":"2025-03-31.basil","created":${epoch},"livemode":true,"type":"payment_intent.succeeded","data":{"object":{"id":"pi_${id}","object":"payment_intent","currency":"${currency-lower}","status":"succeeded","metadata":{},"amount":${amount},"amount_received":${amount},"latest_charge":"ch_${id}"}}}'

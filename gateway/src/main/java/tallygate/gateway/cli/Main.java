@@ -23,6 +23,7 @@ import tallygate.gateway.cli.admin.TokenCommand;
 import tallygate.gateway.cli.admin.UserCommand;
 import tallygate.gateway.cli.bench.BenchCommand;
 import tallygate.gateway.cli.check.CheckConfigCommand;
+import tallygate.gateway.cli.check.CheckReceiverCommand;
 import tallygate.gateway.cli.check.ChecklistCommand;
 import tallygate.gateway.cli.check.RestoreCheckCommand;
 import tallygate.gateway.cli.drill.DrillCommand;
@@ -45,6 +46,7 @@ public final class Main {
             new Entry("serve", ServeCommand::new),
             new Entry("reload", ReloadCommand::new),
             new Entry("check-config", CheckConfigCommand::new),
+            new Entry("check-receiver", CheckReceiverCommand::new),
             new Entry("verify", VerifyCommand::new),
             new Entry("sign", SignCommand::new),
             new Entry("rejected", RejectedCommand::new),

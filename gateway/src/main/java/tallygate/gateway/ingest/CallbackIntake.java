@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.saga.Reply;
 import tallygate.gateway.http.LogThrottle;
 import tallygate.gateway.http.RequestHandler;
 import tallygate.gateway.ingest.endpoint.Endpoint;
@@ -139,6 +140,10 @@ public final class CallbackIntake implements RequestHandler {
 
     /** @param hold why the tasks are held for an operator; empty for provider callbacks */
     void handle(RawRequest request, Reply reply, String hold) {
+        if (table.isOwnDelivery(request)) {
+            reply.send(CallbackResponses.LOOP);
+            return;
+        }
         Optional<ActiveEndpoint> found = router.find(request.target());
         if (found.isEmpty()) {
             metrics.unrouted().increment();

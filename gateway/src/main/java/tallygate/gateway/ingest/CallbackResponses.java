@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import tallygate.callback.Answer;
+import tallygate.callback.handler.DeliveryMark;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.signature.Header;
 
 /** Builds HTTP responses, including those for a provider's {@link Answer}. */
 final class CallbackResponses {
     static final HttpReply NOT_FOUND = HttpReply.empty(404);
+    static final HttpReply LOOP = HttpReply.empty(DeliveryMark.LOOP_STATUS);
 
     private CallbackResponses() {}
 

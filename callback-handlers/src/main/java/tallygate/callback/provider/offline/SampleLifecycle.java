@@ -105,6 +105,11 @@ public final class SampleLifecycle {
         return events;
     }
 
+    /** The body of an event that no receiver acts on; empty if none is defined. */
+    public String harmless(String id, boolean isLive, Instant at) {
+        return fill(text(definition, "harmless"), Map.of("event", id, "live", Boolean.toString(isLive), "epoch", Long.toString(at.getEpochSecond())));
+    }
+
     private Map<String, String> values(Payment payment, Instant at) {
         String currency = currency(payment);
         Amounts amounts = amounts();

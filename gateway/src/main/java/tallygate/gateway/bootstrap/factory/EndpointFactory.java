@@ -8,9 +8,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tallygate.callback.handler.DeliveryMark;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
+import tallygate.config.HttpHandlerConfig;
 import tallygate.config.IngestConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.value.Size;
@@ -37,7 +39,11 @@ public final class EndpointFactory {
                 endpoints.add(endpoint(config, endpoint, bound));
             }
         }
-        return new EndpointTable(endpoints);
+        Set<String> ownMarks = config.routes().values().stream()
+                .filter(RouteConfig::sendsOriginal)
+                .map(route -> DeliveryMark.of(((HttpHandlerConfig) route.handler()).url()))
+                .collect(Collectors.toSet());
+        return new EndpointTable(endpoints, ownMarks);
     }
 
     private static Endpoint endpoint(GatewayConfig config, EndpointConfig endpoint, BoundProvider bound) {

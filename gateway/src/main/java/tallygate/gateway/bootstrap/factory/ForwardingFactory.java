@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import tallygate.callback.handler.Handler;
 import tallygate.callback.provider.Resigner;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
@@ -16,6 +18,7 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ingest.endpoint.Endpoint;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.worker.ForwardingHandler;
+import tallygate.gateway.worker.RefusalWatch;
 import tallygate.gateway.worker.policy.WorkRoute;
 import tallygate.signature.SigningKey;
 import tallygate.signature.UnusableKeyException;
@@ -41,8 +44,13 @@ public final class ForwardingFactory {
                     if (!settings.sendsOriginal() || !(settings.handler() instanceof HttpHandlerConfig http)) {
                         return route;
                     }
+                    // Statuses that the route names itself are taken at their word.
+                    boolean acceptsAny2xx = IntStream.range(200, 300).allMatch(http.success().status()::contains) && http.alreadyDone().isEmpty();
+                    Handler sender = acceptsAny2xx
+                            ? new RefusalWatch(route.handler(), name -> endpoints.apply(name).map(Endpoint::bound), runtime.clock())
+                            : route.handler();
                     var handler = new ForwardingHandler(
-                            route.handler(),
+                            sender,
                             signing(http.resign()),
                             sources,
                             discrepancies,

@@ -30,7 +30,7 @@ import tallygate.config.value.Secret;
 import tallygate.config.value.StatusSet;
 
 /** Maps configured handlers to the settings of the handler library. */
-final class HandlerFactory {
+public final class HandlerFactory {
     private static final int STATUS_MIN = 100;
     private static final int STATUS_MAX = 599;
 
@@ -88,7 +88,7 @@ final class HandlerFactory {
         };
     }
 
-    private static HttpConfig http(HttpHandlerConfig http) {
+    public static HttpConfig http(HttpHandlerConfig http) {
         var success = new HttpConfig.SuccessWhen(
                 statuses(http.success().status()), http.success().body().orElse(""));
         HttpConfig.Format format = switch (http.format()) {

@@ -13,6 +13,7 @@ final class Attestation {
             "consumer-commits-first",
             "broker-bounds",
             "merchant-identity",
+            "receiver-path",
             "reconciliation",
             "encryption");
 

@@ -46,6 +46,7 @@ public final class OfflineDatabase implements AutoCloseable {
     private final Runnable onClose;
 
     private final MySqlStores stores;
+    private Problems unavailable = new Problems();
     private @Nullable NodeLease lease;
     private @Nullable TaskIds ids;
 
@@ -91,6 +92,7 @@ public final class OfflineDatabase implements AutoCloseable {
         ProviderLoader own = ProviderLoader.beside(file);
         EndpointBindings bindings = EndpointBindings.of(complete, own.providers());
         OfflineDatabase database = connect(loaded.config(), bindings, progress);
+        database.unavailable = unavailable;
         try {
             database.stores.migrate();
             Optional<String> fault = database.stores.vault().prepare();
@@ -129,6 +131,11 @@ public final class OfflineDatabase implements AutoCloseable {
             lock.close();
             throw e;
         }
+    }
+
+    /** Whether a secret at or below this path could not be read, so that {@link #config} holds a stand-in. */
+    public boolean lacksSecret(String path) {
+        return unavailable.touch(path);
     }
 
     public GatewayConfig config() {

@@ -1,0 +1,47 @@
+package tallygate.callback.handler;
+
+import java.util.concurrent.atomic.AtomicReference;
+import tallygate.callback.Delivery;
+import tallygate.callback.Outcome;
+import tallygate.callback.outbound.Called;
+
+/**
+ * The result of one delivery outside the worker, made exactly as a route makes it.
+ *
+ * @param outcome what the route would make of the response
+ * @param status 0 if there was no response
+ * @param body stripped; it may echo credentials
+ */
+public record TrialDelivery(Outcome outcome, int status, String body) {
+    public static TrialDelivery send(HttpConfig config, HandlerTools tools, Delivery delivery) throws InterruptedException {
+        var response = new AtomicReference<Called.Answered>();
+        try (var handler = new HttpHandler(config, tools, response::set)) {
+            Outcome outcome = handler.handle(delivery);
+            Called.Answered answer = response.get();
+            return answer == null
+                    ? new TrialDelivery(outcome, 0, "")
+                    : new TrialDelivery(outcome, answer.status(), ResponseClassifier.trimmedBody(answer));
+        }
+    }
+
+    public boolean isDone() {
+        return outcome instanceof Outcome.Done;
+    }
+
+    /** The outcome's text, which names the status but never quotes the body. */
+    public String summary() {
+        return switch (outcome) {
+            case Outcome.Done done -> done.detail();
+            case Outcome.Retry retry -> retry.error();
+            case Outcome.Misconfigured misconfigured -> misconfigured.error();
+            case Outcome.Unknown unknown -> unknown.error();
+            case Outcome.Park park -> park.reason();
+            case Outcome.Permanent permanent -> permanent.error();
+        };
+    }
+
+    @Override
+    public String toString() {
+        return summary();
+    }
+}

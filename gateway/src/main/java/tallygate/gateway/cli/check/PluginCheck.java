@@ -1,0 +1,71 @@
+package tallygate.gateway.cli.check;
+
+import static tallygate.gateway.cli.check.ReceiverFinding.failed;
+import static tallygate.gateway.cli.check.ReceiverFinding.passed;
+import static tallygate.gateway.cli.check.ReceiverFinding.unproven;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import tallygate.callback.Delivery;
+import tallygate.callback.handler.DeliveryMark;
+import tallygate.callback.handler.HandlerTools;
+import tallygate.callback.handler.HttpConfig;
+import tallygate.callback.handler.TrialDelivery;
+import tallygate.gateway.worker.HarmlessWebhook;
+
+/** Proves the path to a shop under {@code format: original}: the route must tell its acceptance from its refusal. */
+final class PluginCheck {
+    /** Only such a body is compared and shown. A longer one is a page, whose differences mean nothing. */
+    private static final Pattern WORDS = Pattern.compile("[\\p{L} _.,:!\\[\\]-]{0,40}");
+
+    private PluginCheck() {}
+
+    static ReceiverFinding run(HttpConfig route, HandlerTools tools, HarmlessWebhook webhook) throws InterruptedException {
+        TrialDelivery forged = TrialDelivery.send(route, tools, webhook.forged());
+        if (forged.status() == 0) {
+            return failed("no-response", forged.summary());
+        }
+        Optional<Delivery> signed = webhook.signed();
+        TrialDelivery genuine = signed.isPresent() ? TrialDelivery.send(route, tools, signed.get()) : forged;
+        if (genuine.status() == 0) {
+            return failed("no-response", genuine.summary());
+        }
+        if (genuine.status() == DeliveryMark.LOOP_STATUS) {
+            return failed("plugin.loop");
+        }
+        if (Set.of(301, 302, 303, 307, 308, 404, 405, 502, 503, 504).contains(genuine.status()) && forged.status() == genuine.status()) {
+            return failed("wrong-url", shown(genuine));
+        }
+        if (signed.isEmpty()) {
+            return unproven(forged.isDone() ? "plugin.unsigned-accepted" : "plugin.unsigned-refused", shown(forged));
+        }
+        return compare(genuine, forged);
+    }
+
+    private static ReceiverFinding compare(TrialDelivery genuine, TrialDelivery forged) {
+        if (genuine.isDone() && !forged.isDone()) {
+            return passed("plugin.proven", shown(genuine), shown(forged));
+        }
+        boolean differInStatus = genuine.status() != forged.status();
+        boolean differInWords = !words(genuine).isEmpty() && !words(forged).isEmpty() && !words(genuine).equals(words(forged));
+        if (!differInStatus && !differInWords) {
+            return unproven(genuine.isDone() ? "plugin.both-accepted" : "plugin.both-refused", shown(genuine));
+        }
+        if (genuine.isDone() || (differInStatus && genuine.status() / 100 == 2)) {
+            String rule = differInStatus ? "status: " + genuine.status() : "body: \"" + words(genuine) + "\"";
+            return failed("plugin.set-success-when", shown(genuine), shown(forged), "success-when: { " + rule + " }");
+        }
+        return forged.isDone()
+                ? failed("plugin.refusal-is-success", shown(forged))
+                : unproven("plugin.event-declined", shown(genuine), shown(forged));
+    }
+
+    private static String words(TrialDelivery response) {
+        return WORDS.matcher(response.body()).matches() ? response.body() : "";
+    }
+
+    private static String shown(TrialDelivery response) {
+        return "HTTP " + response.status() + (words(response).isEmpty() ? "" : " \"" + words(response) + "\"");
+    }
+}

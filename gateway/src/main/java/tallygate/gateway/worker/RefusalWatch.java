@@ -1,0 +1,79 @@
+package tallygate.gateway.worker;
+
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import tallygate.callback.Delivery;
+import tallygate.callback.FailedCall;
+import tallygate.callback.Outcome;
+import tallygate.callback.handler.Handler;
+import tallygate.callback.provider.BoundProvider;
+
+/**
+ * Notices that a shop has begun to refuse signatures with a status that counts as success. When the status for an event type
+ * changes, the shop is sent a harmless webhook with a wrong signature: if that gets the new status too, the new status is its
+ * refusal. Each node learns the usual statuses anew after a start or reload.
+ */
+public final class RefusalWatch implements Handler {
+    /** Event types come from verified webhooks, but a provider may put ids into them. */
+    private static final int TYPES_MAX = 1_000;
+
+    private final Handler delegate;
+    private final Function<String, Optional<BoundProvider>> providers;
+    private final InstantSource clock;
+    private final Map<String, Outcome> usual = new ConcurrentHashMap<>();
+    private final Set<Outcome> refusals = ConcurrentHashMap.newKeySet();
+
+    /** @param providers by endpoint name */
+    public RefusalWatch(Handler delegate, Function<String, Optional<BoundProvider>> providers, InstantSource clock) {
+        this.delegate = delegate;
+        this.providers = providers;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome handle(Delivery delivery) throws InterruptedException {
+        Outcome outcome = delegate.handle(delivery);
+        if (!(outcome instanceof Outcome.Done(String response))) {
+            return outcome;
+        }
+        String type = delivery.endpoint() + " " + delivery.eventType();
+        Outcome before = usual.get(type);
+        if (outcome.equals(before)) {
+            return outcome;
+        }
+        if (refusals.contains(outcome) || (before != null && isResponseToForgery(outcome, delivery))) {
+            refusals.add(outcome);
+            return new Outcome.Misconfigured("the shop has begun to respond " + response
+                    + ", as it does to a wrong signature; check its webhook secret with check-receiver, or list the status under"
+                    + " success-when");
+        }
+        if (before != null || usual.size() < TYPES_MAX) {
+            usual.put(type, outcome);
+        }
+        return outcome;
+    }
+
+    private boolean isResponseToForgery(Outcome outcome, Delivery delivery) throws InterruptedException {
+        Optional<BoundProvider> provider = providers.apply(delivery.endpoint());
+        if (provider.isEmpty()) {
+            return false;
+        }
+        Delivery forged = new HarmlessWebhook(delivery.endpoint(), delivery.provider(), provider.get(), delivery.route(), clock.instant()).forged();
+        // The response is no part of the task's attempt.
+        return outcome.equals(ScopedValue.where(FailedCall.LISTENER, _ -> {}).call(() -> delegate.handle(forged)));
+    }
+
+    @Override
+    public Map<String, Double> readings() {
+        return delegate.readings();
+    }
+
+    @Override
+    public void close() {
+        delegate.close();
+    }
+}
