@@ -41,7 +41,7 @@ class GoLiveIT {
         certificate=etc/letsencrypt/live/localhost/fullchain.pem
         openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -out $certificate -keyout ${certificate/fullchain/privkey} 2>/dev/null
         tar -c -C "$TARGET" --exclude=embedded --exclude=loadtest -f tallygate-x.tar.gz -I 'gzip -1' tallygate
-        DOMAIN=localhost STRIPE_SECRET=whsec_golive0123456789 ADYEN_HMAC_KEY=$(openssl rand -hex 32) REPORT=$PWD/report.csv
+        DOMAIN=localhost STRIPE_API_KEY=rk_live_0123456789 STRIPE_SECRET=whsec_golive0123456789 ADYEN_HMAC_KEY=$(openssl rand -hex 32) REPORT=$PWD/report.csv
         """;
 
     /** A payment of two days ago, sent through the proxy, signed as Stripe documents it, and its row in the report. */
@@ -62,6 +62,15 @@ class GoLiveIT {
     @TempDir
     private Path folder;
 
+    /** The stub sees no signatures, so it recognises the deliveries of the receiver check by their keys. */
+    private static int status(Receiver.Call call, Receiver receiver) {
+        if (call.path().endsWith("/delivered")) {
+            return receiver.calls().stream().anyMatch(other -> other.body().contains("evt_1")) ? 200 : 503;
+        }
+        String key = String.valueOf(call.key());
+        return key.matches(".*-(forged|unsigned)") ? 401 : key.matches(".*-(unknown|empty)") ? 425 : 200;
+    }
+
     @Test
     void leadsFromTheArchiveToAReconciledPayment() throws Exception {
         assumeTrue(InstalledPrograms.program(Path.of("/usr/sbin/nginx")).isPresent(), "nginx is not installed");
@@ -77,16 +86,11 @@ class GoLiveIT {
                 .replace("127.0.0.1:8080", callbacks)
                 .replace("127.0.0.1:8081", management)
                 .replace("tallygate reconcile import", PAYMENT + "tallygate reconcile import")
+                .replace("--production", "--production --set api-url=$STUB_URL")
                 .replace("tallygate drill\n", "")
                 .replace("tallygate checklist", "tallygate checklist || true");
         try (var receiver = new Receiver()) {
-            receiver.answerBy(call -> new Receiver.Reply(
-                    call.path().endsWith("/delivered")
-                                    && receiver.calls().stream()
-                                            .noneMatch(other -> other.event().equals("evt_1"))
-                            ? 503
-                            : 200,
-                    Map.of()));
+            receiver.answerBy(call -> new Receiver.Reply(status(call, receiver), Map.of()));
             String url = "http://127.0.0.1:" + receiver.port();
             Deployment.Said said = Deployment.run(
                     folder,
@@ -95,7 +99,8 @@ class GoLiveIT {
                                     "TARGET", Path.of("target").toAbsolutePath().toString()),
                             Map.entry("DATABASE_PORT", Integer.toString(server.port())),
                             Map.entry("HTTPS_PORT", https),
-                            Map.entry("RECEIVER_URL", url + "/events"),
+                            Map.entry("STUB_URL", url),
+Map.entry("RECEIVER_URL", url + "/events"),
                             Map.entry("SLACK_URL", url + "/alerts"),
                             Map.entry("TALLYGATE_LANG", "en"),
                             Map.entry(

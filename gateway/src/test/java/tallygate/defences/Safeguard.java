@@ -215,10 +215,8 @@ enum Safeguard {
             "gateway.admin.account.LoginRateLimiterTest#allowsThirtyFailuresThenOneEveryThreeSeconds"),
     CIRCUIT_BREAKER(
             "gateway:gateway/worker/limit/RouteLimiter",
-            "        if (isBlocked() || running >= calls()) {\n            return false;\n        }\n"
-                    + "        boolean isWithinRate = !isClosed() || ramp.take(nanos.getAsLong());\n"
-                    + "        return isWithinRate && breaker.map(CircuitBreaker::tryAcquirePermission).orElse(true);",
-            "        return running < 1_000;",
+            "    public boolean tryAcquire(int running) {\n",
+            "    public boolean tryAcquire(int running) {\n        if (running < 1_000) {\n            return true;\n        }\n",
             "gateway.worker.limit.RouteLimiterTest#opensAtFailureThresholdAndBlocksCalls"),
     LEASE_DEADLINE(
             "gateway:gateway/worker/InFlightTasks",

@@ -1,26 +1,33 @@
 package tallygate.gateway.cli.init;
 
+import static tallygate.gateway.cli.init.StarterConfig.text;
 import static tallygate.gateway.cli.support.Terminal.message;
 
+import java.io.Console;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.ProviderDefinition;
 import tallygate.callback.provider.catalog.Providers;
-import tallygate.callback.provider.recipe.ProviderNotes;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
@@ -38,10 +45,23 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         ORIGINAL
     }
 
+    enum Approvals {
+        OFF,
+        REQUIRED
+    }
+
+    enum AlertKind {
+        SLACK,
+        DINGTALK,
+        FEISHU,
+        WECOM,
+        WEBHOOK
+    }
+
     @Option(names = "--provider", required = true, paramLabel = "PROVIDER")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--forward-to", required = true, paramLabel = "URL")
+    @Option(names = "--forward-to", paramLabel = "URL")
     private List<URI> receivers = new ArrayList<>();
 
     @Option(names = "--format", paramLabel = "FORMAT")
@@ -53,28 +73,53 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
     @Option(names = "--config", paramLabel = "FILE")
     private Path file = Path.of("tallygate.yaml");
 
+    @Option(names = "--shadow")
+    private boolean isShadow;
+
+    @Option(names = "--production")
+    private boolean isProduction;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Option(names = "--data-dir", paramLabel = "DIR")
+    private Optional<Path> dataDir = Optional.empty();
+
+    @Option(names = "--alerts", paramLabel = "KIND")
+    private Optional<AlertKind> alerts = Optional.empty();
+
+    @Option(names = "--approvals", paramLabel = "MODE")
+    private Optional<Approvals> approvals = Optional.empty();
+
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         validateOptions();
-        Providers providers = ProviderLoader.beside(file).providers();
         var random = new SecureRandom();
-        var config = new StarterConfig(file, format == Format.ORIGINAL, random);
-        Map<String, TrialCredentials> endpoints = new LinkedHashMap<>();
-        for (int i = 0; i < names.size(); i++) {
-            String name = names.get(i);
-            ProviderDefinition definition = providers
-                    .named(name)
-                    .orElseThrow(() ->
-                            usage("init.unknown-provider", name, String.join(", ", new TreeSet<>(providers.names()))));
-            TrialCredentials credentials = TrialCredentials.generate(providers, definition, random);
-            endpoints.put(name, credentials);
-            config.add(definition, credentials, receivers.get(receivers.size() == 1 ? 0 : i));
+        List<EndpointKeys> endpoints;
+        try {
+            endpoints = endpoints(random);
+        } catch (IOException e) {
+            return Terminal.failToRead(err(), e);
+        }
+        var config = new StarterConfig(file, installation(), random);
+        Map<EndpointKeys, ExistingEndpoint> adopted = new HashMap<>();
+        for (int i = 0; i < endpoints.size(); i++) {
+            EndpointKeys keys = endpoints.get(i);
+            config.addEndpoint(keys);
+            if (isShadow) {
+                config.addLogRoute(keys.provider());
+            } else if (format == Format.ENVELOPE) {
+                config.addEnvelopeRoute(keys.provider(), receiver(i));
+            } else {
+                ExistingEndpoint existing = ExistingEndpoint.read(keys, receiver(i), callbackUrl(keys));
+                adopted.put(keys, existing);
+                config.addForwardingRoute(keys, receiver(i), existing.addedTypes());
+            }
         }
         try {
             config.write();
         } catch (StarterConfig.MergeException e) {
-            return fail(
-                    Exit.CANNOT_CREATE, StarterConfig.text("init.cannot-add", file, String.valueOf(e.getMessage())));
+            return fail(Exit.CANNOT_CREATE, text("init.cannot-add", file, String.valueOf(e.getMessage())));
         } catch (IOException e) {
             return fail(
                     Exit.CANNOT_CREATE,
@@ -82,31 +127,128 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                             ? message("init.exists", exists.getFile())
                             : message("init.unwritable", file, e)));
         }
-        if (config.isNew()) {
-            print("init.written", file, file.resolveSibling("secrets"));
-        } else {
-            out().println(StarterConfig.text("init.added", file));
-        }
-        if (format == Format.ENVELOPE) {
-            print("init.receiver", file.resolveSibling(StarterConfig.RECEIVER_SECRET));
-        } else {
-            print("init.original");
-        }
-        printTrial(endpoints);
-        endpoints.forEach((name, credentials) -> printProviderSetup(
-                providers.named(name).orElseThrow(),
-                credentials,
-                providers.notes(name).orElseThrow()));
-        if (config.isNew()) {
-            print("init.database", file.resolveSibling(StarterConfig.DATABASE_SCRIPT), StarterConfig.GRANT);
-        }
-        out().flush();
+        printNextSteps(config.isNew(), endpoints, adopted);
         return Exit.OK;
     }
 
+    private URI receiver(int provider) {
+        return receivers.get(receivers.size() == 1 ? 0 : provider);
+    }
+
+    private String callbackUrl(EndpointKeys keys) {
+        return publicUrl.toString().replaceFirst("/+$", "") + "/callbacks/" + keys.provider();
+    }
+
+    private Installation installation() {
+        return new Installation(
+                isProduction,
+                dataDir.map(Path::toAbsolutePath).orElse(file.toAbsolutePath().resolveSibling("tallygate-data")),
+                alerts.map(kind -> kind.name().toLowerCase(Locale.ROOT)),
+                approvals.equals(Optional.of(Approvals.REQUIRED)));
+    }
+
+    private List<EndpointKeys> endpoints(SecureRandom random) throws IOException {
+        Providers providers = ProviderLoader.beside(file).providers();
+        List<EndpointKeys> endpoints = new ArrayList<>();
+        Set<String> unused = new TreeSet<>(settings.keySet());
+        for (String name : names) {
+            ProviderDefinition definition = providers
+                    .named(name)
+                    .orElseThrow(() -> usage("init.unknown-provider", name, String.join(", ", new TreeSet<>(providers.names()))));
+            var keys = new EndpointKeys(providers, definition, isProduction || isShadow, random);
+            keys.all().forEach(key -> unused.remove(key.name()));
+            supply(keys);
+            endpoints.add(keys);
+        }
+        if (!unused.isEmpty()) {
+            throw usageError(text("init.unknown-key", String.join(", ", unused), String.join(", ", names)));
+        }
+        Console console = System.console();
+        for (EndpointKeys keys : endpoints) {
+            if (isProduction && console != null && console.isTerminal()) {
+                ask(console, keys);
+            }
+            if (!keys.problems().isEmpty()) {
+                throw usageError(keys.provider() + ": " + String.join("; ", keys.problems()));
+            }
+        }
+        return endpoints;
+    }
+
+    /** Takes the keys that are set or already stored. */
+    private void supply(EndpointKeys keys) throws IOException {
+        for (CredentialKey key : keys.all()) {
+            Path stored = file.resolveSibling(StarterConfig.secretFile(keys.provider(), key));
+            String given = settings.get(key.name());
+            if (given != null && Files.exists(stored)) {
+                throw usageError(text("init.set-and-stored", key.name(), stored));
+            } else if (given != null) {
+                keys.supply(key, given);
+            } else if (Files.exists(stored)) {
+                keys.supply(key, Files.readString(stored).strip());
+            }
+        }
+    }
+
+    /** Asks for the missing keys that fit on one line. */
+    private static void ask(Console console, EndpointKeys keys) {
+        List<CredentialKey> missing = Stream.of(keys.standIns().keySet(), keys.missingForBooking(), keys.missingForRecovery())
+                .flatMap(Collection::stream)
+                .distinct()
+                .filter(key -> !TrialCredentials.isPublicKey(key) && !key.kind().isById() && !key.name().endsWith("private-key"))
+                .toList();
+        for (CredentialKey key : missing) {
+            String prompt = text("init.ask", keys.provider(), key.name(), keys.describe(key));
+            String answer = key.kind() == CredentialKey.Kind.PLAIN
+                    ? console.readLine("%s ", prompt)
+                    : Optional.ofNullable(console.readPassword("%s ", prompt)).map(String::new).orElse("");
+            if (answer != null && !answer.isBlank()) {
+                keys.supply(key, answer.strip());
+            }
+        }
+    }
+
+    private void printNextSteps(boolean isNew, List<EndpointKeys> endpoints, Map<EndpointKeys, ExistingEndpoint> adopted) {
+        out().println(isNew ? message("init.written", file, file.resolveSibling("secrets")) : text("init.added", file));
+        if (isNew && !installation().requiresApprovals()) {
+            out().println(text("init.approvals-off"));
+        }
+        if (isShadow) {
+            out().println(text("init.shadow"));
+        } else if (format == Format.ENVELOPE) {
+            out().println(message("init.receiver", file.resolveSibling(StarterConfig.RECEIVER_SECRET)));
+        }
+        var steps = new NextSteps(out(), file);
+        steps.start(endpoints, !isProduction && !isShadow && adopted.isEmpty());
+        for (EndpointKeys keys : endpoints) {
+            ExistingEndpoint existing = adopted.get(keys);
+            if (existing == null) {
+                steps.register(keys, callbackUrl(keys));
+            } else {
+                steps.adopt(keys, callbackUrl(keys), existing);
+            }
+        }
+        Path script = file.resolveSibling(StarterConfig.DATABASE_SCRIPT);
+        if (isNew && isProduction) {
+            out().println(text("init.production", script, StarterConfig.GRANT, file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
+        } else if (isNew && !isShadow) {
+            out().println(message("init.database", script, StarterConfig.GRANT));
+        }
+        out().flush();
+    }
+
     private void validateOptions() {
-        if (Set.copyOf(names).size() != names.size() || (receivers.size() != 1 && receivers.size() != names.size())) {
+        if (isShadow && (!receivers.isEmpty() || isProduction || Files.exists(file))) {
+            throw usageError(text("init.shadow-alone"));
+        }
+        if (Set.copyOf(names).size() != names.size() || (!isShadow && receivers.size() != 1 && receivers.size() != names.size())) {
             throw usage("init.counts");
+        }
+        if (Files.exists(file) && (dataDir.isPresent() || alerts.isPresent() || approvals.isPresent())) {
+            throw usageError(text("init.new-only", file));
+        }
+        if (alerts.isPresent() && !Files.exists(file.resolveSibling(StarterConfig.ALERT_URL))) {
+            throw usageError(text("init.no-alert-url", file.resolveSibling(StarterConfig.ALERT_URL)));
         }
         if (!ApiAccess.isHttp(publicUrl)) {
             throw usage("option.not-http", "--public-url");
@@ -117,70 +259,6 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 throw usageError("--forward-to " + broken.problems().getFirst().text());
             }
         }
-    }
-
-    private void printTrial(Map<String, TrialCredentials> endpoints) {
-        if (endpoints.values().stream()
-                .anyMatch(credentials -> credentials.provider().isEmpty())) {
-            print("init.incomplete", Terminal.command("check-config", "--config", file));
-            return;
-        }
-        print("init.start", Terminal.command("serve", "--config", file));
-        endpoints.forEach((name, credentials) -> {
-            if (credentials.canSign()) {
-                print(
-                        "init.try",
-                        Terminal.command("sign", "--config", file, "--endpoint", name, "--send")
-                                + (name.equals("stripe") ? " --lifecycle" : ""));
-            }
-        });
-    }
-
-    private void printProviderSetup(ProviderDefinition definition, TrialCredentials credentials, ProviderNotes notes) {
-        String name = definition.name();
-        String language = Terminal.language().locale().getLanguage();
-        print("init.register", name, publicUrl.toString().replaceFirst("/+$", ""), notes.text("dashboard", language));
-        if (!notes.eventsToSubscribe().isEmpty()) {
-            print("init.subscribe", String.join(", ", notes.eventsToSubscribe()));
-        }
-        for (CredentialKey key : credentials.values().keySet()) {
-            if (key.kind() == CredentialKey.Kind.TEST_PRIVATE_KEY) {
-                print("init.remove-key", key.name());
-            } else {
-                print(
-                        "init.replace",
-                        file.resolveSibling(StarterConfig.secretFile(name, key)),
-                        describe(key, notes, language));
-            }
-            if (key.kind().isById()) {
-                print("init.replace-id", key.name());
-            }
-        }
-        if (!credentials.canSign()) {
-            // No trial value stands for these, so name what real traffic needs.
-            Providers.endpointKeys(definition).stream()
-                    .filter(key -> key.kind() != CredentialKey.Kind.PLAIN
-                            && !key.name().startsWith("test-")
-                            && !credentials.values().containsKey(key))
-                    .forEach(key -> print("init.add-key", key.name(), describe(key, notes, language)));
-        }
-        credentials
-                .provider()
-                .ifPresent(provider -> provider.warnings().forEach(warning -> print("init.warning", warning)));
-        String unreported = notes.text("reconciliation-only", language);
-        if (!unreported.isEmpty()) {
-            out().println(StarterConfig.text("init.reconciliation-only", unreported));
-        }
-        print("init.live");
-    }
-
-    private static String describe(CredentialKey key, ProviderNotes notes, String language) {
-        String translated = notes.text("key-" + key.name(), language);
-        return translated.isEmpty() ? key.meaning() : translated;
-    }
-
-    private void print(String key, Object... arguments) {
-        out().println(message(key, arguments));
     }
 
     private ParameterException usage(String key, Object... arguments) {

@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.callback.provider.CredentialKey;
-import tallygate.callback.provider.ProviderDefinition;
-import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.config.source.Problem;
@@ -23,10 +23,13 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.task.EventSelector;
 
 /** The files that {@code init} writes: a configuration with one endpoint and route per provider, and its secrets. */
 final class StarterConfig {
     static final String RECEIVER_SECRET = "secrets/receiver";
+    static final String ALERT_URL = "secrets/alert-url";
+    static final String PAYLOAD_KEY = "secrets/payload-key";
     static final String DATABASE_SCRIPT = "secrets/database.sql";
     static final String GRANT =
             "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, CREATE VIEW ON tallygate.* TO 'tallygate'@'%';";
@@ -50,15 +53,17 @@ final class StarterConfig {
     private final Path file;
     private final boolean isNew;
     private final StringBuilder statements = new StringBuilder();
-    private final boolean forwardsOriginal;
+    private final Installation installation;
+    private final SecureRandom random;
     private final StringBuilder endpoints = new StringBuilder();
     private final StringBuilder routes = new StringBuilder();
     private final Map<String, String> secrets = new LinkedHashMap<>();
 
-    StarterConfig(Path file, boolean forwardsOriginal, SecureRandom random) {
+    StarterConfig(Path file, Installation installation, SecureRandom random) {
         this.file = file;
         this.isNew = !Files.exists(file);
-        this.forwardsOriginal = forwardsOriginal;
+        this.installation = installation;
+        this.random = random;
         String password = "Tg-" + Secrets.hex(random, 16); // satisfies MySQL's default password policy
         secrets.put("secrets/database-password", password);
         secrets.put(DATABASE_SCRIPT, """
@@ -69,8 +74,15 @@ final class StarterConfig {
         if (!isNew || Files.exists(file.resolveSibling("secrets/database-password"))) {
             secrets.clear(); // all providers share the database and the receiver's secret
         }
-        if (!forwardsOriginal && !Files.exists(file.resolveSibling(RECEIVER_SECRET))) {
-            secrets.put(RECEIVER_SECRET, "whsec_" + Secrets.hex(random, 24));
+        if (isNew && installation.isProduction()) {
+            addSecret(PAYLOAD_KEY, Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Secrets.hex(random, 32))));
+        }
+    }
+
+    /** A secret that is already stored stays as it is. */
+    private void addSecret(String name, String value) {
+        if (!Files.exists(file.resolveSibling(name))) {
+            secrets.putIfAbsent(name, value);
         }
     }
 
@@ -78,47 +90,64 @@ final class StarterConfig {
         return "secrets/" + provider + "." + key.name();
     }
 
-    void add(ProviderDefinition provider, TrialCredentials credentials, URI receiver) {
-        String name = provider.name();
-        endpoints.append("  - name: %1$s\n    provider: %1$s\n    route: %1$s\n    environment: test  # %2$s\n"
-                .formatted(name, message("init.comment.environment")));
-        credentials.values().forEach((key, value) -> {
-            secrets.put(secretFile(name, key), value);
-            String reference = "\"${file:" + secretFile(name, key) + "}\"";
-            endpoints.append("    %s: %s\n"
-                    .formatted(
-                            key.name(),
-                            key.kind().isById()
-                                    ? "{ " + TrialCredentials.KEY_ID + ": " + reference + " }"
-                                    : reference));
-        });
+    void addEndpoint(EndpointKeys keys) {
+        String name = keys.provider();
+        Map<CredentialKey, String> values = keys.values();
+        endpoints.append("  - name: %1$s\n    provider: %1$s\n    route: %1$s\n".formatted(name));
+        values.forEach((key, value) -> endpoints.append("    %s: %s\n".formatted(key.name(), written(keys, key, value))));
         endpoints.append("    # %s\n"
                 .formatted(message(
                         "init.comment.keys",
-                        Providers.endpointKeys(provider).stream()
-                                .filter(key -> !credentials.values().containsKey(key)
-                                        && !key.name().equals("environment"))
+                        keys.all().stream()
+                                .filter(key -> !values.containsKey(key))
                                 .map(CredentialKey::name)
                                 .collect(Collectors.joining(", ")))));
-        credentials
-                .provider()
-                .ifPresent(bound -> bound.warnings().forEach(warning -> endpoints.append("    # " + warning + "\n")));
+        keys.warnings().forEach(warning -> endpoints.append("    # " + warning + "\n"));
         String format = name.startsWith("wechatpay-") ? "wechat" : name;
         statements.append(
                 STATEMENT_FORMATS.contains(format)
                         ? "  %s: { format: %s }  # %s\n".formatted(name, format, text("init.comment.statement"))
                         : "  # %s: %s\n".formatted(name, text("init.comment.no-statement")));
-        routes.append(
-                "  %s:\n    effects: every-event\n    # %s\n    retry: { schedule: %s }\n    handler:\n      kind: http\n      url: %s\n"
-                        .formatted(name, text("init.comment.retry"), RETRY_SCHEDULE, ConfigFiles.scalar(receiver)));
-        if (forwardsOriginal) {
-            routes.append("      format: original\n");
-            credentials
-                    .acknowledgement()
-                    .ifPresent(body -> routes.append("      success-when: { body: \"%s\" }\n".formatted(body)));
-        } else {
-            routes.append("      secret: \"${file:%s}\"\n".formatted(RECEIVER_SECRET));
+    }
+
+    private String written(EndpointKeys keys, CredentialKey key, String value) {
+        String secretFile = secretFile(keys.provider(), key);
+        if (key.kind() == CredentialKey.Kind.PLAIN && keys.isSupplied(key) && !Files.exists(file.resolveSibling(secretFile))) {
+            return (value.matches("[a-z]+") ? value : ConfigFiles.scalar(value))
+                    + (key.name().equals("environment") && value.equals("test") ? "  # " + message("init.comment.environment") : "");
         }
+        addSecret(secretFile, value);
+        String reference = "\"${file:" + secretFile + "}\"";
+        return key.kind().isById() ? "{ " + TrialCredentials.KEY_ID + ": " + reference + " }" : reference;
+    }
+
+    void addLogRoute(String name) {
+        routes.append("  %s:\n    handler: { kind: log }\n".formatted(name));
+    }
+
+    void addEnvelopeRoute(String name, URI receiver) {
+        addSecret(RECEIVER_SECRET, "whsec_" + Secrets.hex(random, 24));
+        routes.append("  %s:\n%s      secret: \"${file:%s}\"\n".formatted(name, delivery(receiver), RECEIVER_SECRET));
+    }
+
+    /** @param withheldTypes event types that are booked but not forwarded */
+    void addForwardingRoute(EndpointKeys keys, URI shop, List<String> withheldTypes) {
+        routes.append("  %s:\n".formatted(keys.provider()));
+        if (!withheldTypes.isEmpty()) {
+            routes.append("    # %s\n    events: [%s]\n".formatted(
+                    text("init.comment.withheld"),
+                    withheldTypes.stream().map(type -> ConfigFiles.scalar(EventSelector.EXCEPT_PREFIX + type)).collect(Collectors.joining(", "))));
+        }
+        routes.append(delivery(shop)).append("      format: original\n");
+        keys.acknowledgement().ifPresent(body -> routes.append("      success-when: { body: \"%s\" }\n".formatted(body)));
+        if (keys.provider().equals("stripe")) {
+            routes.append("      success-when: { status: 200 }  # %s\n".formatted(text("init.comment.success")));
+        }
+    }
+
+    private static String delivery(URI receiver) {
+        return "    # %s\n    retry: { schedule: %s }\n    handler:\n      kind: http\n      url: %s\n"
+                .formatted(text("init.comment.retry"), RETRY_SCHEDULE, ConfigFiles.scalar(receiver));
     }
 
     boolean isNew() {
@@ -184,18 +213,21 @@ final class StarterConfig {
     }
 
     private String yaml() {
+        boolean isProduction = installation.isProduction();
+        String database = """
+            database:
+              url: jdbc:mysql://127.0.0.1:3306/tallygate
+              username: tallygate
+              password: ${file:secrets/database-password}
+            """;
+        String channels = "channels: [{ name: on-call, kind: %s, url: \"${file:%s}\" }]".formatted(installation.alertKind().orElse("slack"), ALERT_URL);
         return """
             server:
-              callbacks: { bind: "127.0.0.1:8080" }  # %s
-              management: { bind: "127.0.0.1:8081" }
+              callbacks: { %sbind: "127.0.0.1:8080" }  # %s
+              management: { bind: "127.0.0.1:8081", approvals: %s }  # %s
             data-dir: %s
 
-            # %s
-            # database:
-            #   url: jdbc:mysql://127.0.0.1:3306/tallygate
-            #   username: tallygate
-            #   password: ${file:secrets/database-password}
-
+            %s
             endpoints:
             %s
             routes:
@@ -203,17 +235,20 @@ final class StarterConfig {
             %sstatements:
             %s
             alerts:
-              # %s
-              # channels: [{ name: on-call, kind: slack, url: "${file:secrets/alert-url}" }]
+              %s
               remind: 4h
-            """.formatted(
+            %s""".formatted(
+                        isProduction ? "trusted-proxies: [127.0.0.1/32], " : "",
                         message("init.comment.bind"),
-                        ConfigFiles.scalar(file.toAbsolutePath().resolveSibling("tallygate-data")),
-                        message("init.comment.database"),
+                        installation.requiresApprovals() ? "required" : "\"off\"",
+                        text("init.comment.approvals"),
+                        ConfigFiles.scalar(installation.dataDir()),
+                        isProduction ? database : (message("init.comment.database") + "\n" + database).replaceAll("(?m)^", "# "),
                         endpoints,
                         routes,
                         hasNoStatements() ? "# " : "",
                         statements,
-                        text("init.comment.alerts"));
+                        installation.alertKind().isPresent() ? channels : "# " + text("init.comment.alerts") + "\n  # " + channels,
+                        isProduction ? "\nprivacy: { keys: [{ id: first, key: \"${file:" + PAYLOAD_KEY + "}\" }] }\n" : "");
     }
 }

@@ -100,7 +100,7 @@ record TrialCredentials(Map<CredentialKey, String> values, Optional<BoundProvide
         return sets;
     }
 
-    private static boolean isPublicKey(CredentialKey key) {
+    static boolean isPublicKey(CredentialKey key) {
         return key.kind() == Kind.PUBLIC_KEY || key.kind() == Kind.PUBLIC_KEYS_BY_ID || key.kind() == Kind.CERTIFICATE;
     }
 
@@ -123,10 +123,6 @@ record TrialCredentials(Map<CredentialKey, String> values, Optional<BoundProvide
                         ? new Credentials.Value.TextMap(Map.of(KEY_ID, text))
                         : new Credentials.Value.Text(text)));
         return new Credentials(byName);
-    }
-
-    boolean canSign() {
-        return provider.flatMap(BoundProvider::maker).isPresent();
     }
 
     /** The word with which a script confirms a webhook to this provider, such as Alipay's {@code success}. */

@@ -2,7 +2,10 @@ package tallygate.gateway.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -14,11 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.RouteConfig;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.project.Repository;
@@ -87,16 +92,78 @@ class InitCommandTest {
         }
     }
 
+    private Path store(String name, String value) throws IOException {
+        return Files.writeString(Files.createDirectories(folder.resolve("secrets")).resolve(name), value);
+    }
+
+    private GatewayConfig written() {
+        return ((Loading.Loaded) GatewayConfig.load(folder.resolve("tallygate.yaml"), Map.of())).config();
+    }
+
     @Test
-    void overwritesNothingAndLeavesNothingBehind() throws IOException {
-        Path existing = Files.writeString(
-                Files.createDirectory(folder.resolve("secrets")).resolve("stripe.secrets"), "real");
-        assertThat(run(Exit.CANNOT_CREATE, "init", "--provider", "stripe", "--forward-to", RECEIVER))
-                .contains("already exists");
-        assertThat(existing).hasContent("real");
+    void usesAStoredSecretAndNeverOverwritesIt() throws IOException {
+        Path existing = store("stripe.secrets", "whsec_real");
+        assertThat(run(Exit.USAGE, "init", "--provider", "stripe", "--forward-to", RECEIVER, "--set", "secrets=whsec_other")).contains("never overwritten");
         try (var files = Files.walk(folder)) {
             assertThat(files.filter(Files::isRegularFile)).containsExactly(existing);
         }
+
+        assertThat(run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER)).doesNotContain("Replace").contains("Add api-key");
+        assertThat(existing).hasContent("whsec_real");
+        assertThat(written().routes().values()).extracting(RouteConfig::effects).containsExactly(RouteConfig.Effects.ONCE);
+    }
+
+    @Test
+    void optionsGiveAProductionConfigurationWithoutWarnings() throws IOException {
+        store("alert-url", "http://127.0.0.1:9000/alerts");
+        String output = run(0, "init", "--production", "--provider=adyen", "--provider=stripe", "--forward-to", RECEIVER,
+                "--set=capture=automatic", "--data-dir=" + folder.resolve("state"), "--alerts=wecom", "--approvals=required");
+
+        assertThat(output).doesNotContain("--send", "Warning", "Approvals are off");
+        assertThat(run(0, "check-config")).doesNotContain("warning");
+        assertThat(written().dataDir()).isEqualTo(folder.resolve("state"));
+        assertThat(written().privacy().keys()).hasSize(1);
+        assertThat(written().alerts().channels()).hasSize(1);
+        assertThat(Files.readString(folder.resolve("tallygate.yaml")))
+                .contains("\ndatabase:", "environment: live", "capture: automatic", "approvals: required", "trusted-proxies")
+                .doesNotContain("environment: test", "capture is not set");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--set=captur=automatic, not a key", "--set=capture=sometimes, capture", "--alerts=slack, alert-url", "--shadow, --shadow"})
+    void refusesAnOptionThatCannotWork(String option, String cause) {
+        assertThat(run(Exit.USAGE, "init", "--provider=adyen", "--forward-to", RECEIVER, option).lines().findFirst().orElseThrow()).contains(cause);
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void adoptsTheShopsEndpointAndWithholdsTheEventsThatItAdds() throws IOException {
+        HttpServer stripe = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        stripe.createContext("/v1/webhook_endpoints", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("""
+                {"object":"list","has_more":false,"data":[
+                 {"id":"we_1","object":"webhook_endpoint","status":"enabled","url":"https://crm.example/hook","enabled_events":["*"]},
+                 {"id":"we_2","object":"webhook_endpoint","status":"enabled","url":"https://shop.example/?wc-api=wc_stripe",
+                  "enabled_events":["payment_intent.succeeded","charge.succeeded","charge.refunded"]}]}
+                """.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        stripe.start();
+        store("stripe.api-key", "rk_test_0123456789");
+        String output;
+        try {
+            output = run(0, "init", "--provider=stripe", "--format=original", "--forward-to=http://127.0.0.1:9000/?wc-api=wc_stripe",
+                    "--set=api-url=http://127.0.0.1:" + stripe.getAddress().getPort());
+        } finally {
+            stripe.stop(0);
+        }
+
+        assertThat(output)
+                .contains("change the URL of the existing endpoint", "The endpoint is https://shop.example/", "refund.created", "check-receiver")
+                .doesNotContain("payment_intent.succeeded", "Add endpoint", "--send");
+        assertThat(written().routes().values()).flatExtracting(RouteConfig::events).contains("!refund.created").doesNotContain("!charge.succeeded");
+        assertThat(run(0, "check-config")).doesNotContain("warning");
     }
 
     @Test

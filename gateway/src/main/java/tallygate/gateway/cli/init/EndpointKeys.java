@@ -1,0 +1,130 @@
+package tallygate.gateway.cli.init;
+
+import java.security.SecureRandom;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tallygate.callback.provider.Binding;
+import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.CredentialKey;
+import tallygate.callback.provider.CredentialKey.Kind;
+import tallygate.callback.provider.ProviderDefinition;
+import tallygate.callback.provider.catalog.Providers;
+import tallygate.callback.provider.query.ApiQueries;
+import tallygate.callback.provider.recipe.ProviderNotes;
+import tallygate.gateway.cli.support.Terminal;
+
+/** The keys of a new endpoint: those that the user has supplied, and stand-ins for the required ones that are missing. */
+final class EndpointKeys {
+    private final Providers providers;
+    private final ProviderDefinition definition;
+    private final TrialCredentials trial;
+    private final boolean isLive;
+    private final Map<CredentialKey, String> supplied = new LinkedHashMap<>();
+
+    EndpointKeys(Providers providers, ProviderDefinition definition, boolean isLive, SecureRandom random) {
+        this.providers = providers;
+        this.definition = definition;
+        this.trial = TrialCredentials.generate(providers, definition, random);
+        this.isLive = isLive;
+        all().stream().filter(key -> key.name().equals("environment")).forEach(key -> supplied.put(key, isLive ? "live" : "test"));
+    }
+
+    String provider() {
+        return definition.name();
+    }
+
+    ProviderNotes notes() {
+        return providers.notes(provider()).orElseThrow();
+    }
+
+    List<CredentialKey> all() {
+        return Providers.endpointKeys(definition);
+    }
+
+    void supply(CredentialKey key, String value) {
+        supplied.put(key, value);
+    }
+
+    boolean isSupplied(CredentialKey key) {
+        return supplied.containsKey(key);
+    }
+
+    /** The generated values that the user has to replace. A generated private key is useless beside a real public key. */
+    Map<CredentialKey, String> standIns() {
+        Map<CredentialKey, String> left = new LinkedHashMap<>(trial.values());
+        left.keySet().removeAll(supplied.keySet());
+        if (isLive || left.keySet().stream().noneMatch(TrialCredentials::isPublicKey)) {
+            left.keySet().removeIf(key -> key.kind() == Kind.TEST_PRIVATE_KEY);
+        }
+        return left;
+    }
+
+    Map<CredentialKey, String> values() {
+        Map<CredentialKey, String> values = new LinkedHashMap<>(supplied);
+        values.putAll(standIns());
+        return values;
+    }
+
+    private Binding bind(Map<CredentialKey, String> values) {
+        return providers.bind(provider(), provider(), TrialCredentials.credentials(values));
+    }
+
+    Optional<BoundProvider> bound() {
+        return bind(values()) instanceof Binding.Bound bound ? Optional.of(bound.provider()) : Optional.empty();
+    }
+
+    /** What is wrong with the supplied values. */
+    List<String> problems() {
+        Set<String> names = supplied.keySet().stream().map(CredentialKey::name).collect(Collectors.toSet());
+        return bind(values()) instanceof Binding.Refused refused
+                ? refused.problems().stream()
+                        .filter(problem -> names.contains(problem.key().replaceFirst("[.\\[].*", "")))
+                        .map(problem -> problem.key() + " " + problem.message())
+                        .toList()
+                : List.of();
+    }
+
+    boolean canSign() {
+        return bound().flatMap(BoundProvider::maker).isPresent();
+    }
+
+    Optional<String> acknowledgement() {
+        return trial.acknowledgement();
+    }
+
+    List<String> warnings() {
+        return bound().map(BoundProvider::warnings).orElse(List.of());
+    }
+
+    /** The missing keys without which some payments are not booked. */
+    List<CredentialKey> missingForBooking() {
+        List<String> warnings = warnings();
+        return all().stream()
+                .filter(key -> !isSupplied(key) && warnings.stream().anyMatch(warning -> warning.startsWith(key.name() + " ")))
+                .toList();
+    }
+
+    /** The missing credentials of the provider's API, through which lost webhooks are found. */
+    List<CredentialKey> missingForRecovery() {
+        boolean hasClient = bound().filter(bound -> bound.stateQuery().isPresent() || bound.eventList().isPresent()).isPresent();
+        return hasClient
+                ? List.of()
+                : ApiQueries.keys(provider()).stream()
+                        .filter(key -> key.kind() != Kind.PLAIN && !values().containsKey(key))
+                        .toList();
+    }
+
+    String describe(CredentialKey key) {
+        String translated = notes().text("key-" + key.name(), Terminal.language().locale().getLanguage());
+        return translated.isEmpty() ? key.meaning() : translated;
+    }
+
+    @Override
+    public String toString() {
+        return "EndpointKeys[" + provider() + "]";
+    }
+}

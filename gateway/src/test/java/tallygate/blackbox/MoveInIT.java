@@ -1,0 +1,143 @@
+package tallygate.blackbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.mysql.RootSql;
+import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.mysql.TestDatabases.TestDatabase;
+import tallygate.project.InstalledPrograms;
+import tallygate.project.TestPorts;
+
+/** Runs the commands of move-in.md, with one server that imitates Stripe's API and a plugin that refuses a signature with 204. */
+class MoveInIT {
+    private static final String SECRET = "whsec_shop0123456789";
+
+    /** Stripe's side: {@code webhook SECRET ID TYPE OBJECT} signs as Stripe documents it. */
+    private static final String HOST = """
+        trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT
+        sudo() { sed 's/DATABASE tallygate/DATABASE tallygate_moved/; s/ON tallygate/ON tallygate_moved/; s/.tallygate.@/moved@/' |
+          mariadb --no-defaults -h127.0.0.1 -P$DATABASE_PORT -uroot -proot
+          sed -i "s|3306/tallygate|$DATABASE_PORT/tallygate_moved|; s|username: tallygate|username: moved|" tallygate.yaml; }
+        webhook() {
+          now=$(date +%s)
+          body='{"id":"evt_'$2'","object":"event","livemode":true,"type":"'$3'","created":'$now',"data":{"object":'$4'}}'
+          signature=$(printf %s "$now.$body" | openssl dgst -sha256 -hmac $1 -r | cut -d' ' -f1)
+          curl -fsS --retry 20 --retry-delay 1 http://$TALLYGATE__SERVER__CALLBACKS__BIND/callbacks/stripe \
+            -H "Stripe-Signature: t=$now,v1=$signature" -H 'Content-Type: application/json' -d "$body"
+        }
+        pay() {
+          webhook $1 $2 payment_intent.succeeded '{"id":"pi_'$2'","object":"payment_intent","amount_received":'$3',"currency":"usd",\
+        "status":"succeeded","metadata":{"order_id":"'$2'"}}'
+        }
+        booked() { until tallygate ledger export | grep -q $1; do sleep 1; done; }
+        """;
+
+    private static final String SWITCHED = """
+        pay $STRIPE_SECRET B 5000
+        webhook $STRIPE_SECRET r refund.created '{"id":"re_B","object":"refund","payment_intent":"pi_B","amount":1200,"currency":"usd","status":"succeeded"}'
+        webhook $STRIPE_SECRET c charge.refunded '{"id":"ch_B","object":"charge","payment_intent":"pi_B","amount":5000,"amount_refunded":1200,"currency":"usd"}'
+        booked re_B
+        until tallygate tasks list --status success | grep -q charge.refunded; do sleep 1; done
+        """;
+
+    private final List<String> accepted = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private void plugin(HttpExchange exchange) throws IOException {
+        String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+        String signature = exchange.getRequestHeaders().getFirst("Stripe-Signature");
+        boolean isGenuine;
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(SECRET.getBytes(UTF_8), "HmacSHA256"));
+            String signed = signature.substring(2, signature.indexOf(',')) + "." + body;
+            isGenuine = signature.endsWith(HexFormat.of().formatHex(mac.doFinal(signed.getBytes(UTF_8))));
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
+        if (isGenuine) {
+            accepted.add(PlainJson.MAPPER.readTree(body).path("type").asText());
+        }
+        exchange.sendResponseHeaders(isGenuine ? 200 : 204, -1);
+        exchange.close();
+    }
+
+    private static void stripeApi(HttpExchange exchange) throws IOException {
+        String items = exchange.getRequestURI().getPath().equals("/v1/webhook_endpoints") ? """
+            {"id":"we_1","object":"webhook_endpoint","status":"enabled","url":"https://shop.example/hook",
+             "enabled_events":["payment_intent.succeeded","charge.refunded"]}
+            """ : "";
+        exchange.sendResponseHeaders(200, 0);
+        exchange.getResponseBody().write(("{\"object\":\"list\",\"has_more\":false,\"data\":[" + items + "]}").getBytes(UTF_8));
+        exchange.close();
+    }
+
+    @Test
+    void theShopGetsItsOwnEventsAndTheLedgerAllOfThem() throws Exception {
+        assumeTrue(InstalledPrograms.program(Path.of("/usr/bin/mariadb")).isPresent(), "mariadb is not installed");
+        assumeTrue(InstalledPrograms.program(Path.of("/usr/bin/curl")).isPresent(), "curl is not installed");
+        TestDatabase database = TestDatabases.embedded();
+        RootSql.execute(database, "DROP DATABASE IF EXISTS tallygate_moved", "DROP USER IF EXISTS moved");
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/hook", this::plugin);
+        server.createContext("/v1/", MoveInIT::stripeApi);
+        server.start();
+        String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        String management = "127.0.0.1:" + TestPorts.next();
+        String page = String.join("", Manual.blocks("move-in.md", "sh"))
+                .replace("127.0.0.1:8081", management)
+                .replace("--production", "--production --set api-url=" + url)
+                .replace("tallygate ledger totals", "pay $SHADOW_SECRET A 1099; booked pi_A\ntallygate ledger totals")
+                .replace("tallygate tasks list --limit", SWITCHED + "tallygate tasks list --limit");
+        Path output = folder.resolve("output.txt");
+        var builder = new ProcessBuilder("bash", "-ec", HOST + page).directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().putAll(Map.ofEntries(
+                Map.entry("PATH", RunningGateway.launcher().getParent() + ":" + System.getenv("PATH")),
+                Map.entry("DOMAIN", "pay.example"),
+                Map.entry("SHOP_URL", url + "/hook"),
+                Map.entry("STRIPE_SECRET", SECRET),
+                Map.entry("STRIPE_API_KEY", "rk_live_0123456789"),
+                Map.entry("SHADOW_SECRET", "whsec_shadow0123456789"),
+                Map.entry("DATABASE_PORT", Integer.toString(database.port())),
+                Map.entry("TALLYGATE_LANG", "en"),
+                Map.entry("TALLYGATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1"),
+                Map.entry("TALLYGATE__SERVER__WARM_UP", "0s"),
+                Map.entry("TALLYGATE__SERVER__DRAIN__DELAY", "0s"),
+                Map.entry("TALLYGATE__SERVER__CALLBACKS__BIND", "127.0.0.1:" + TestPorts.next()),
+                Map.entry("TALLYGATE__SERVER__MANAGEMENT__BIND", management)));
+        Process shell = builder.start();
+        try {
+            boolean hasEnded = shell.waitFor(4, TimeUnit.MINUTES);
+            String printed = Files.readString(output);
+            assertThat(hasEnded && shell.exitValue() == 0).as("%s", printed).isTrue();
+            assertThat(printed).contains("10.99", "The endpoint is https://shop.example/hook", "[passed] stripe");
+        } finally {
+            shell.descendants().forEach(ProcessHandle::destroyForcibly);
+            shell.destroyForcibly();
+            server.stop(0);
+        }
+        assertThat(accepted).containsExactly("tallygate.check", "payment_intent.succeeded", "charge.refunded");
+        assertThat(folder.resolve("gateway/ledger.csv")).content().hasLineCount(3).contains("paid:pi_B", "refunded:re_B");
+    }
+}
