@@ -96,6 +96,21 @@ public record PaymentFacts(
                 unbooked);
     }
 
+    public PaymentFacts withMode(Mode other) {
+        return new PaymentFacts(
+                paymentId,
+                references,
+                inheritsOrder,
+                basis,
+                reverses,
+                uncapturedMinor,
+                other,
+                formerEventId,
+                formerEffectKey,
+                orderRank,
+                unbooked);
+    }
+
     public PaymentFacts withUnbooked(boolean isUnbooked) {
         return new PaymentFacts(
                 paymentId,

@@ -43,6 +43,11 @@ public interface BoundProvider {
         return Optional.empty();
     }
 
+    /** Marks a generated callback, so that this endpoint takes its events as tests. */
+    default RawRequest asSample(RawRequest request) {
+        return request;
+    }
+
     /** Signs stored webhooks again for {@code format: original}. */
     default Resigner resigner() {
         return Resigner.NONE;

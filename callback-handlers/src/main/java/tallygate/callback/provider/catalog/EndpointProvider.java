@@ -56,6 +56,7 @@ final class EndpointProvider implements BoundProvider {
             KeyValidity validity,
             ProviderNotes notes,
             EventSettings events,
+            SampleMark samples,
             List<String> warnings) {}
 
     EndpointProvider(
@@ -88,7 +89,12 @@ final class EndpointProvider implements BoundProvider {
                         claim.get().providerTxnId(), List.of(claim.get()), Answer.empty(ACCEPTED));
             }
         }
-        return rules.events().apply(result);
+        return rules.events().apply(result, rules.samples().isOn(request));
+    }
+
+    @Override
+    public RawRequest asSample(RawRequest request) {
+        return rules.samples().addTo(request);
     }
 
     @Override

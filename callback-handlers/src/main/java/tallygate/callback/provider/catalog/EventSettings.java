@@ -11,18 +11,15 @@ import tallygate.callback.provider.StateQuery;
 
 /** Applies an endpoint's {@code order-field} and {@code environment} to events, whether they were sent or queried. */
 record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment environment) {
-    Judgement apply(Judgement judgement) {
-        if (orderFields.isEmpty() && !environment.holdsTestEvents()) {
+    /** @param isSample the webhook was generated, so its events are tests whatever they say */
+    Judgement apply(Judgement judgement, boolean isSample) {
+        if (!(judgement instanceof Judgement.Genuine genuine) || (orderFields.isEmpty() && !environment.holdsTestEvents() && !isSample)) {
             return judgement;
         }
-        return judgement instanceof Judgement.Genuine genuine
-                ? new Judgement.Genuine(
-                        apply(genuine.events()),
-                        genuine.decrypted(),
-                        genuine.keyId(),
-                        genuine.success(),
-                        genuine.probes())
-                : judgement;
+        List<PaymentEvent> events = isSample
+                ? genuine.events().stream().map(event -> event.withFacts(event.facts().withMode(PaymentFacts.Mode.TEST))).toList()
+                : genuine.events();
+        return new Judgement.Genuine(apply(events), genuine.decrypted(), genuine.keyId(), genuine.success(), genuine.probes());
     }
 
     StateQuery apply(StateQuery query) {

@@ -58,8 +58,7 @@ public final class RoutingWarnings {
 
     private static List<String> about(RouteConfig route, String provider) {
         List<String> texts = new ArrayList<>();
-        boolean byEffectOnly = !route.events().isEmpty()
-                && route.events().stream().allMatch(entry -> entry.startsWith(EventSelector.EFFECT_PREFIX));
+        boolean namesTypes = route.events().stream().anyMatch(entry -> !entry.startsWith(EventSelector.EFFECT_PREFIX));
         if (route.handler() instanceof SagaHandlerConfig) {
             if (route.events().isEmpty() || route.events().contains("*")) {
                 texts.add("starts a saga for every event type, failed payments included; select them, as in events:"
@@ -69,7 +68,7 @@ public final class RoutingWarnings {
             if (route.handler() instanceof HttpHandlerConfig http) {
                 staleSignatures(http.resign(), provider).ifPresent(texts::add);
             }
-        } else if (!route.deliversEveryEvent() && !byEffectOnly && WITH_SIBLINGS.contains(provider)) {
+        } else if (!route.deliversEveryEvent() && namesTypes && WITH_SIBLINGS.contains(provider)) {
             texts.add("has effects: once, which suppresses sibling events: " + provider
                     + " reports one payment in several events and only the first is delivered; set effects:"
                     + " every-event to get them all");

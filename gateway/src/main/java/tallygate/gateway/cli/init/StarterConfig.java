@@ -23,7 +23,6 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.task.EventSelector;
 
 /** The files that {@code init} writes: a configuration with one endpoint and route per provider, and its secrets. */
 final class StarterConfig {
@@ -136,7 +135,7 @@ final class StarterConfig {
         if (!withheldTypes.isEmpty()) {
             routes.append("    # %s\n    events: [%s]\n".formatted(
                     text("init.comment.withheld"),
-                    withheldTypes.stream().map(type -> ConfigFiles.scalar(EventSelector.EXCEPT_PREFIX + type)).collect(Collectors.joining(", "))));
+                    withheldTypes.stream().map(type -> ConfigFiles.scalar("!" + type)).collect(Collectors.joining(", "))));
         }
         routes.append(delivery(shop)).append("      format: original\n");
         keys.acknowledgement().ifPresent(body -> routes.append("      success-when: { body: \"%s\" }\n".formatted(body)));

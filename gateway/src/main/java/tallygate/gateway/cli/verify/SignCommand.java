@@ -27,6 +27,7 @@ import picocli.CommandLine.ParameterException;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
+import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.offline.SampleLifecycle;
@@ -105,6 +106,10 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
         String url = url();
         EndpointConfig settings = verifier.settings(endpoint);
         SampleEvent event = sample(settings.provider().equals("stripe"));
+        if (send.isPresent() && spoil.isEmpty() && provider.get().environment() == EndpointOptions.Environment.LIVE) {
+            err().println(message("sign.live", endpoint));
+            err().flush();
+        }
         Instant when = at.orElseGet(Instant::now);
         if (!lifecycle.isEmpty()) {
             return playLifecycle(provider.get(), settings, event.orderId(), url, when);
@@ -113,7 +118,7 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
             throw usage("sign.refund-alone");
         }
         RawRequest request = spoil.isEmpty()
-                ? maker.genuine(event, url, when)
+                ? provider.get().asSample(maker.genuine(event, url, when))
                 : maker.spoiled(event, url, when, spoil.get())
                         .orElseThrow(() ->
                                 usage("sign.cannot-spoil", spoil.get().name().toLowerCase(Locale.ROOT)));
@@ -136,7 +141,7 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
                         "sign.lifecycle-step", settings.provider(), step.name().toLowerCase(Locale.ROOT)));
             }
             for (SampleEvent event : events) {
-                RawRequest request = provider.maker().orElseThrow().genuine(event, url, when);
+                RawRequest request = provider.asSample(provider.maker().orElseThrow().genuine(event, url, when));
                 webhooks.add(Map.entry(eventType(provider, request, payment, samples.currency(payment)), request));
             }
         }

@@ -29,12 +29,13 @@ class RoutingWarningsTest {
     }
 
     @Test
-    void warnsOnlyWhereSiblingsAreSuppressed() {
-        assertThat(warnings("handler: { kind: log }"))
+    void warnsOnlyWhereASelectedTypeMayBeSuppressed() {
+        assertThat(warnings("handler: { kind: log }, events: ['charge.*', 'checkout.*']"))
                 .singleElement()
                 .asString()
                 .contains("suppresses sibling");
-        assertThat(warnings("handler: { kind: log }, effects: every-event")).isEmpty();
+        assertThat(warnings("handler: { kind: log }")).isEmpty();
+        assertThat(warnings("handler: { kind: log }, events: ['charge.*'], effects: every-event")).isEmpty();
         assertThat(warnings("handler: { kind: log }, events: ['effect:*']")).isEmpty();
     }
 

@@ -240,6 +240,14 @@ class InitCommandTest {
     void theSampleOfANewEndpointVerifies(String provider) throws IOException {
         run(0, "init", "--provider", provider, "--forward-to", RECEIVER);
         Path request = Files.writeString(folder.resolve("request.json"), run(0, "sign", "--endpoint", provider));
-        assertThat(run(0, "verify", "--endpoint", provider, request.toString())).contains("GENUINE");
+        assertThat(run(0, "verify", "--endpoint", provider, request.toString())).contains("GENUINE", "test=true");
+    }
+
+    @Test
+    void onlyTheEndpointsSecretMakesAWebhookASample() throws IOException {
+        run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER);
+        String sample = run(0, "sign", "--endpoint", "stripe");
+        Path request = Files.writeString(folder.resolve("request.json"), sample.replaceFirst("(Tallygate-Sample\\W+)[0-9a-f]{8}", "$100000000"));
+        assertThat(run(0, "verify", "--endpoint", "stripe", request.toString())).contains("GENUINE").doesNotContain("test=true");
     }
 }

@@ -1,0 +1,57 @@
+package tallygate.callback.provider.catalog;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.callback.provider.CredentialKey.Kind;
+import tallygate.callback.provider.Credentials;
+import tallygate.callback.provider.ProviderDefinition;
+import tallygate.signature.Hmac;
+import tallygate.signature.RawRequest;
+
+/**
+ * Marks a generated webhook as a test, also in a format that has no field for that. The mark is a header with a MAC under the
+ * endpoint's secrets, so that a payer who relays a genuine notification cannot keep it out of the live totals.
+ */
+final class SampleMark {
+    private static final String HEADER = "Tallygate-Sample";
+    private static final byte[] PURPOSE = "tallygate sample\n".getBytes(StandardCharsets.UTF_8);
+    private static final Set<Kind> SECRET_KINDS = Set.of(Kind.SECRET, Kind.SECRETS, Kind.SECRETS_MAYBE_EMPTY, Kind.SECRETS_BY_ID, Kind.TEST_PRIVATE_KEY);
+
+    private final List<String> secrets;
+
+    SampleMark(ProviderDefinition definition, Credentials credentials) {
+        List<String> own = definition.keys().stream()
+                .filter(key -> SECRET_KINDS.contains(key.kind()))
+                .flatMap(key -> credentials.texts(key.name()).stream())
+                .filter(secret -> !secret.isEmpty())
+                .toList();
+        // Without a secret, whoever can make a sample can forge any webhook.
+        secrets = own.isEmpty() ? List.of(HEADER) : own;
+    }
+
+    RawRequest addTo(RawRequest request) {
+        return request.withHeader(HEADER, secrets.stream().map(secret -> mac(secret, request)).collect(Collectors.joining(" ")));
+    }
+
+    boolean isOn(RawRequest request) {
+        for (String header : request.headerValues(HEADER)) {
+            for (String secret : secrets) {
+                byte[] expected = mac(secret, request).getBytes(StandardCharsets.UTF_8);
+                if (Stream.of(header.split(" ")).anyMatch(given -> MessageDigest.isEqual(expected, given.getBytes(StandardCharsets.UTF_8)))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static String mac(String secret, RawRequest request) {
+        byte[] query = (request.query() + "\n").getBytes(StandardCharsets.UTF_8);
+        return HexFormat.of().formatHex(Hmac.Hash.SHA256.keyed(secret.getBytes(StandardCharsets.UTF_8)).of(PURPOSE, query, request.body()));
+    }
+}
