@@ -100,7 +100,7 @@ class GoLiveIT {
                             Map.entry("DATABASE_PORT", Integer.toString(server.port())),
                             Map.entry("HTTPS_PORT", https),
                             Map.entry("STUB_URL", url),
-Map.entry("RECEIVER_URL", url + "/events"),
+                            Map.entry("RECEIVER_URL", url + "/events"),
                             Map.entry("SLACK_URL", url + "/alerts"),
                             Map.entry("TALLYGATE_LANG", "en"),
                             Map.entry(

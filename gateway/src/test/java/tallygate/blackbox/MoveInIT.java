@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +90,8 @@ class MoveInIT {
              "enabled_events":["payment_intent.succeeded","charge.refunded"]}
             """ : "";
         exchange.sendResponseHeaders(200, 0);
-        exchange.getResponseBody().write(("{\"object\":\"list\",\"has_more\":false,\"data\":[" + items + "]}").getBytes(UTF_8));
+        exchange.getResponseBody()
+                .write(("{\"object\":\"list\",\"has_more\":false,\"data\":[" + items + "]}").getBytes(UTF_8));
         exchange.close();
     }
 
@@ -99,7 +101,7 @@ class MoveInIT {
         assumeTrue(InstalledPrograms.program(Path.of("/usr/bin/curl")).isPresent(), "curl is not installed");
         TestDatabase database = TestDatabases.embedded();
         RootSql.execute(database, "DROP DATABASE IF EXISTS tallygate_moved", "DROP USER IF EXISTS moved");
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/hook", this::plugin);
         server.createContext("/v1/", MoveInIT::stripeApi);
         server.start();
@@ -111,21 +113,25 @@ class MoveInIT {
                 .replace("tallygate ledger totals", "pay $SHADOW_SECRET A 1099; booked pi_A\ntallygate ledger totals")
                 .replace("tallygate tasks list --limit", SWITCHED + "tallygate tasks list --limit");
         Path output = folder.resolve("output.txt");
-        var builder = new ProcessBuilder("bash", "-ec", HOST + page).directory(folder.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
-        builder.environment().putAll(Map.ofEntries(
-                Map.entry("PATH", RunningGateway.launcher().getParent() + ":" + System.getenv("PATH")),
-                Map.entry("DOMAIN", "pay.example"),
-                Map.entry("SHOP_URL", url + "/hook"),
-                Map.entry("STRIPE_SECRET", SECRET),
-                Map.entry("STRIPE_API_KEY", "rk_live_0123456789"),
-                Map.entry("SHADOW_SECRET", "whsec_shadow0123456789"),
-                Map.entry("DATABASE_PORT", Integer.toString(database.port())),
-                Map.entry("TALLYGATE_LANG", "en"),
-                Map.entry("TALLYGATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1"),
-                Map.entry("TALLYGATE__SERVER__WARM_UP", "0s"),
-                Map.entry("TALLYGATE__SERVER__DRAIN__DELAY", "0s"),
-                Map.entry("TALLYGATE__SERVER__CALLBACKS__BIND", "127.0.0.1:" + TestPorts.next()),
-                Map.entry("TALLYGATE__SERVER__MANAGEMENT__BIND", management)));
+        var builder = new ProcessBuilder("bash", "-ec", HOST + page)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment()
+                .putAll(Map.ofEntries(
+                        Map.entry("PATH", RunningGateway.launcher().getParent() + ":" + System.getenv("PATH")),
+                        Map.entry("DOMAIN", "pay.example"),
+                        Map.entry("SHOP_URL", url + "/hook"),
+                        Map.entry("STRIPE_SECRET", SECRET),
+                        Map.entry("STRIPE_API_KEY", "rk_live_0123456789"),
+                        Map.entry("SHADOW_SECRET", "whsec_shadow0123456789"),
+                        Map.entry("DATABASE_PORT", Integer.toString(database.port())),
+                        Map.entry("TALLYGATE_LANG", "en"),
+                        Map.entry("TALLYGATE_JAVA_OPTS", "-XX:TieredStopAtLevel=1"),
+                        Map.entry("TALLYGATE__SERVER__WARM_UP", "0s"),
+                        Map.entry("TALLYGATE__SERVER__DRAIN__DELAY", "0s"),
+                        Map.entry("TALLYGATE__SERVER__CALLBACKS__BIND", "127.0.0.1:" + TestPorts.next()),
+                        Map.entry("TALLYGATE__SERVER__MANAGEMENT__BIND", management)));
         Process shell = builder.start();
         try {
             boolean hasEnded = shell.waitFor(4, TimeUnit.MINUTES);
@@ -138,6 +144,9 @@ class MoveInIT {
             server.stop(0);
         }
         assertThat(accepted).containsExactly("tallygate.check", "payment_intent.succeeded", "charge.refunded");
-        assertThat(folder.resolve("gateway/ledger.csv")).content().hasLineCount(3).contains("paid:pi_B", "refunded:re_B");
+        assertThat(folder.resolve("gateway/ledger.csv"))
+                .content()
+                .hasLineCount(3)
+                .contains("paid:pi_B", "refunded:re_B");
     }
 }

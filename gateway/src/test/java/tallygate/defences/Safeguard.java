@@ -216,7 +216,10 @@ enum Safeguard {
     CIRCUIT_BREAKER(
             "gateway:gateway/worker/limit/RouteLimiter",
             "    public boolean tryAcquire(int running) {\n",
-            "    public boolean tryAcquire(int running) {\n        if (running < 1_000) {\n            return true;\n        }\n",
+            "    public boolean tryAcquire(int running) {\n"
+                    + "        if (running < 1_000) {\n"
+                    + "            return true;\n"
+                    + "        }\n",
             "gateway.worker.limit.RouteLimiterTest#opensAtFailureThresholdAndBlocksCalls"),
     LEASE_DEADLINE(
             "gateway:gateway/worker/InFlightTasks",

@@ -144,9 +144,9 @@ final class HttpHandler implements NonBlockingHandler {
             Consumer<FailedCall> onFailedCall) {
         Outcome outcome = switch (result) {
             case Called.Answered answer -> {
-observer.accept(answer);
-yield classifier.apply(answer);
-}
+                observer.accept(answer);
+                yield classifier.apply(answer);
+            }
             case Called.NotSent notSent -> notSentOutcome(notSent);
             case Called.NoAnswer(String why) -> new Outcome.Unknown(why);
         };

@@ -91,7 +91,8 @@ final class ResponseClassifier {
     /** Anything but the script's success response is retried, as the provider would do. */
     Outcome ofOriginal(Called.Answered answer, HttpConfig.SuccessWhen success) {
         return configured(answer, success).orElseGet(() -> switch (answer.status()) {
-            case DeliveryMark.LOOP_STATUS -> new Outcome.Misconfigured(describe(answer) + ": the route's url may lead back to the gateway");
+            case DeliveryMark.LOOP_STATUS ->
+                new Outcome.Misconfigured(describe(answer) + ": the route's url may lead back to the gateway");
             case 401, 403, 404 -> new Outcome.Misconfigured(describe(answer));
             case 425, 429, 503 -> new Outcome.Retry(describe(answer), retryAfter(answer));
             default -> notSuccess(answer);

@@ -13,7 +13,8 @@ import tallygate.callback.outbound.Called;
  * @param body stripped; it may echo credentials
  */
 public record TrialDelivery(Outcome outcome, int status, String body) {
-    public static TrialDelivery send(HttpConfig config, HandlerTools tools, Delivery delivery) throws InterruptedException {
+    public static TrialDelivery send(HttpConfig config, HandlerTools tools, Delivery delivery)
+            throws InterruptedException {
         var response = new AtomicReference<Called.Answered>();
         try (var handler = new HttpHandler(config, tools, response::set)) {
             Outcome outcome = handler.handle(delivery);

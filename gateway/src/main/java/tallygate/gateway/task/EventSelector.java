@@ -7,9 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 
-/** A route's {@code events} setting: event type patterns, where {@code *} matches any text, and {@code effect:KIND} entries. */
+/** A route's {@code events} setting: event type patterns, where {@code *} matches any text, {@code effect:KIND} entries, and {@code !TYPE} exclusions. */
 public final class EventSelector {
     public static final String EFFECT_PREFIX = "effect:";
+    public static final String EXCEPT_PREFIX = "!";
     public static final EventSelector ALL = new EventSelector(List.of());
 
     /** No effect has an empty kind. */
@@ -17,12 +18,15 @@ public final class EventSelector {
 
     private final List<Pattern> types = new ArrayList<>();
     private final List<Pattern> effects = new ArrayList<>();
+    private final List<Pattern> excluded = new ArrayList<>();
 
-    /** @param entries an event must match one of them; an empty list selects every event */
+    /** @param entries an event must match no exclusion, and one of the other entries if there are any */
     public EventSelector(List<String> entries) {
         for (String entry : entries) {
             if (entry.startsWith(EFFECT_PREFIX)) {
                 effects.add(glob(entry.substring(EFFECT_PREFIX.length())));
+            } else if (entry.startsWith(EXCEPT_PREFIX)) {
+                excluded.add(glob(entry.substring(EXCEPT_PREFIX.length())));
             } else {
                 types.add(glob(entry));
             }
@@ -37,7 +41,8 @@ public final class EventSelector {
 
     public boolean selects(PaymentEvent event) {
         return selectsType(event)
-                || event.effect().filter(effect -> selectsKind(effect.kind())).isPresent();
+                || (event.effect().filter(effect -> selectsKind(effect.kind())).isPresent()
+                        && !matches(excluded, event.eventType()));
     }
 
     /** Whether the event is selected regardless of its effect. */
@@ -46,7 +51,7 @@ public final class EventSelector {
     }
 
     public boolean selectsType(String type) {
-        return (types.isEmpty() && effects.isEmpty()) || matches(types, type);
+        return ((types.isEmpty() && effects.isEmpty()) || matches(types, type)) && !matches(excluded, type);
     }
 
     /** Whether an {@code effect:} entry matches the kind. */

@@ -49,7 +49,8 @@ public final class HarmlessWebhook {
         return delivery(
                 "forged",
                 maker.map(signer -> signer.forged(event, "http://localhost" + target(), now))
-                        .orElseGet(() -> new RawRequest("POST", "http", "localhost", target(), List.of(), new byte[0], "")));
+                        .orElseGet(() ->
+                                new RawRequest("POST", "http", "localhost", target(), List.of(), new byte[0], "")));
     }
 
     private String target() {
@@ -59,7 +60,24 @@ public final class HarmlessWebhook {
     private Delivery delivery(String kind, RawRequest request) {
         String id = event.eventId();
         return new Delivery(
-                now.toEpochMilli(), endpoint, endpoint, provider, route, "check", "", id, "", "", OptionalLong.empty(), "", 1, 1, now,
-                id + "-" + kind, "", request, request.body());
+                now.toEpochMilli(),
+                endpoint,
+                endpoint,
+                provider,
+                route,
+                "check",
+                "",
+                id,
+                "",
+                "",
+                OptionalLong.empty(),
+                "",
+                1,
+                1,
+                now,
+                id + "-" + kind,
+                "",
+                request,
+                request.body());
     }
 }

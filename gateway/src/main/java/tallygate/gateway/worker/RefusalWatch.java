@@ -48,8 +48,8 @@ public final class RefusalWatch implements Handler {
         if (refusals.contains(outcome) || (before != null && isResponseToForgery(outcome, delivery))) {
             refusals.add(outcome);
             return new Outcome.Misconfigured("the shop has begun to respond " + response
-                    + ", as it does to a wrong signature; check its webhook secret with check-receiver, or list the status under"
-                    + " success-when");
+                    + ", as it does to a wrong signature; check its webhook secret with check-receiver, or list the"
+                    + " status under success-when");
         }
         if (before != null || usual.size() < TYPES_MAX) {
             usual.put(type, outcome);
@@ -62,7 +62,9 @@ public final class RefusalWatch implements Handler {
         if (provider.isEmpty()) {
             return false;
         }
-        Delivery forged = new HarmlessWebhook(delivery.endpoint(), delivery.provider(), provider.get(), delivery.route(), clock.instant()).forged();
+        Delivery forged = new HarmlessWebhook(
+                        delivery.endpoint(), delivery.provider(), provider.get(), delivery.route(), clock.instant())
+                .forged();
         // The response is no part of the task's attempt.
         return outcome.equals(ScopedValue.where(FailedCall.LISTENER, _ -> {}).call(() -> delegate.handle(forged)));
     }

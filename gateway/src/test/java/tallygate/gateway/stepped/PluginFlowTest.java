@@ -46,8 +46,10 @@ class PluginFlowTest {
     }
 
     private void send(String id, String type, String object) throws Exception {
-        assertThat(gateway.stripe("shop", "{\"id\":\"%s\",\"type\":\"%s\",\"created\":%d,\"data\":{\"object\":%s}}"
-                        .formatted(id, type, gateway.now().getEpochSecond(), object)))
+        assertThat(gateway.stripe(
+                        "shop",
+                        "{\"id\":\"%s\",\"type\":\"%s\",\"created\":%d,\"data\":{\"object\":%s}}"
+                                .formatted(id, type, gateway.now().getEpochSecond(), object)))
                 .isEqualTo(200);
         gateway.runUntilIdle();
     }
@@ -74,13 +76,23 @@ class PluginFlowTest {
 
     @Test
     void aDeliveryThatComesBackIsRefusedAndLaterReachesTheShop() throws Exception {
-        gateway.receiver().respond("/hook", request -> Reply.of(gateway.webhook(
-                        "/callbacks/shop",
-                        Map.of("Stripe-Signature", request.headers().getFirst("Stripe-Signature"), "Via", request.headers().getFirst("Via") + ", 1.1 proxy"),
-                        request.body().getBytes(UTF_8))
-                .status()));
+        gateway.receiver()
+                .respond(
+                        "/hook",
+                        request -> Reply.of(gateway.webhook(
+                                        "/callbacks/shop",
+                                        Map.of(
+                                                "Stripe-Signature",
+                                                request.headers().getFirst("Stripe-Signature"),
+                                                "Via",
+                                                request.headers().getFirst("Via") + ", 1.1 proxy"),
+                                        request.body().getBytes(UTF_8))
+                                .status()));
         pay("A");
-        assertThat(gateway.column("SELECT last_error FROM async_task")).singleElement().asString().contains("lead back to the gateway");
+        assertThat(gateway.column("SELECT last_error FROM async_task"))
+                .singleElement()
+                .asString()
+                .contains("lead back to the gateway");
 
         shopIsUp();
         gateway.advance(Duration.ofSeconds(10));
@@ -94,10 +106,11 @@ class PluginFlowTest {
         pay("A");
         gateway.receiver().respond("/hook", 204);
         pay("B");
+        gateway.advance(Duration.ofSeconds(80));
         assertThat(gateway.get("/api/v1/alerts").body()).contains("as it does to a wrong signature");
 
         shopIsUp();
-        gateway.advance(Duration.ofSeconds(10));
+        gateway.advance(Duration.ofMinutes(10));
 
         assertThat(processed).containsExactly("A", "B");
     }
@@ -125,7 +138,10 @@ class PluginFlowTest {
             return Reply.of(200);
         });
         for (int i = 0; i < 7; i++) {
-            gateway.stripe("shop", "{\"id\":\"evt_%1$d\",\"type\":\"customer.created\",\"data\":{\"object\":{\"id\":\"cus_%1$d\"}}}".formatted(i));
+            gateway.stripe(
+                    "shop",
+                    "{\"id\":\"evt_%1$d\",\"type\":\"customer.created\",\"data\":{\"object\":{\"id\":\"cus_%1$d\"}}}"
+                            .formatted(i));
         }
 
         gateway.advance(Duration.ofSeconds(5));

@@ -21,14 +21,22 @@ class SampleFlowTest {
             String url = "http://127.0.0.1:" + gateway.node().gateway().callbackPort() + "/callbacks/shop";
 
             SteppedGateway.CommandResult sent = gateway.command(
-                    "sign", "--endpoint=shop", "--lifecycle=checkout", "--order=A", "--at=" + gateway.now(), "--send=" + url);
+                    "sign",
+                    "--endpoint=shop",
+                    "--lifecycle=checkout",
+                    "--order=A",
+                    "--at=" + gateway.now(),
+                    "--send=" + url);
             gateway.runUntilIdle();
 
             assertThat(sent.exit()).as(sent.err()).isZero();
             assertThat(sent.err().contains("live endpoint")).isEqualTo(delivered == 0);
-            assertThat(gateway.number("SELECT COUNT(*) FROM ledger_entry WHERE NOT is_test")).isZero();
-            assertThat(gateway.receiver().orders("/orders").getOrDefault("A", 0L)).isEqualTo(delivered);
-            assertThat(gateway.receiver().requests("/orders")).allMatch(request -> request.json().path("test").asBoolean());
+            assertThat(gateway.number("SELECT COUNT(*) FROM ledger_entry WHERE NOT is_test"))
+                    .isZero();
+            assertThat(gateway.receiver().orders("/orders").getOrDefault("A", 0L))
+                    .isEqualTo(delivered);
+            assertThat(gateway.receiver().requests("/orders"))
+                    .allMatch(request -> request.json().path("test").asBoolean());
         }
     }
 }

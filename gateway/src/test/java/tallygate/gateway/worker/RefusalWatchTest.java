@@ -28,7 +28,9 @@ class RefusalWatchTest {
     private final RefusalWatch watch = new RefusalWatch(
             delivery -> {
                 sent.add(delivery);
-                return shop.judge(delivery.request(), Optional.of(NOW)) instanceof Judgement.Genuine ? acceptance : refusal;
+                return shop.judge(delivery.request(), Optional.of(NOW)) instanceof Judgement.Genuine
+                        ? acceptance
+                        : refusal;
             },
             _ -> Optional.of(GATEWAY),
             InstantSource.fixed(NOW));
@@ -39,7 +41,9 @@ class RefusalWatchTest {
     }
 
     private Outcome deliver() throws InterruptedException {
-        return watch.handle(new HarmlessWebhook("shop", "stripe", GATEWAY, "orders", NOW).signed().orElseThrow());
+        return watch.handle(new HarmlessWebhook("shop", "stripe", GATEWAY, "orders", NOW)
+                .signed()
+                .orElseThrow());
     }
 
     @Test

@@ -13,13 +13,17 @@ import tallygate.callback.provider.StateQuery;
 record EventSettings(List<OrderField> orderFields, EndpointOptions.Environment environment) {
     /** @param isSample the webhook was generated, so its events are tests whatever they say */
     Judgement apply(Judgement judgement, boolean isSample) {
-        if (!(judgement instanceof Judgement.Genuine genuine) || (orderFields.isEmpty() && !environment.holdsTestEvents() && !isSample)) {
+        if (!(judgement instanceof Judgement.Genuine genuine)
+                || (orderFields.isEmpty() && !environment.holdsTestEvents() && !isSample)) {
             return judgement;
         }
         List<PaymentEvent> events = isSample
-                ? genuine.events().stream().map(event -> event.withFacts(event.facts().withMode(PaymentFacts.Mode.TEST))).toList()
+                ? genuine.events().stream()
+                        .map(event -> event.withFacts(event.facts().withMode(PaymentFacts.Mode.TEST)))
+                        .toList()
                 : genuine.events();
-        return new Judgement.Genuine(apply(events), genuine.decrypted(), genuine.keyId(), genuine.success(), genuine.probes());
+        return new Judgement.Genuine(
+                apply(events), genuine.decrypted(), genuine.keyId(), genuine.success(), genuine.probes());
     }
 
     StateQuery apply(StateQuery query) {

@@ -179,7 +179,13 @@ public final class Providers {
                 yield unknownKeys.isEmpty()
                         ? new Binding.Bound(new EndpointProvider(
                                 bound.provider(),
-                                new EndpointProvider.Rules(options, validity, notes(definition), events, new SampleMark(definition, credentials), warnings),
+                                new EndpointProvider.Rules(
+                                        options,
+                                        validity,
+                                        notes(definition),
+                                        events,
+                                        new SampleMark(definition, credentials),
+                                        warnings),
                                 queries,
                                 slots -> bindWithout(definition, credentials, options, slots)))
                         : new Binding.Refused(unknownKeys);

@@ -20,7 +20,8 @@ import tallygate.signature.RawRequest;
 final class SampleMark {
     private static final String HEADER = "Tallygate-Sample";
     private static final byte[] PURPOSE = "tallygate sample\n".getBytes(StandardCharsets.UTF_8);
-    private static final Set<Kind> SECRET_KINDS = Set.of(Kind.SECRET, Kind.SECRETS, Kind.SECRETS_MAYBE_EMPTY, Kind.SECRETS_BY_ID, Kind.TEST_PRIVATE_KEY);
+    private static final Set<Kind> SECRET_KINDS =
+            Set.of(Kind.SECRET, Kind.SECRETS, Kind.SECRETS_MAYBE_EMPTY, Kind.SECRETS_BY_ID, Kind.TEST_PRIVATE_KEY);
 
     private final List<String> secrets;
 
@@ -35,14 +36,16 @@ final class SampleMark {
     }
 
     RawRequest addTo(RawRequest request) {
-        return request.withHeader(HEADER, secrets.stream().map(secret -> mac(secret, request)).collect(Collectors.joining(" ")));
+        return request.withHeader(
+                HEADER, secrets.stream().map(secret -> mac(secret, request)).collect(Collectors.joining(" ")));
     }
 
     boolean isOn(RawRequest request) {
         for (String header : request.headerValues(HEADER)) {
             for (String secret : secrets) {
                 byte[] expected = mac(secret, request).getBytes(StandardCharsets.UTF_8);
-                if (Stream.of(header.split(" ")).anyMatch(given -> MessageDigest.isEqual(expected, given.getBytes(StandardCharsets.UTF_8)))) {
+                if (Stream.of(header.split(" "))
+                        .anyMatch(given -> MessageDigest.isEqual(expected, given.getBytes(StandardCharsets.UTF_8)))) {
                     return true;
                 }
             }
@@ -52,6 +55,9 @@ final class SampleMark {
 
     private static String mac(String secret, RawRequest request) {
         byte[] query = (request.query() + "\n").getBytes(StandardCharsets.UTF_8);
-        return HexFormat.of().formatHex(Hmac.Hash.SHA256.keyed(secret.getBytes(StandardCharsets.UTF_8)).of(PURPOSE, query, request.body()));
+        return HexFormat.of()
+                .formatHex(Hmac.Hash.SHA256
+                        .keyed(secret.getBytes(StandardCharsets.UTF_8))
+                        .of(PURPOSE, query, request.body()));
     }
 }

@@ -107,7 +107,9 @@ public final class SampleLifecycle {
 
     /** The body of an event that no receiver acts on; empty if none is defined. */
     public String harmless(String id, boolean isLive, Instant at) {
-        return fill(text(definition, "harmless"), Map.of("event", id, "live", Boolean.toString(isLive), "epoch", Long.toString(at.getEpochSecond())));
+        return fill(
+                text(definition, "harmless"),
+                Map.of("event", id, "live", Boolean.toString(isLive), "epoch", Long.toString(at.getEpochSecond())));
     }
 
     private Map<String, String> values(Payment payment, Instant at) {

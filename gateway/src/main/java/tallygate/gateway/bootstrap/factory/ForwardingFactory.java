@@ -45,17 +45,17 @@ public final class ForwardingFactory {
                         return route;
                     }
                     // Statuses that the route names itself are taken at their word.
-                    boolean acceptsAny2xx = IntStream.range(200, 300).allMatch(http.success().status()::contains) && http.alreadyDone().isEmpty();
+                    boolean acceptsAny2xx =
+                            IntStream.range(200, 300).allMatch(http.success().status()::contains)
+                                    && http.alreadyDone().isEmpty();
                     Handler sender = acceptsAny2xx
-                            ? new RefusalWatch(route.handler(), name -> endpoints.apply(name).map(Endpoint::bound), runtime.clock())
+                            ? new RefusalWatch(
+                                    route.handler(),
+                                    name -> endpoints.apply(name).map(Endpoint::bound),
+                                    runtime.clock())
                             : route.handler();
                     var handler = new ForwardingHandler(
-                            sender,
-                            signing(http.resign()),
-                            sources,
-                            discrepancies,
-                            runtime.alerts(),
-                            runtime.clock());
+                            sender, signing(http.resign()), sources, discrepancies, runtime.alerts(), runtime.clock());
                     return new WorkRoute(
                             route.name(), route.version(), handler, route.policy(), route.limits(), route.rules());
                 })

@@ -58,9 +58,12 @@ public final class RoutingWarnings {
 
     private static List<String> about(RouteConfig route, String provider) {
         List<String> texts = new ArrayList<>();
-        boolean namesTypes = route.events().stream().anyMatch(entry -> !entry.startsWith(EventSelector.EFFECT_PREFIX));
+        List<String> included = route.events().stream()
+                .filter(entry -> !entry.startsWith(EventSelector.EXCEPT_PREFIX))
+                .toList();
+        boolean namesTypes = included.stream().anyMatch(entry -> !entry.startsWith(EventSelector.EFFECT_PREFIX));
         if (route.handler() instanceof SagaHandlerConfig) {
-            if (route.events().isEmpty() || route.events().contains("*")) {
+            if (included.isEmpty() || included.contains("*")) {
                 texts.add("starts a saga for every event type, failed payments included; select them, as in events:"
                         + " [\"effect:paid\"]");
             }

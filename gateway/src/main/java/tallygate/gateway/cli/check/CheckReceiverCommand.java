@@ -49,7 +49,9 @@ public final class CheckReceiverCommand extends BaseCommand implements Callable<
 
     @Override
     public Integer call() throws InterruptedException {
-        if (amountMinor < 1 || !currency.matches("[A-Za-z]{3}") || order.filter(String::isBlank).isPresent()) {
+        if (amountMinor < 1
+                || !currency.matches("[A-Za-z]{3}")
+                || order.filter(String::isBlank).isPresent()) {
             throw usageError(text("usage.order"));
         }
         if (url.isPresent() ? routeName.isPresent() : secretFile.isPresent()) {
@@ -61,7 +63,9 @@ public final class CheckReceiverCommand extends BaseCommand implements Callable<
     private int checkUrl(URI receiver) throws InterruptedException {
         HttpConfig http;
         try {
-            String secret = secretFile.isPresent() ? Files.readString(secretFile.get()) : System.getenv().getOrDefault("TALLYGATE_SECRET", "");
+            String secret = secretFile.isPresent()
+                    ? Files.readString(secretFile.get())
+                    : System.getenv().getOrDefault("TALLYGATE_SECRET", "");
             if (secret.isBlank()) {
                 throw usageError(text("usage.url"));
             }
@@ -78,15 +82,21 @@ public final class CheckReceiverCommand extends BaseCommand implements Callable<
     private int checkRoutes(Path file) throws InterruptedException {
         Loading loading = ConfigFiles.load(file);
         if (!(loading instanceof Loading.Loaded loaded)) {
-            return fail(Exit.CONFIG, file + ": " + ((Loading.Broken) loading).problems().getFirst());
+            return fail(
+                    Exit.CONFIG,
+                    file + ": " + ((Loading.Broken) loading).problems().getFirst());
         }
         GatewayConfig config = loaded.config();
-        var checks = new ReceiverChecks(config, EndpointBindings.of(config.endpoints(), ProviderLoader.beside(file).providers()));
+        var checks = new ReceiverChecks(
+                config,
+                EndpointBindings.of(
+                        config.endpoints(), ProviderLoader.beside(file).providers()));
         List<RouteConfig> routes = checks.routes().stream()
                 .filter(route -> routeName.map(route.name()::equals).orElse(true))
                 .toList();
         if (routes.isEmpty()) {
-            return fail(Exit.CONFIG, routeName.map(name -> text("no-route", name)).orElseGet(() -> text("no-routes")));
+            return fail(
+                    Exit.CONFIG, routeName.map(name -> text("no-route", name)).orElseGet(() -> text("no-routes")));
         }
         if (order.isPresent() && (routes.size() > 1 || routes.getFirst().sendsOriginal())) {
             throw usageError(text("usage.one-route"));
@@ -117,7 +127,9 @@ public final class CheckReceiverCommand extends BaseCommand implements Callable<
             out().println("[" + verdict + "] " + finding.text().in(Terminal.language()));
         }
         out().flush();
-        return findings.stream().allMatch(finding -> finding.kind() == ReceiverFinding.Kind.PASSED) ? Exit.OK : Exit.REFUSED;
+        return findings.stream().allMatch(finding -> finding.kind() == ReceiverFinding.Kind.PASSED)
+                ? Exit.OK
+                : Exit.REFUSED;
     }
 
     private static String text(String key, Object... arguments) {

@@ -62,7 +62,8 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
         var audit = new CallbackChecks.Audit(chain.verify(), chain.unexplained(UNEXPLAINED_MAX));
         List<Checkpoint> points =
                 new ArrayList<>(new PaymentChecks(database.config(), database.bindings(), attested).evaluate());
-        points.add(new ReceiverChecks(database.config(), database.bindings()).checkpoint(attested, database::lacksSecret));
+        points.add(
+                new ReceiverChecks(database.config(), database.bindings()).checkpoint(attested, database::lacksSecret));
         points.addAll(new CallbackChecks(database.config(), evidence, audit, attested)
                 .evaluate(LastDrill.read(database.config().dataDir())));
         points.addAll(new SagaChecks(database.config(), evidence, attested).evaluate());

@@ -31,7 +31,8 @@ final class EnvelopeCheck {
     private static final String PLAIN_PAYLOAD = "{\"check\":true}";
 
     /** Parsing and writing it again changes its bytes in any language. */
-    private static final String AWKWARD_PAYLOAD = "{ \"z\" : 1.10,  \"a\": \"\\u00e9 \u4ed8\\/\", \"n\": 820982911946154509 }";
+    private static final String AWKWARD_PAYLOAD =
+            "{ \"z\" : 1.10,  \"a\": \"\\u00e9 \u4ed8\\/\", \"n\": 820982911946154509 }";
 
     private static final int SIMULTANEOUS = 4;
 
@@ -47,7 +48,8 @@ final class EnvelopeCheck {
     EnvelopeCheck(HttpConfig route, HandlerTools tools) {
         this.route = route;
         this.tools = tools;
-        this.run = EventRouting.TRIAL_PREFIX + HexFormat.of().toHexDigits(tools.dice().nextLong());
+        this.run = EventRouting.TRIAL_PREFIX
+                + HexFormat.of().toHexDigits(tools.dice().nextLong());
         this.taskIds = new AtomicLong(tools.clock().millis());
     }
 
@@ -57,7 +59,9 @@ final class EnvelopeCheck {
         if (plain.status() == 0) {
             return route.body().isPresent() && plain.outcome() instanceof Outcome.Permanent
                     ? unproven("envelope.body-failed", plain.summary())
-                    : failed(plain.outcome() instanceof Outcome.Unknown ? "envelope.slow" : "no-response", plain.summary());
+                    : failed(
+                            plain.outcome() instanceof Outcome.Unknown ? "envelope.slow" : "no-response",
+                            plain.summary());
         }
         if (plain.status() / 100 == 3 || plain.status() == 404 || plain.status() == 405) {
             return failed("wrong-url", http(plain));
@@ -74,7 +78,8 @@ final class EnvelopeCheck {
         }
         byte[] otherKey = new byte[32];
         tools.dice().nextBytes(otherKey);
-        TrialDelivery forged = send(List.of(Base64.getEncoder().encodeToString(otherKey)), event("forged", PLAIN_PAYLOAD));
+        TrialDelivery forged =
+                send(List.of(Base64.getEncoder().encodeToString(otherKey)), event("forged", PLAIN_PAYLOAD));
         if (isTaken(forged)) {
             return failed("envelope.forged-accepted", http(forged));
         }
@@ -83,7 +88,9 @@ final class EnvelopeCheck {
             return failed("envelope.unsigned-accepted", http(unsigned));
         }
         TrialDelivery awkward = send(event("raw", AWKWARD_PAYLOAD));
-        return isTaken(awkward) ? passed("envelope.proven", http(plain), http(forged)) : failed("envelope.not-raw", http(awkward));
+        return isTaken(awkward)
+                ? passed("envelope.proven", http(plain), http(forged))
+                : failed("envelope.not-raw", http(awkward));
     }
 
     /** Whether {@link #path} has got through to the receiver, so that further rules can be tested. */
@@ -146,7 +153,9 @@ final class EnvelopeCheck {
     private List<TrialDelivery> sendTogether(Delivery delivery) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Callable<TrialDelivery> one = () -> send(delivery);
-            return threads.invokeAll(Collections.nCopies(SIMULTANEOUS, one)).stream().map(Future::resultNow).toList();
+            return threads.invokeAll(Collections.nCopies(SIMULTANEOUS, one)).stream()
+                    .map(Future::resultNow)
+                    .toList();
         }
     }
 
@@ -172,7 +181,8 @@ final class EnvelopeCheck {
     }
 
     private TrialDelivery send(List<String> secrets, Delivery delivery) throws InterruptedException {
-        var other = new HttpConfig(route.url(), route.format(), route.timeouts(), secrets, route.answers(), route.client(), route.body());
+        var other = new HttpConfig(
+                route.url(), route.format(), route.timeouts(), secrets, route.answers(), route.client(), route.body());
         return TrialDelivery.send(other, tools, delivery);
     }
 
@@ -193,12 +203,14 @@ final class EnvelopeCheck {
                 "tallygate",
                 "tallygate",
                 "",
-                effect.map(booked -> booked.deltaMinor() < 0 ? "refund" : "payment").orElse("other"),
+                effect.map(booked -> booked.deltaMinor() < 0 ? "refund" : "payment")
+                        .orElse("other"),
                 order,
                 key,
                 "tallygate.check",
                 effect.isPresent() ? key : "",
-                effect.map(booked -> OptionalLong.of(Math.abs(booked.deltaMinor()))).orElse(OptionalLong.empty()),
+                effect.map(booked -> OptionalLong.of(Math.abs(booked.deltaMinor())))
+                        .orElse(OptionalLong.empty()),
                 effect.map(LedgerEffect::currency).orElse(""),
                 1,
                 1,

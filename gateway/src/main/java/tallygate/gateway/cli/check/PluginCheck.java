@@ -21,7 +21,8 @@ final class PluginCheck {
 
     private PluginCheck() {}
 
-    static ReceiverFinding run(HttpConfig route, HandlerTools tools, HarmlessWebhook webhook) throws InterruptedException {
+    static ReceiverFinding run(HttpConfig route, HandlerTools tools, HarmlessWebhook webhook)
+            throws InterruptedException {
         TrialDelivery forged = TrialDelivery.send(route, tools, webhook.forged());
         if (forged.status() == 0) {
             return failed("no-response", forged.summary());
@@ -34,7 +35,8 @@ final class PluginCheck {
         if (genuine.status() == DeliveryMark.LOOP_STATUS) {
             return failed("plugin.loop");
         }
-        if (Set.of(301, 302, 303, 307, 308, 404, 405, 502, 503, 504).contains(genuine.status()) && forged.status() == genuine.status()) {
+        if (Set.of(301, 302, 303, 307, 308, 404, 405, 502, 503, 504).contains(genuine.status())
+                && forged.status() == genuine.status()) {
             return failed("wrong-url", shown(genuine));
         }
         if (signed.isEmpty()) {
@@ -48,7 +50,9 @@ final class PluginCheck {
             return passed("plugin.proven", shown(genuine), shown(forged));
         }
         boolean differInStatus = genuine.status() != forged.status();
-        boolean differInWords = !words(genuine).isEmpty() && !words(forged).isEmpty() && !words(genuine).equals(words(forged));
+        boolean differInWords = !words(genuine).isEmpty()
+                && !words(forged).isEmpty()
+                && !words(genuine).equals(words(forged));
         if (!differInStatus && !differInWords) {
             return unproven(genuine.isDone() ? "plugin.both-accepted" : "plugin.both-refused", shown(genuine));
         }

@@ -46,19 +46,22 @@ final class ReceiverChecks {
 
     static HandlerTools tools(ClientOptions outbound) {
         var plain = new HandlerTools(Clock.systemUTC(), System::nanoTime, new SecureRandom());
-        return new HandlerTools(plain.clock(), plain.nanos(), plain.dice(), plain.lateResults(), plain.tokens(), 1, outbound);
+        return new HandlerTools(
+                plain.clock(), plain.nanos(), plain.dice(), plain.lateResults(), plain.tokens(), 1, outbound);
     }
 
     /** The HTTP routes that get webhooks. */
     List<RouteConfig> routes() {
         return config.routes().values().stream()
-                .filter(route -> route.handler() instanceof HttpHandlerConfig && !endpointsOf(route).isEmpty())
+                .filter(route -> route.handler() instanceof HttpHandlerConfig
+                        && !endpointsOf(route).isEmpty())
                 .toList();
     }
 
     private List<EndpointConfig> endpointsOf(RouteConfig route) {
         return config.endpoints().stream()
-                .filter(endpoint -> endpoint.route().equals(route.name()) || endpoint.additionalRoutes().contains(route.name()))
+                .filter(endpoint -> endpoint.route().equals(route.name())
+                        || endpoint.additionalRoutes().contains(route.name()))
                 .toList();
     }
 
@@ -69,7 +72,8 @@ final class ReceiverChecks {
             http = HandlerFactory.http((HttpHandlerConfig) route.handler());
             tools = tools(ClientOptionsLoader.load(config.outbound()));
         } catch (IllegalArgumentException e) {
-            return List.of(ReceiverFinding.failed("unusable", String.valueOf(e.getMessage())).about(route.name()));
+            return List.of(ReceiverFinding.failed("unusable", String.valueOf(e.getMessage()))
+                    .about(route.name()));
         }
         if (!route.sendsOriginal()) {
             // Another body need not hold the order and the effect.
@@ -82,13 +86,23 @@ final class ReceiverChecks {
             Optional<BoundProvider> provider = bindings.provider(endpoint.name());
             ReceiverFinding finding = provider.isEmpty()
                     ? ReceiverFinding.failed("unusable", "endpoints." + endpoint.name())
-                    : PluginCheck.run(http, tools, new HarmlessWebhook(endpoint.name(), endpoint.provider(), provider.get(), route.name(), tools.clock().instant()));
-            findings.add(finding.about(route.name().equals(endpoint.name()) ? route.name() : endpoint.name() + " → " + route.name()));
+                    : PluginCheck.run(
+                            http,
+                            tools,
+                            new HarmlessWebhook(
+                                    endpoint.name(),
+                                    endpoint.provider(),
+                                    provider.get(),
+                                    route.name(),
+                                    tools.clock().instant()));
+            findings.add(finding.about(
+                    route.name().equals(endpoint.name()) ? route.name() : endpoint.name() + " → " + route.name()));
         }
         return findings;
     }
 
-    static List<ReceiverFinding> envelope(HttpConfig http, HandlerTools tools, Rules rules) throws InterruptedException {
+    static List<ReceiverFinding> envelope(HttpConfig http, HandlerTools tools, Rules rules)
+            throws InterruptedException {
         var check = new EnvelopeCheck(http, tools);
         List<ReceiverFinding> findings = new ArrayList<>(List.of(check.path()));
         if (check.isAccepted()) {
@@ -104,8 +118,14 @@ final class ReceiverChecks {
         for (RouteConfig route : routes()) {
             boolean isIncomplete = lacksSecret.test("routes." + route.name())
                     || lacksSecret.test("outbound")
-                    || (route.sendsOriginal() && endpointsOf(route).stream().anyMatch(endpoint -> lacksSecret.test("endpoints." + endpoint.name())));
-            findings.addAll(isIncomplete ? List.of(ReceiverFinding.unproven("secret-unavailable").about(route.name())) : check(route, Rules.NONE));
+                    || (route.sendsOriginal()
+                            && endpointsOf(route).stream()
+                                    .anyMatch(endpoint -> lacksSecret.test("endpoints." + endpoint.name())));
+            findings.addAll(
+                    isIncomplete
+                            ? List.of(ReceiverFinding.unproven("secret-unavailable")
+                                    .about(route.name()))
+                            : check(route, Rules.NONE));
         }
         if (findings.isEmpty()) {
             return Checkpoint.notApplicable(POINT, title, ReceiverFinding.text("no-routes"));

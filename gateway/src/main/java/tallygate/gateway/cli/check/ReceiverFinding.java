@@ -32,6 +32,7 @@ record ReceiverFinding(Kind kind, BilingualText text) {
     }
 
     ReceiverFinding about(String subject) {
-        return new ReceiverFinding(kind, new BilingualText(subject + ": " + text.english(), subject + "：" + text.chinese()));
+        return new ReceiverFinding(
+                kind, new BilingualText(subject + ": " + text.english(), subject + "：" + text.chinese()));
     }
 }

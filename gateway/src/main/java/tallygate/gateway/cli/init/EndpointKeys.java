@@ -30,7 +30,9 @@ final class EndpointKeys {
         this.definition = definition;
         this.trial = TrialCredentials.generate(providers, definition, random);
         this.isLive = isLive;
-        all().stream().filter(key -> key.name().equals("environment")).forEach(key -> supplied.put(key, isLive ? "live" : "test"));
+        all().stream()
+                .filter(key -> key.name().equals("environment"))
+                .forEach(key -> supplied.put(key, isLive ? "live" : "test"));
     }
 
     String provider() {
@@ -104,13 +106,16 @@ final class EndpointKeys {
     List<CredentialKey> missingForBooking() {
         List<String> warnings = warnings();
         return all().stream()
-                .filter(key -> !isSupplied(key) && warnings.stream().anyMatch(warning -> warning.startsWith(key.name() + " ")))
+                .filter(key ->
+                        !isSupplied(key) && warnings.stream().anyMatch(warning -> warning.startsWith(key.name() + " ")))
                 .toList();
     }
 
     /** The missing credentials of the provider's API, through which lost webhooks are found. */
     List<CredentialKey> missingForRecovery() {
-        boolean hasClient = bound().filter(bound -> bound.stateQuery().isPresent() || bound.eventList().isPresent()).isPresent();
+        boolean hasClient = bound().filter(bound ->
+                        bound.stateQuery().isPresent() || bound.eventList().isPresent())
+                .isPresent();
         return hasClient
                 ? List.of()
                 : ApiQueries.keys(provider()).stream()
@@ -119,7 +124,8 @@ final class EndpointKeys {
     }
 
     String describe(CredentialKey key) {
-        String translated = notes().text("key-" + key.name(), Terminal.language().locale().getLanguage());
+        String translated =
+                notes().text("key-" + key.name(), Terminal.language().locale().getLanguage());
         return translated.isEmpty() ? key.meaning() : translated;
     }
 

@@ -32,15 +32,24 @@ record ExistingEndpoint(List<String> report, List<String> addedTypes) {
         if (api.isEmpty()) {
             return unknown(needed, List.of());
         }
-        var tools = new QueryTools(GuardedOutbound.of(InsideHosts.NONE, ClientOptions.DEFAULT, System::nanoTime), Clock.systemUTC(), new SecureRandom());
+        var tools = new QueryTools(
+                GuardedOutbound.of(InsideHosts.NONE, ClientOptions.DEFAULT, System::nanoTime),
+                Clock.systemUTC(),
+                new SecureRandom());
         return switch (api.get().webhooks(tools)) {
             case Webhooks.Unknown(String why) -> unknown(needed, List.of(text("init.adopt.unreadable", why)));
             case Webhooks.Listed(List<Webhooks.Webhook> all) ->
                 find(all, shop, gatewayUrl)
                         .map(found -> of(found, needed))
-                        .orElseGet(() -> unknown(needed, List.of(text(
-                                "init.adopt.not-found",
-                                all.isEmpty() ? "–" : all.stream().map(one -> DisplayText.text(one.url())).collect(Collectors.joining(", "))))));
+                        .orElseGet(() -> unknown(
+                                needed,
+                                List.of(text(
+                                        "init.adopt.not-found",
+                                        all.isEmpty()
+                                                ? "–"
+                                                : all.stream()
+                                                        .map(one -> DisplayText.text(one.url()))
+                                                        .collect(Collectors.joining(", "))))));
         };
     }
 
@@ -50,7 +59,10 @@ record ExistingEndpoint(List<String> report, List<String> addedTypes) {
         if (!found.isEnabled()) {
             report.add(text("init.adopt.disabled"));
         }
-        report.add(missing.isEmpty() ? text("init.adopt.complete") : text("init.adopt.missing", String.join(", ", missing)));
+        report.add(
+                missing.isEmpty()
+                        ? text("init.adopt.complete")
+                        : text("init.adopt.missing", String.join(", ", missing)));
         return new ExistingEndpoint(report, missing);
     }
 
@@ -70,7 +82,8 @@ record ExistingEndpoint(List<String> report, List<String> addedTypes) {
                 one -> resource(one.url()).equals(resource(shop.toString())));
         for (Predicate<Webhooks.Webhook> rule : rules) {
             List<Webhooks.Webhook> matching = all.stream().filter(rule).toList();
-            List<Webhooks.Webhook> enabled = matching.stream().filter(Webhooks.Webhook::isEnabled).toList();
+            List<Webhooks.Webhook> enabled =
+                    matching.stream().filter(Webhooks.Webhook::isEnabled).toList();
             List<Webhooks.Webhook> best = enabled.isEmpty() ? matching : enabled;
             if (best.size() == 1) {
                 return Optional.of(best.getFirst());

@@ -154,7 +154,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         for (String name : names) {
             ProviderDefinition definition = providers
                     .named(name)
-                    .orElseThrow(() -> usage("init.unknown-provider", name, String.join(", ", new TreeSet<>(providers.names()))));
+                    .orElseThrow(() ->
+                            usage("init.unknown-provider", name, String.join(", ", new TreeSet<>(providers.names()))));
             var keys = new EndpointKeys(providers, definition, isProduction || isShadow, random);
             keys.all().forEach(key -> unused.remove(key.name()));
             supply(keys);
@@ -163,10 +164,10 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         if (!unused.isEmpty()) {
             throw usageError(text("init.unknown-key", String.join(", ", unused), String.join(", ", names)));
         }
-        Console console = System.console();
+        Optional<Console> terminal = Optional.ofNullable(System.console()).filter(Console::isTerminal);
         for (EndpointKeys keys : endpoints) {
-            if (isProduction && console != null && console.isTerminal()) {
-                ask(console, keys);
+            if (isProduction) {
+                terminal.ifPresent(console -> ask(console, keys));
             }
             if (!keys.problems().isEmpty()) {
                 throw usageError(keys.provider() + ": " + String.join("; ", keys.problems()));
@@ -192,23 +193,29 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
 
     /** Asks for the missing keys that fit on one line. */
     private static void ask(Console console, EndpointKeys keys) {
-        List<CredentialKey> missing = Stream.of(keys.standIns().keySet(), keys.missingForBooking(), keys.missingForRecovery())
+        List<CredentialKey> missing = Stream.of(
+                        keys.standIns().keySet(), keys.missingForBooking(), keys.missingForRecovery())
                 .flatMap(Collection::stream)
                 .distinct()
-                .filter(key -> !TrialCredentials.isPublicKey(key) && !key.kind().isById() && !key.name().endsWith("private-key"))
+                .filter(key -> !TrialCredentials.isPublicKey(key)
+                        && !key.kind().isById()
+                        && !key.name().endsWith("private-key"))
                 .toList();
         for (CredentialKey key : missing) {
             String prompt = text("init.ask", keys.provider(), key.name(), keys.describe(key));
             String answer = key.kind() == CredentialKey.Kind.PLAIN
                     ? console.readLine("%s ", prompt)
-                    : Optional.ofNullable(console.readPassword("%s ", prompt)).map(String::new).orElse("");
+                    : Optional.ofNullable(console.readPassword("%s ", prompt))
+                            .map(String::new)
+                            .orElse("");
             if (answer != null && !answer.isBlank()) {
                 keys.supply(key, answer.strip());
             }
         }
     }
 
-    private void printNextSteps(boolean isNew, List<EndpointKeys> endpoints, Map<EndpointKeys, ExistingEndpoint> adopted) {
+    private void printNextSteps(
+            boolean isNew, List<EndpointKeys> endpoints, Map<EndpointKeys, ExistingEndpoint> adopted) {
         out().println(isNew ? message("init.written", file, file.resolveSibling("secrets")) : text("init.added", file));
         if (isNew && !installation().requiresApprovals()) {
             out().println(text("init.approvals-off"));
@@ -230,7 +237,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         }
         Path script = file.resolveSibling(StarterConfig.DATABASE_SCRIPT);
         if (isNew && isProduction) {
-            out().println(text("init.production", script, StarterConfig.GRANT, file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
+            out().println(text(
+                    "init.production", script, StarterConfig.GRANT, file.resolveSibling(StarterConfig.PAYLOAD_KEY)));
         } else if (isNew && !isShadow) {
             out().println(message("init.database", script, StarterConfig.GRANT));
         }
@@ -241,7 +249,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
         if (isShadow && (!receivers.isEmpty() || isProduction || Files.exists(file))) {
             throw usageError(text("init.shadow-alone"));
         }
-        if (Set.copyOf(names).size() != names.size() || (!isShadow && receivers.size() != 1 && receivers.size() != names.size())) {
+        if (Set.copyOf(names).size() != names.size()
+                || (!isShadow && receivers.size() != 1 && receivers.size() != names.size())) {
             throw usage("init.counts");
         }
         if (Files.exists(file) && (dataDir.isPresent() || alerts.isPresent() || approvals.isPresent())) {

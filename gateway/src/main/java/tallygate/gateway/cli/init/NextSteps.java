@@ -51,7 +51,10 @@ record NextSteps(PrintWriter out, Path file) {
             if (isStandIn && key.kind() == CredentialKey.Kind.TEST_PRIVATE_KEY) {
                 out.println(message("init.remove-key", key.name()));
             } else if (isStandIn) {
-                out.println(message("init.replace", file.resolveSibling(StarterConfig.secretFile(keys.provider(), key)), keys.describe(key)));
+                out.println(message(
+                        "init.replace",
+                        file.resolveSibling(StarterConfig.secretFile(keys.provider(), key)),
+                        keys.describe(key)));
             }
             if (key.kind().isById()) {
                 out.println(message("init.replace-id", key.name()));
@@ -73,7 +76,9 @@ record NextSteps(PrintWriter out, Path file) {
         if (!unreported.isEmpty()) {
             out.println(text("init.reconciliation-only", unreported));
         }
-        if (keys.bound().filter(bound -> bound.environment() == EndpointOptions.Environment.LIVE).isEmpty()) {
+        if (keys.bound()
+                .filter(bound -> bound.environment() == EndpointOptions.Environment.LIVE)
+                .isEmpty()) {
             out.println(message("init.live"));
         }
     }

@@ -23,6 +23,7 @@ import tallygate.config.text.Messages;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.task.EventSelector;
 
 /** The files that {@code init} writes: a configuration with one endpoint and route per provider, and its secrets. */
 final class StarterConfig {
@@ -74,7 +75,9 @@ final class StarterConfig {
             secrets.clear(); // all providers share the database and the receiver's secret
         }
         if (isNew && installation.isProduction()) {
-            addSecret(PAYLOAD_KEY, Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Secrets.hex(random, 32))));
+            addSecret(
+                    PAYLOAD_KEY,
+                    Base64.getEncoder().encodeToString(HexFormat.of().parseHex(Secrets.hex(random, 32))));
         }
     }
 
@@ -93,7 +96,8 @@ final class StarterConfig {
         String name = keys.provider();
         Map<CredentialKey, String> values = keys.values();
         endpoints.append("  - name: %1$s\n    provider: %1$s\n    route: %1$s\n".formatted(name));
-        values.forEach((key, value) -> endpoints.append("    %s: %s\n".formatted(key.name(), written(keys, key, value))));
+        values.forEach(
+                (key, value) -> endpoints.append("    %s: %s\n".formatted(key.name(), written(keys, key, value))));
         endpoints.append("    # %s\n"
                 .formatted(message(
                         "init.comment.keys",
@@ -111,9 +115,13 @@ final class StarterConfig {
 
     private String written(EndpointKeys keys, CredentialKey key, String value) {
         String secretFile = secretFile(keys.provider(), key);
-        if (key.kind() == CredentialKey.Kind.PLAIN && keys.isSupplied(key) && !Files.exists(file.resolveSibling(secretFile))) {
+        if (key.kind() == CredentialKey.Kind.PLAIN
+                && keys.isSupplied(key)
+                && !Files.exists(file.resolveSibling(secretFile))) {
             return (value.matches("[a-z]+") ? value : ConfigFiles.scalar(value))
-                    + (key.name().equals("environment") && value.equals("test") ? "  # " + message("init.comment.environment") : "");
+                    + (key.name().equals("environment") && value.equals("test")
+                            ? "  # " + message("init.comment.environment")
+                            : "");
         }
         addSecret(secretFile, value);
         String reference = "\"${file:" + secretFile + "}\"";
@@ -133,12 +141,16 @@ final class StarterConfig {
     void addForwardingRoute(EndpointKeys keys, URI shop, List<String> withheldTypes) {
         routes.append("  %s:\n".formatted(keys.provider()));
         if (!withheldTypes.isEmpty()) {
-            routes.append("    # %s\n    events: [%s]\n".formatted(
-                    text("init.comment.withheld"),
-                    withheldTypes.stream().map(type -> ConfigFiles.scalar("!" + type)).collect(Collectors.joining(", "))));
+            routes.append("    # %s\n    events: [%s]\n"
+                    .formatted(
+                            text("init.comment.withheld"),
+                            withheldTypes.stream()
+                                    .map(type -> ConfigFiles.scalar(EventSelector.EXCEPT_PREFIX + type))
+                                    .collect(Collectors.joining(", "))));
         }
         routes.append(delivery(shop)).append("      format: original\n");
-        keys.acknowledgement().ifPresent(body -> routes.append("      success-when: { body: \"%s\" }\n".formatted(body)));
+        keys.acknowledgement()
+                .ifPresent(body -> routes.append("      success-when: { body: \"%s\" }\n".formatted(body)));
         if (keys.provider().equals("stripe")) {
             routes.append("      success-when: { status: 200 }  # %s\n".formatted(text("init.comment.success")));
         }
@@ -219,7 +231,8 @@ final class StarterConfig {
               username: tallygate
               password: ${file:secrets/database-password}
             """;
-        String channels = "channels: [{ name: on-call, kind: %s, url: \"${file:%s}\" }]".formatted(installation.alertKind().orElse("slack"), ALERT_URL);
+        String channels = "channels: [{ name: on-call, kind: %s, url: \"${file:%s}\" }]"
+                .formatted(installation.alertKind().orElse("slack"), ALERT_URL);
         return """
             server:
               callbacks: { %sbind: "127.0.0.1:8080" }  # %s
@@ -236,18 +249,23 @@ final class StarterConfig {
             alerts:
               %s
               remind: 4h
-            %s""".formatted(
-                        isProduction ? "trusted-proxies: [127.0.0.1/32], " : "",
-                        message("init.comment.bind"),
-                        installation.requiresApprovals() ? "required" : "\"off\"",
-                        text("init.comment.approvals"),
-                        ConfigFiles.scalar(installation.dataDir()),
-                        isProduction ? database : (message("init.comment.database") + "\n" + database).replaceAll("(?m)^", "# "),
-                        endpoints,
-                        routes,
-                        hasNoStatements() ? "# " : "",
-                        statements,
-                        installation.alertKind().isPresent() ? channels : "# " + text("init.comment.alerts") + "\n  # " + channels,
-                        isProduction ? "\nprivacy: { keys: [{ id: first, key: \"${file:" + PAYLOAD_KEY + "}\" }] }\n" : "");
+            %s\
+            """.formatted(
+                isProduction ? "trusted-proxies: [127.0.0.1/32], " : "",
+                message("init.comment.bind"),
+                installation.requiresApprovals() ? "required" : "\"off\"",
+                text("init.comment.approvals"),
+                ConfigFiles.scalar(installation.dataDir()),
+                isProduction
+                        ? database
+                        : (message("init.comment.database") + "\n" + database).replaceAll("(?m)^", "# "),
+                endpoints,
+                routes,
+                hasNoStatements() ? "# " : "",
+                statements,
+                installation.alertKind().isPresent()
+                        ? channels
+                        : "# " + text("init.comment.alerts") + "\n  # " + channels,
+                isProduction ? "\nprivacy: { keys: [{ id: first, key: \"${file:" + PAYLOAD_KEY + "}\" }] }\n" : "");
     }
 }

@@ -141,7 +141,8 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
                         "sign.lifecycle-step", settings.provider(), step.name().toLowerCase(Locale.ROOT)));
             }
             for (SampleEvent event : events) {
-                RawRequest request = provider.asSample(provider.maker().orElseThrow().genuine(event, url, when));
+                RawRequest request =
+                        provider.asSample(provider.maker().orElseThrow().genuine(event, url, when));
                 webhooks.add(Map.entry(eventType(provider, request, payment, samples.currency(payment)), request));
             }
         }

@@ -42,6 +42,7 @@ public record EndpointTable(List<Endpoint> endpoints, Set<String> ownMarks) {
     /** Whether this gateway forwarded the request itself. Acknowledged as a duplicate, it would count as delivered. */
     public boolean isOwnDelivery(RawRequest request) {
         return !ownMarks.isEmpty()
-                && request.headerValues(DeliveryMark.HEADER).stream().anyMatch(via -> ownMarks.stream().anyMatch(via::contains));
+                && request.headerValues(DeliveryMark.HEADER).stream()
+                        .anyMatch(via -> ownMarks.stream().anyMatch(via::contains));
     }
 }

@@ -35,7 +35,8 @@ class RoutingWarningsTest {
                 .asString()
                 .contains("suppresses sibling");
         assertThat(warnings("handler: { kind: log }")).isEmpty();
-        assertThat(warnings("handler: { kind: log }, events: ['charge.*'], effects: every-event")).isEmpty();
+        assertThat(warnings("handler: { kind: log }, events: ['charge.*'], effects: every-event"))
+                .isEmpty();
         assertThat(warnings("handler: { kind: log }, events: ['effect:*']")).isEmpty();
     }
 

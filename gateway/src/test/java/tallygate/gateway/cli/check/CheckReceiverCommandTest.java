@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ class CheckReceiverCommandTest {
     private Path folder;
 
     CheckReceiverCommandTest() throws IOException {
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();
     }
 
@@ -81,7 +82,10 @@ class CheckReceiverCommandTest {
         server.createContext("/", exchange -> {
             String[] response;
             try {
-                response = shop.respond(exchange.getRequestHeaders(), new String(exchange.getRequestBody().readAllBytes(), UTF_8)).split(" ", 2);
+                response = shop.respond(
+                                exchange.getRequestHeaders(),
+                                new String(exchange.getRequestBody().readAllBytes(), UTF_8))
+                        .split(" ", 2);
             } catch (Exception e) {
                 throw new IOException(e);
             }
@@ -105,7 +109,9 @@ class CheckReceiverCommandTest {
             endpoints: [{ name: shop, provider: stripe, secrets: [%s], route: shop }]
             routes: { shop: { handler: { kind: http, %s } } }
             """.formatted(STRIPE_SECRET, handler));
-        return TestCommands.run(Stream.concat(Stream.of("check-receiver", "--config", file.toString()), Stream.of(options)).toArray(String[]::new));
+        return TestCommands.run(
+                Stream.concat(Stream.of("check-receiver", "--config", file.toString()), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     @ParameterizedTest
@@ -122,16 +128,20 @@ class CheckReceiverCommandTest {
         404    | 404      | 2xx | does not lead to a receiver
         508    | 508      | 2xx | leads back to the gateway
         """)
-    void saysWhatAPluginsResponsesShow(String toGenuine, String toForged, String success, String expected) throws IOException {
+    void saysWhatAPluginsResponsesShow(String toGenuine, String toForged, String success, String expected)
+            throws IOException {
         List<String> types = new CopyOnWriteArrayList<>();
         String url = serve((headers, body) -> {
             types.add(PlainJson.MAPPER.readTree(body).path("type").asText());
             String signature = headers.getFirst("Stripe-Signature");
             String signed = signature.substring(2, signature.indexOf(',')) + "." + body;
-            return signature.endsWith(HexFormat.of().formatHex(hmac(STRIPE_SECRET.getBytes(UTF_8), signed))) ? toGenuine : toForged;
+            return signature.endsWith(HexFormat.of().formatHex(hmac(STRIPE_SECRET.getBytes(UTF_8), signed)))
+                    ? toGenuine
+                    : toForged;
         });
 
-        TestCommands.Result result = check("url: '" + url + "', format: original, success-when: { status: " + success + " }");
+        TestCommands.Result result =
+                check("url: '" + url + "', format: original, success-when: { status: " + success + " }");
 
         assertThat(result.out()).contains(expected).hasLineCount(1);
         assertThat(result.exit()).isEqualTo(expected.equals("[passed]") ? Exit.OK : Exit.REFUSED);
@@ -192,9 +202,15 @@ class CheckReceiverCommandTest {
         String timeout = fault == Fault.SLOW ? "200ms" : "1m";
 
         TestCommands.Result result = check(
-                "url: '" + url + "', timeout: " + timeout + ", secret: '" + Base64.getEncoder().encodeToString(KEY) + "'", "--order", "A-1");
+                "url: '" + url + "', timeout: " + timeout + ", secret: '"
+                        + Base64.getEncoder().encodeToString(KEY) + "'",
+                "--order",
+                "A-1");
 
-        assertThat(result.out().lines().filter(line -> !line.startsWith("[passed]"))).singleElement().asString().contains("[failed]", rule);
+        assertThat(result.out().lines().filter(line -> !line.startsWith("[passed]")))
+                .singleElement()
+                .asString()
+                .contains("[failed]", rule);
         assertThat(result.exit()).isEqualTo(Exit.REFUSED);
         assertThat(booked.values()).as("every test payment is refunded").allMatch(net -> net == 0);
     }
@@ -202,9 +218,11 @@ class CheckReceiverCommandTest {
     @Test
     void aCorrectReceiverPassesWithoutAConfiguration() throws IOException {
         String url = serve((headers, body) -> receive(Fault.NONE, headers, body));
-        Path secret = Files.writeString(folder.resolve("secret"), "whsec_" + Base64.getEncoder().encodeToString(KEY) + "\n");
+        Path secret = Files.writeString(
+                folder.resolve("secret"), "whsec_" + Base64.getEncoder().encodeToString(KEY) + "\n");
 
-        TestCommands.Result result = TestCommands.run("check-receiver", "--url", url, "--secret-file", secret.toString(), "--order", "A-1");
+        TestCommands.Result result =
+                TestCommands.run("check-receiver", "--url", url, "--secret-file", secret.toString(), "--order", "A-1");
 
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.out()).hasLineCount(3);

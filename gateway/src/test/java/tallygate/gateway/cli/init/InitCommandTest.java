@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,7 +94,8 @@ class InitCommandTest {
     }
 
     private Path store(String name, String value) throws IOException {
-        return Files.writeString(Files.createDirectories(folder.resolve("secrets")).resolve(name), value);
+        return Files.writeString(
+                Files.createDirectories(folder.resolve("secrets")).resolve(name), value);
     }
 
     private GatewayConfig written() {
@@ -103,21 +105,44 @@ class InitCommandTest {
     @Test
     void usesAStoredSecretAndNeverOverwritesIt() throws IOException {
         Path existing = store("stripe.secrets", "whsec_real");
-        assertThat(run(Exit.USAGE, "init", "--provider", "stripe", "--forward-to", RECEIVER, "--set", "secrets=whsec_other")).contains("never overwritten");
+        assertThat(run(
+                        Exit.USAGE,
+                        "init",
+                        "--provider",
+                        "stripe",
+                        "--forward-to",
+                        RECEIVER,
+                        "--set",
+                        "secrets=whsec_other"))
+                .contains("never overwritten");
         try (var files = Files.walk(folder)) {
             assertThat(files.filter(Files::isRegularFile)).containsExactly(existing);
         }
 
-        assertThat(run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER)).doesNotContain("Replace").contains("Add api-key");
+        assertThat(run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER))
+                .doesNotContain("Replace")
+                .contains("Add api-key");
         assertThat(existing).hasContent("whsec_real");
-        assertThat(written().routes().values()).extracting(RouteConfig::effects).containsExactly(RouteConfig.Effects.ONCE);
+        assertThat(written().routes().values())
+                .extracting(RouteConfig::effects)
+                .containsExactly(RouteConfig.Effects.ONCE);
     }
 
     @Test
     void optionsGiveAProductionConfigurationWithoutWarnings() throws IOException {
         store("alert-url", "http://127.0.0.1:9000/alerts");
-        String output = run(0, "init", "--production", "--provider=adyen", "--provider=stripe", "--forward-to", RECEIVER,
-                "--set=capture=automatic", "--data-dir=" + folder.resolve("state"), "--alerts=wecom", "--approvals=required");
+        String output = run(
+                0,
+                "init",
+                "--production",
+                "--provider=adyen",
+                "--provider=stripe",
+                "--forward-to",
+                RECEIVER,
+                "--set=capture=automatic",
+                "--data-dir=" + folder.resolve("state"),
+                "--alerts=wecom",
+                "--approvals=required");
 
         assertThat(output).doesNotContain("--send", "Warning", "Approvals are off");
         assertThat(run(0, "check-config")).doesNotContain("warning");
@@ -125,20 +150,34 @@ class InitCommandTest {
         assertThat(written().privacy().keys()).hasSize(1);
         assertThat(written().alerts().channels()).hasSize(1);
         assertThat(Files.readString(folder.resolve("tallygate.yaml")))
-                .contains("\ndatabase:", "environment: live", "capture: automatic", "approvals: required", "trusted-proxies")
+                .contains(
+                        "\ndatabase:",
+                        "environment: live",
+                        "capture: automatic",
+                        "approvals: required",
+                        "trusted-proxies")
                 .doesNotContain("environment: test", "capture is not set");
     }
 
     @ParameterizedTest
-    @CsvSource({"--set=captur=automatic, not a key", "--set=capture=sometimes, capture", "--alerts=slack, alert-url", "--shadow, --shadow"})
+    @CsvSource({
+        "--set=captur=automatic, not a key",
+        "--set=capture=sometimes, capture",
+        "--alerts=slack, alert-url",
+        "--shadow, --shadow"
+    })
     void refusesAnOptionThatCannotWork(String option, String cause) {
-        assertThat(run(Exit.USAGE, "init", "--provider=adyen", "--forward-to", RECEIVER, option).lines().findFirst().orElseThrow()).contains(cause);
+        assertThat(run(Exit.USAGE, "init", "--provider=adyen", "--forward-to", RECEIVER, option)
+                        .lines()
+                        .findFirst()
+                        .orElseThrow())
+                .contains(cause);
         assertThat(folder).isEmptyDirectory();
     }
 
     @Test
     void adoptsTheShopsEndpointAndWithholdsTheEventsThatItAdds() throws IOException {
-        HttpServer stripe = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer stripe = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         stripe.createContext("/v1/webhook_endpoints", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write("""
@@ -153,16 +192,28 @@ class InitCommandTest {
         store("stripe.api-key", "rk_test_0123456789");
         String output;
         try {
-            output = run(0, "init", "--provider=stripe", "--format=original", "--forward-to=http://127.0.0.1:9000/?wc-api=wc_stripe",
+            output = run(
+                    0,
+                    "init",
+                    "--provider=stripe",
+                    "--format=original",
+                    "--forward-to=http://127.0.0.1:9000/?wc-api=wc_stripe",
                     "--set=api-url=http://127.0.0.1:" + stripe.getAddress().getPort());
         } finally {
             stripe.stop(0);
         }
 
         assertThat(output)
-                .contains("change the URL of the existing endpoint", "The endpoint is https://shop.example/", "refund.created", "check-receiver")
+                .contains(
+                        "change the URL of the existing endpoint",
+                        "The endpoint is https://shop.example/",
+                        "refund.created",
+                        "check-receiver")
                 .doesNotContain("payment_intent.succeeded", "Add endpoint", "--send");
-        assertThat(written().routes().values()).flatExtracting(RouteConfig::events).contains("!refund.created").doesNotContain("!charge.succeeded");
+        assertThat(written().routes().values())
+                .flatExtracting(RouteConfig::events)
+                .contains("!refund.created")
+                .doesNotContain("!charge.succeeded");
         assertThat(run(0, "check-config")).doesNotContain("warning");
     }
 
@@ -247,7 +298,10 @@ class InitCommandTest {
     void onlyTheEndpointsSecretMakesAWebhookASample() throws IOException {
         run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER);
         String sample = run(0, "sign", "--endpoint", "stripe");
-        Path request = Files.writeString(folder.resolve("request.json"), sample.replaceFirst("(Tallygate-Sample\\W+)[0-9a-f]{8}", "$100000000"));
-        assertThat(run(0, "verify", "--endpoint", "stripe", request.toString())).contains("GENUINE").doesNotContain("test=true");
+        Path request = Files.writeString(
+                folder.resolve("request.json"), sample.replaceFirst("(Tallygate-Sample\\W+)[0-9a-f]{8}", "$100000000"));
+        assertThat(run(0, "verify", "--endpoint", "stripe", request.toString()))
+                .contains("GENUINE")
+                .doesNotContain("test=true");
     }
 }
