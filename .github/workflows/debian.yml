@@ -1,0 +1,34 @@
+name: Run on Debian with the test servers
+
+on:
+  workflow_call:
+    inputs:
+      command: { type: string, required: true }
+      minutes: { type: number, required: true }
+
+permissions:
+  contents: read
+
+jobs:
+  run:
+    runs-on: ubuntu-latest
+    timeout-minutes: ${{ inputs.minutes }}
+    container:
+      image: debian:12
+      # The full tier mounts file systems.
+      options: --init --privileged
+    steps:
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends bzip2 ca-certificates curl git maven procps python3
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25, cache: maven }
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
+      - run: sh -c "$COMMAND"
+        env:
+          COMMAND: ${{ inputs.command }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: "**/target/*-reports*/"
