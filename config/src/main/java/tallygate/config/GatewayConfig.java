@@ -97,7 +97,7 @@ public record GatewayConfig(
         return new ConfigLoader(environment).parse(yaml, folder);
     }
 
-    /** The time limit of the warm-up; zero for none. */
+    /** The time limit of the warm-up; with zero it ends at its first delivery. */
     public Duration warmUp() {
         return server.warmUp().orElse(mode == Mode.PRODUCTION ? Duration.ofSeconds(5) : Duration.ZERO);
     }

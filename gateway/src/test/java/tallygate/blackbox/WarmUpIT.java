@@ -33,7 +33,7 @@ class WarmUpIT {
                         database.settings().password(),
                         Sender.SECRET,
                         receiver.port());
-        Map<String, String> environment = new HashMap<>(RunningGateway.LONG_ACK_DEADLINE);
+        Map<String, String> environment = new HashMap<>();
         environment.put("TALLYGATE__SERVER__WARM_UP", warmUp);
         return new RunningGateway(folder, config, environment);
     }

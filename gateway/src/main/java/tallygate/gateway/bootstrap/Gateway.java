@@ -159,6 +159,7 @@ public final class Gateway {
      * @throws tallygate.gateway.task.StoreException if the database is unavailable; the call may be repeated
      */
     public void open() {
+        stores.lanes().register(loaded.config().routes().keySet());
         NodeLease lease = node.start();
         sagas.open(loaded.config(), lease.incarnation());
 
@@ -290,6 +291,7 @@ public final class Gateway {
         }
         Worker current = worker;
         if (current != null) {
+            registerNewRoutes(running.config());
             sagas.reload(running.config());
             current.routes(workRoutes(running.config(), bindings));
         }
@@ -304,6 +306,14 @@ public final class Gateway {
         plan.restart().forEach(change -> changes.add("after a restart: " + change));
         log.info("changes={} configuration reloaded", changes.size());
         return new Reload.Applied(changes);
+    }
+
+    private void registerNewRoutes(GatewayConfig config) {
+        try {
+            stores.lanes().register(config.routes().keySet());
+        } catch (StoreException e) {
+            log.warn("kind={} new routes are registered once the database is back", e.kind());
+        }
     }
 
     private List<WorkRoute> workRoutes(GatewayConfig config, EndpointBindings bound) {

@@ -1,6 +1,7 @@
 package tallygate.gateway.task;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,9 @@ public interface LaneStore {
 
     /** @param by the user, or {@code tallygate} when the gateway did it itself */
     record Pause(Instant since, String by, String why) {}
+
+    /** Gives each route its lane now, so that operators can pause it before its first task. A store may do that lazily instead. */
+    default void register(Collection<String> routes) {}
 
     /** All lanes, ordered by id. */
     List<LaneRow> lanes();

@@ -62,6 +62,7 @@ final class Banner {
                                 file,
                                 "--endpoint",
                                 "demo-stripe",
+                                "--lifecycle",
                                 "--send",
                                 callbacks + "/callbacks/demo-stripe")
                         : Terminal.command("tasks", "list", "--config", file)));

@@ -12,7 +12,7 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 
 /** Binds endpoints from the configuration file on disk, so that new keys can be tested before a reload. */
-record CandidateKeys(Path file) implements Function<String, Binding> {
+public record CandidateKeys(Path file) implements Function<String, Binding> {
     @Override
     public Binding apply(String endpoint) {
         ProviderLoader own = ProviderLoader.beside(file);

@@ -193,7 +193,7 @@ final class ServerRunner {
                 .map(tracing -> exporter(tracing, runtime))
                 .orElse(Spans.NONE);
         Gateway gateway = Gateway.listen(loaded, bindings, stores, runtime.tracing(traces));
-        gateway.setWarmingUp(loaded.config().warmUp().isPositive());
+        gateway.setWarmingUp(true);
         ManagementListener listener =
                 ManagementListener.of(loaded.config().server().management());
         Supplier<Management.Reload> reload = () -> reload(gateway, listener, origin.file());

@@ -46,6 +46,8 @@ public final class WarmUp {
     /** Several times the calls after which the JIT compiler optimises a method. */
     private static final int DELIVERIES_MAX = 50_000;
 
+    private static final int CONNECTIONS = 32;
+    private static final Duration FIRST_DELIVERY_MAX = Duration.ofSeconds(20);
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final RuntimeContext runtime;
@@ -57,12 +59,16 @@ public final class WarmUp {
                 shared.clock(), shared.nanos(), shared.random(), new PrometheusMeterRegistry(PrometheusConfig.DEFAULT));
     }
 
-    /** Returns after about {@code limit}, or once {@code shouldStop} is true. A failure is only logged. */
+    /**
+     * Returns once {@code shouldStop} is true, or after about {@code limit} and at least one delivery: loading the classes takes the
+     * first webhook most of its deadline on a busy machine. A failure is only logged.
+     */
     public void run(Duration limit, BooleanSupplier shouldStop) throws InterruptedException {
-        if (limit.isZero() || shouldStop.getAsBoolean()) {
+        if (shouldStop.getAsBoolean()) {
             return;
         }
         var left = new TimeLeft(runtime.nanos(), limit);
+        var leftForFirst = new TimeLeft(runtime.nanos(), limit.plus(FIRST_DELIVERY_MAX));
         RequestHandler acceptAll = (_, reply) -> {
             deliveries.incrementAndGet();
             reply.send(HttpReply.empty(200));
@@ -70,7 +76,10 @@ public final class WarmUp {
         try (HttpListener receiver = listen("warm-up-receiver", acceptAll)) {
             runPipeline(
                     receiver.boundAddress().getPort(),
-                    () -> !left.remaining().isPositive()
+                    limit.isZero() ? 1 : CONNECTIONS,
+                    () -> !(deliveries.get() == 0 ? leftForFirst : left)
+                                    .remaining()
+                                    .isPositive()
                             || deliveries.get() >= DELIVERIES_MAX
                             || shouldStop.getAsBoolean());
             log.info("events={} warm-up finished", deliveries.get());
@@ -81,7 +90,7 @@ public final class WarmUp {
         }
     }
 
-    private void runPipeline(int receiverPort, BooleanSupplier isDone) throws InterruptedException {
+    private void runPipeline(int receiverPort, int connections, BooleanSupplier isDone) throws InterruptedException {
         byte[] key = new byte[24];
         new SecureRandom().nextBytes(key);
         String secret = "whsec_" + Base64.getEncoder().encodeToString(key);
@@ -92,7 +101,7 @@ public final class WarmUp {
         try (HttpListener listener = listen("warm-up", intake)) {
             worker.start();
             intake.start();
-            new WarmUpSender(listener.boundAddress().getPort(), secret, runtime).sendUntil(isDone);
+            new WarmUpSender(listener.boundAddress().getPort(), secret, runtime).sendUntil(connections, isDone);
         } finally {
             intake.drain(DRAIN_TIMEOUT);
             worker.drain(DRAIN_TIMEOUT);

@@ -21,7 +21,6 @@ import tallygate.signature.Hmac;
 
 /** Sends the events of generated Stripe payments to a loopback port. It uses the delivery client, so sending warms that up too. */
 final class WarmUpSender {
-    private static final int CONNECTIONS = 32;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int REFUND_EVERY = 8;
 
@@ -60,11 +59,11 @@ final class WarmUpSender {
     }
 
     /** Returns when told to, or when a request has failed on every connection. */
-    void sendUntil(BooleanSupplier isDone) {
+    void sendUntil(int connections, BooleanSupplier isDone) {
         var limits = new HttpCalls.Limits(TIMEOUT, TIMEOUT, TIMEOUT, 1024);
         try (var calls = new HttpCalls(limits, ClientOptions.DEFAULT, runtime.nanos());
                 ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < CONNECTIONS; i++) {
+            for (int i = 0; i < connections; i++) {
                 senders.submit(() -> {
                     while (!isDone.getAsBoolean()) {
                         for (HttpCall webhook : payment()) {

@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.task;
 
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,11 @@ public final class MySqlLaneStore implements LaneStore {
     public MySqlLaneStore(Transactor transactor, LaneIds lanes) {
         this.transactor = transactor;
         this.lanes = lanes;
+    }
+
+    @Override
+    public void register(Collection<String> routes) {
+        routes.forEach(lanes::of);
     }
 
     @Override
