@@ -41,12 +41,7 @@ class DeliveryFlowTest {
     }
 
     private void pay(String id, int amount) throws Exception {
-        assertThat(gateway.stripe(
-                        "shop", """
-                            {"id":"evt_%1$s","type":"payment_intent.succeeded","created":%3$d,"data":{"object":{"id":"pi_%1$s","object":"payment_intent",\
-                            "amount_received":%2$d,"currency":"usd","status":"succeeded","metadata":{"order_id":"%1$s"}}}}\
-                            """.formatted(id, amount, gateway.now().getEpochSecond())))
-                .isEqualTo(200);
+        assertThat(gateway.stripe("shop", gateway.payment(id, amount))).isEqualTo(200);
     }
 
     private List<Request> attempts() {
@@ -102,6 +97,17 @@ class DeliveryFlowTest {
                 .containsOnly(attempts().getFirst().key());
         assertThat(gateway.column("SELECT CONCAT(status, ' ', retry_count) FROM async_task"))
                 .containsExactly("3 7");
+    }
+
+    @Test
+    void aRouteCanBePausedAsSoonAsItIsConfigured() throws Exception {
+        gateway.node().scheduler().suspend("work-claimer");
+        gateway.node().scheduler().suspend("work-patrol");
+        gateway.reload(CONFIG + "  added: { handler: { kind: log } }\n");
+
+        assertThat(gateway.post("/api/v1/lanes/added/pause", "{\"reason\":\"not yet\"}")
+                        .status())
+                .isEqualTo(200);
     }
 
     @Test

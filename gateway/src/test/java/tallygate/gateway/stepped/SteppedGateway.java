@@ -72,6 +72,7 @@ public final class SteppedGateway implements AutoCloseable {
     private final SteppedClock clock = new SteppedClock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
     private final StubReceiver receiver = new StubReceiver();
     private final List<SteppedNode> nodes = new ArrayList<>();
+    private final CapturedLog log = new CapturedLog();
     private final Connection sql;
     private HttpClient client = newClient();
     private int nodesStarted;
@@ -191,14 +192,30 @@ public final class SteppedGateway implements AutoCloseable {
 
     /** Sends a Stripe event, signed now, and returns the status of the response. */
     public int stripe(String endpoint, String json) throws GeneralSecurityException {
-        StripeCallback callback = StripeCallback.signed(json, SECRET, now());
-        return webhook("/callbacks/" + endpoint, callback.headers(), callback.body())
+        return stripe(node(), endpoint, json, SECRET);
+    }
+
+    public int stripe(SteppedNode node, String endpoint, String json, String secret) throws GeneralSecurityException {
+        StripeCallback callback = StripeCallback.signed(json, secret, now());
+        return webhook(node, "/callbacks/" + endpoint, callback.headers(), callback.body())
                 .status();
     }
 
+    /** Stripe's event for a whole payment, made now. The order is named like the id. */
+    public String payment(String id, long amountMinor) {
+        return """
+            {"id":"evt_%1$s","type":"payment_intent.succeeded","created":%3$d,"data":{"object":{"id":"pi_%1$s","object":"payment_intent",\
+            "amount_received":%2$d,"currency":"usd","status":"succeeded","metadata":{"order_id":"%1$s"}}}}\
+            """.formatted(id, amountMinor, now().getEpochSecond());
+    }
+
     public Response webhook(String target, Map<String, String> headers, byte[] body) {
+        return webhook(node(), target, headers, body);
+    }
+
+    private Response webhook(SteppedNode node, String target, Map<String, String> headers, byte[] body) {
         var request = HttpRequest.newBuilder(
-                        URI.create("http://127.0.0.1:" + node().gateway().callbackPort() + target))
+                        URI.create("http://127.0.0.1:" + node.gateway().callbackPort() + target))
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body));
         headers.forEach(request::header);
         return send(request);
@@ -244,6 +261,20 @@ public final class SteppedGateway implements AutoCloseable {
                 .execute(Stream.concat(Stream.of(words), Stream.of("--config", withManagement.toString()))
                         .toArray(String[]::new));
         return new CommandResult(exit, out.toString(), err.toString());
+    }
+
+    /** The sum of a metric's samples whose line has the label, such as {@code outcome="done"}. */
+    public long metric(String name, String label) {
+        return Math.round(node().meters()
+                .scrape()
+                .lines()
+                .filter(line -> (line.startsWith(name + "{") || line.startsWith(name + " ")) && line.contains(label))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum());
+    }
+
+    public String log() {
+        return log.text();
     }
 
     /** The first column of each row. */
@@ -301,7 +332,8 @@ public final class SteppedGateway implements AutoCloseable {
     public void close() throws SQLException {
         receiver.close();
         client.shutdownNow();
-        try (clock;
+        try (log;
+                clock;
                 sql) {
             for (SteppedNode node : nodes) {
                 node.stop(false);

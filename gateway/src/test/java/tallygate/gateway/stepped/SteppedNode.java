@@ -23,6 +23,7 @@ import tallygate.gateway.bootstrap.factory.ClientOptionsLoader;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
+import tallygate.gateway.cli.serve.CandidateKeys;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.runtime.ManualScheduler;
@@ -92,9 +93,8 @@ public final class SteppedNode {
     public AdminModule admin() {
         if (admin == null) {
             admin = gateway.adminModule(
-                    new Management(gateway::health, meters::scrape, this::reload, SteppedGateway.TOKEN), _ -> {
-                        throw new UnsupportedOperationException("a stepped node has no candidate keys");
-                    });
+                    new Management(gateway::health, meters::scrape, this::reload, SteppedGateway.TOKEN),
+                    new CandidateKeys(configFile));
         }
         return admin;
     }

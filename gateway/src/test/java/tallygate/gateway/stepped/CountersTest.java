@@ -1,31 +1,27 @@
-package tallygate.blackbox;
+package tallygate.gateway.stepped;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+import tallygate.gateway.stepped.StubReceiver.Request;
 
 /** After a mixed load, the ingest and worker counters agree with the tables, the sender and the receiver. */
-class CountersIT {
-    private static final Duration DONE_MAX = Duration.ofSeconds(60);
+@Tag("integration")
+class CountersTest {
     /** One time for all, so that copies are copies. */
     private final long created = Instant.now().getEpochSecond();
 
@@ -38,51 +34,39 @@ class CountersIT {
     private static final int FORGED = 5;
     private static final int EACH = 3;
 
-    @TempDir
-    private static Path folder;
+    private final AtomicInteger taken = new AtomicInteger();
+    private SteppedGateway gateway;
 
-    private static final AtomicInteger taken = new AtomicInteger();
-    private static final Map<String, Integer> tries = new ConcurrentHashMap<>();
-    private static Receiver receiver;
-    private static RunningGateway gateway;
-
-    @BeforeAll
-    static void start() throws IOException {
-        receiver = new Receiver();
-        receiver.answerBy(CountersIT::reply);
-        gateway = new RunningGateway(
-                        folder, """
-                            endpoints:
-                              - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
-                            routes:
-                              orders:
-                                handler: { kind: http, url: "http://127.0.0.1:%d/events", timeout: 5s }
-                                retry: { schedule: [50ms, 50ms, 50ms], jitter: 0%% }
-                                early: { first: 100ms, most: 200ms, deadline: 1h }
-                            """.formatted(Sender.SECRET, receiver.port()), RunningGateway.LONG_ACK_DEADLINE)
-                .awaitReady();
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+            routes:
+              orders:
+                handler: { kind: http, url: "RECEIVER/events" }
+                retry: { schedule: [1s, 1s, 1s], jitter: 0% }
+                early: { first: 1s, most: 1s, deadline: 1h }
+                order-wait: 0s
+            """);
+        gateway.receiver().respond("/events", CountersTest::reply);
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() throws Exception {
         gateway.close();
-        receiver.close();
     }
 
     /** The event's name says how its deliveries end. */
-    private static Receiver.Reply reply(Receiver.Call call) {
-        int attempt = tries.merge(call.event(), 1, Integer::sum);
-        return switch (call.event().split("_")[1]) {
-            case "retried" -> attempt <= 2 ? answer(500) : answer(200);
-            case "parked" -> attempt <= 2 ? answer(425) : answer(200);
-            case "permanent" -> answer(422);
-            case "exhausted" -> answer(503);
-            default -> answer(200);
-        };
-    }
-
-    private static Receiver.Reply answer(int status) {
-        return new Receiver.Reply(status, Map.of());
+    private static Reply reply(Request call) {
+        int attempt = call.json().path("attempt").asInt();
+        return Reply.of(
+                switch (call.json().path("eventId").asText().split("_")[1]) {
+                    case "retried" -> attempt <= 2 ? 500 : 200;
+                    case "parked" -> attempt <= 2 ? 425 : 200;
+                    case "permanent" -> 422;
+                    case "exhausted" -> 503;
+                    default -> 200;
+                });
     }
 
     private String event(String id, String payment, int amount, long created) {
@@ -94,10 +78,7 @@ class CountersIT {
     }
 
     private void deliver(String json) throws Exception {
-        StripeCallback callback = StripeCallback.signed(json, Sender.SECRET);
-        assertThat(gateway.callback("/callbacks/shop", callback.body(), callback.headers())
-                        .statusCode())
-                .isEqualTo(200);
+        assertThat(gateway.stripe("shop", json)).isEqualTo(200);
         taken.incrementAndGet();
     }
 
@@ -108,14 +89,12 @@ class CountersIT {
     @Test
     void countersMatchTheTables() throws Exception {
         load();
-        await().atMost(DONE_MAX).untilAsserted(() -> {
-            assertThat(rows("status IN (0, 1) AND wait_reason <> 5")).isZero();
-            assertThat(counted("tallygate_work_total", "outcome=\"done\""))
-                    .isEqualTo(rows("status = 2 AND attempts > 0"));
-            // Some counters are updated only after the response or the commit that they count.
-            intakeAgrees();
-            workAgrees();
-        });
+        gateway.advance(Duration.ofSeconds(10)).advance(Duration.ofSeconds(20));
+
+        assertThat(rows("status IN (0, 1) AND wait_reason <> 5")).isZero();
+        assertThat(counted("tallygate_work_total", "outcome=\"done\"")).isEqualTo(rows("status = 2 AND attempts > 0"));
+        intakeAgrees();
+        workAgrees();
     }
 
     private void load() throws Exception {
@@ -137,10 +116,11 @@ class CountersIT {
             deliver("evt_exhausted_" + i, "pi_exhausted_" + i);
         }
         for (int i = 0; i < FORGED; i++) {
-            StripeCallback forged =
-                    StripeCallback.signed(event("evt_forged_" + i, "pi_x", 1, created), "whsec_wrong0123456789");
-            assertThat(gateway.callback("/callbacks/shop", forged.body(), forged.headers())
-                            .statusCode())
+            assertThat(gateway.stripe(
+                            gateway.node(),
+                            "shop",
+                            event("evt_forged_" + i, "pi_x", 1, created),
+                            "whsec_wrong0123456789"))
                     .isEqualTo(401);
         }
     }
@@ -164,7 +144,7 @@ class CountersIT {
         }
     }
 
-    private static void intakeAgrees() throws Exception {
+    private void intakeAgrees() throws Exception {
         long stored = rows("TRUE");
         assertThat(stored).isEqualTo(NEW + RACED + 6 * EACH);
         assertThat(counted("tallygate_events_stored_total", "")).isEqualTo(stored);
@@ -172,10 +152,10 @@ class CountersIT {
                 + counted("tallygate_dedup_database_duplicates_total", "")
                 + counted("tallygate_dedup_batch_duplicates_total", "");
         assertThat(duplicates).isEqualTo(2 * COPIED + 3 * RACED);
-        assertThat(number("SELECT COALESCE(SUM(copies), 0) FROM callback_copy"))
+        assertThat(gateway.number("SELECT COALESCE(SUM(copies), 0) FROM callback_copy"))
                 .as("copies on the tasks' pages")
                 .isEqualTo(duplicates);
-        assertThat(number("SELECT MIN(copies) FROM callback_copy")).isEqualTo(2);
+        assertThat(gateway.number("SELECT MIN(copies) FROM callback_copy")).isEqualTo(2);
         assertThat(counted("tallygate_conflicts_total", ""))
                 .isEqualTo(count("callback_conflict"))
                 .isEqualTo(EACH);
@@ -210,7 +190,7 @@ class CountersIT {
                 .isEqualTo(stored + EACH + counted("tallygate_dedup_database_duplicates_total", ""));
     }
 
-    private static void workAgrees() throws Exception {
+    private void workAgrees() throws Exception {
         assertThat(counted("tallygate_work_total", "outcome=\"failed\""))
                 .isEqualTo(rows("status = 3"))
                 .isEqualTo(2 * EACH);
@@ -223,8 +203,8 @@ class CountersIT {
         assertThat(counted("tallygate_work_total", "outcome=\"lease-lost\"")).isZero();
         assertThat(counted("tallygate_work_total", "outcome=\"unresolved\"")).isZero();
         assertThat(counted("tallygate_work_call_seconds_count", ""))
-                .isEqualTo(number("SELECT SUM(attempts) FROM async_task"))
-                .isEqualTo(receiver.calls().size());
+                .isEqualTo(gateway.number("SELECT SUM(attempts) FROM async_task"))
+                .isEqualTo(gateway.receiver().requests("/events").size());
         assertThat(counted("tallygate_work_delay_seconds_count", ""))
                 .isEqualTo(counted("tallygate_work_total", "outcome=\"done\""));
         assertThat(counted("tallygate_completion_tasks_sum", ""))
@@ -233,24 +213,15 @@ class CountersIT {
         assertThat(counted("tallygate_queue_depth", "status=\"pending\"")).isEqualTo(rows("status = 0"));
     }
 
-    private static long counted(String name, String label) throws Exception {
-        return Math.round(gateway.metric(name, label));
+    private long counted(String name, String label) {
+        return gateway.metric(name, label);
     }
 
-    private static long rows(String condition) throws Exception {
-        return number("SELECT COUNT(*) FROM async_task WHERE " + condition);
+    private long rows(String condition) throws Exception {
+        return gateway.number("SELECT COUNT(*) FROM async_task WHERE " + condition);
     }
 
-    private static long count(String table) throws Exception {
-        return number("SELECT COUNT(*) FROM " + table);
-    }
-
-    private static long number(String sql) throws Exception {
-        try (Connection connection = gateway.sql();
-                Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            row.next();
-            return row.getLong(1);
-        }
+    private long count(String table) throws Exception {
+        return gateway.number("SELECT COUNT(*) FROM " + table);
     }
 }

@@ -1,0 +1,143 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** The gateway confirms unsigned webhooks with the provider's API, which is simulated on a local port. */
+@Tag("integration")
+class ConfirmationFlowTest {
+    private static final String MOLLIE_KEY = "live_MollieCanary123";
+    private static final String TOSS_KEY = "live_sk_TossCanary123";
+    private static final Map<String, String> FORM = Map.of("Content-Type", "application/x-www-form-urlencoded");
+    private static final Map<String, String> JSON = Map.of("Content-Type", "application/json");
+
+    private SteppedGateway gateway;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, """
+            endpoints:
+              - { name: mollie, provider: mollie-legacy, api-key: "%s", api-url: RECEIVER, route: orders }
+              - { name: toss, provider: toss, api-secret-key: "%s", api-url: RECEIVER, route: orders }
+            routes: { orders: { handler: { kind: http, url: "RECEIVER/events" } } }
+            """.formatted(MOLLIE_KEY, TOSS_KEY));
+        gateway.receiver().respond("/v2/payments/", _ -> new Reply(404, JSON, """
+            {"status":404,"title":"Not Found","detail":"No payment exists with token tr_forged."}
+            """));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+        assertThat(gateway.log()).doesNotContain(MOLLIE_KEY, TOSS_KEY);
+    }
+
+    private void knows(String path, String json) {
+        gateway.receiver().respond(path, _ -> Reply.json(json));
+    }
+
+    private List<String> authorizations(String path) {
+        return gateway.receiver().requests(path).stream()
+                .map(call -> call.headers().getFirst("Authorization"))
+                .toList();
+    }
+
+    private String payment(String id, String status, String refunds) {
+        return """
+            {"resource":"payment","id":"%s","mode":"live","createdAt":"%s","amount":{"value":"10.00","currency":"EUR"},
+             "status":"%s","paidAt":"%s","metadata":{"order_id":"order-%s"},
+             "_embedded":{"refunds":[%s],"chargebacks":[]}}
+            """.formatted(id, gateway.now(), status, gateway.now(), id, refunds);
+    }
+
+    private String refund(String id, String value) {
+        return """
+            {"id":"%s","status":"refunded","amount":{"value":"%s","currency":"EUR"},"createdAt":"%s"}\
+            """.formatted(id, value, gateway.now());
+    }
+
+    private void mollieNotice(String id) {
+        assertThat(gateway.webhook("/callbacks/mollie", FORM, ("id=" + id).getBytes(StandardCharsets.UTF_8))
+                        .status())
+                .isEqualTo(200);
+        gateway.advance(Duration.ofMinutes(5));
+    }
+
+    private List<String> delivered() {
+        return gateway.receiver().requests("/events").stream()
+                .map(call -> call.json().path("eventId").asText())
+                .toList();
+    }
+
+    @Test
+    void deliversMolliePaymentAndLaterRefundWithTheSameId() {
+        knows("/v2/payments/tr_one", payment("tr_one", "paid", ""));
+        mollieNotice("tr_one");
+        mollieNotice("tr_one");
+        assertThat(delivered()).containsExactly("tr_one:paid");
+        assertThat(gateway.receiver().requests("/events").getFirst().body())
+                .contains("\"amountMinor\":1000", "\"currency\":\"EUR\"");
+        assertThat(authorizations("/v2/payments/tr_one")).containsOnly("Bearer " + MOLLIE_KEY);
+
+        String first = refund("re_one", "4.00");
+        knows("/v2/payments/tr_one", payment("tr_one", "paid", first));
+        mollieNotice("tr_one");
+        knows("/v2/payments/tr_one", payment("tr_one", "paid", first + "," + refund("re_two", "5.00")));
+        mollieNotice("tr_one");
+
+        assertThat(delivered()).containsExactly("tr_one:paid", "re_one:refunded", "re_two:refunded");
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("order-tr_one", 100L));
+    }
+
+    /** The forger's hint ends, counted, and the id stays free for the payment that gets it later. */
+    @Test
+    void unknownMollieIdNeitherDeliversNorBlocksALaterPayment() throws Exception {
+        mollieNotice("tr_forged");
+        assertThat(gateway.column("SELECT status FROM async_task")).containsExactly("2");
+        assertThat(authorizations("/v2/payments/tr_forged")).hasSize(2);
+        assertThat(gateway.metric("tallygate_confirmations_total", "result=\"unknown-id\""))
+                .isPositive();
+        assertThat(delivered()).isEmpty();
+
+        knows("/v2/payments/tr_forged", payment("tr_forged", "paid", ""));
+        mollieNotice("tr_forged");
+        assertThat(delivered()).containsExactly("tr_forged:paid");
+    }
+
+    @Test
+    void trustsOnlyTheTossApiAndRetriesItAfterAnOutage() {
+        gateway.receiver().respond("/v1/payments/pay_1", 503);
+        String claim = """
+            {"eventType":"PAYMENT_STATUS_CHANGED","createdAt":"%s",
+             "data":{"paymentKey":"pay_1","orderId":"forged-order","status":"DONE","totalAmount":1}}
+            """.formatted(gateway.now());
+        assertThat(gateway.webhook("/callbacks/toss", JSON, claim.getBytes(StandardCharsets.UTF_8))
+                        .status())
+                .isEqualTo(200);
+        gateway.advance(Duration.ofSeconds(10));
+        assertThat(delivered()).isEmpty();
+
+        knows("/v1/payments/pay_1", """
+            {"paymentKey":"pay_1","orderId":"toss-order-1","status":"DONE","totalAmount":5000,"currency":"KRW","approvedAt":"%s","cancels":null}
+            """.formatted(gateway.now()));
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("toss-order-1", 5000L));
+        assertThat(authorizations("/v1/payments/pay_1"))
+                .hasSizeGreaterThan(1)
+                .containsOnly("Basic "
+                        + Base64.getEncoder().encodeToString((TOSS_KEY + ":").getBytes(StandardCharsets.UTF_8)));
+    }
+}
