@@ -39,15 +39,16 @@
     <lint.plugin.test>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:OFF -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultCharset:ERROR -Xep:UnusedVariable:ERROR -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:StringSplitter:OFF -Xep:StringConcatToTextBlock:OFF -Xep:CanonicalDuration:OFF -Xep:OperatorPrecedence:OFF -Xep:LoopOverCharArray:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:EffectivelyPrivate:OFF -Xep:AddNullMarkedToPackageInfo:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ReferenceEquality:OFF</lint.plugin.test>
     <argLine/>
     <!-- Test tiers, as JUnit tag expressions: see CONTRIBUTING.md. -->
-    <unit.excluded>integration | full</unit.excluded>
-    <integration.excluded>full</integration.excluded>
-    <integration.skip>false</integration.skip>
+    <tests.selected>!ci &amp; !full</tests.selected>
+    <packaged.selected>smoke</packaged.selected>
+    <mysql.phase>none</mysql.phase>
+    <aot.phase>none</aot.phase>
     <!-- Only Linux knows the flag for huge pages. -->
     <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8</test.jvm>
     <test.preload/>
     <lint.jit>1</lint.jit>
-    <lint.phase>prepare-package</lint.phase>
-    <licences.phase>prepare-package</licences.phase>
+    <lint.phase>none</lint.phase>
+    <licences.phase>none</licences.phase>
     <!-- The SBOM takes a minute and a half, so only releases and the full tier build it. -->
     <sbom.phase>none</sbom.phase>
     <!-- Jazzer's bug detectors instrument every class of the test JVM. Without them, fuzz tests still replay their recorded inputs. -->
@@ -450,26 +451,11 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>@{argLine} ${test.jvm}</argLine>
+          <groups>${tests.selected}</groups>
           <trimStackTrace>true</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <environmentVariables><LD_PRELOAD>${test.preload}</LD_PRELOAD></environmentVariables>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration><excludedGroups>${unit.excluded}</excludedGroups></configuration>
-          </execution>
-          <execution>
-            <id>integration</id>
-            <phase>integration-test</phase>
-            <goals><goal>test</goal></goals>
-            <configuration>
-              <skip>${integration.skip}</skip>
-              <groups>integration | full</groups>
-              <excludedGroups>${integration.excluded}</excludedGroups>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
 
       <plugin>
@@ -510,24 +496,18 @@
   </build>
 
   <profiles>
-    <!-- -DskipTests builds only what ships: no test compilation, lint or licence list. -->
+    <!-- -DskipTests builds only what ships: no tests are compiled. -->
     <profile>
       <id>quick</id>
       <activation><property><name>skipTests</name></property></activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <integration.skip>true</integration.skip>
-        <lint.phase>none</lint.phase>
-        <licences.phase>none</licences.phase>
       </properties>
     </profile>
     <profile>
       <id>test-modules</id>
       <activation><property><name>!skipTests</name></property></activation>
       <modules>
-        <module>callback-handlers/oracles</module>
-        <module>loadtest/simulations</module>
-        <module>loadtest/baselines</module>
         <module>gateway/test-summary</module>
       </modules>
     </profile>
@@ -537,10 +517,30 @@
       <activation><file><exists>/usr/lib/x86_64-linux-gnu/libeatmydata.so</exists></file></activation>
       <properties><test.preload>libeatmydata.so</test.preload></properties>
     </profile>
+    <!-- Each tier runs only its own tests. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <tests.selected>ci &amp; !full</tests.selected>
+        <packaged.selected>!smoke &amp; !full</packaged.selected>
+        <mysql.phase>integration-test</mysql.phase>
+        <aot.phase>pre-integration-test</aot.phase>
+        <lint.phase>prepare-package</lint.phase>
+        <licences.phase>prepare-package</licences.phase>
+      </properties>
+      <modules>
+        <module>callback-handlers/oracles</module>
+        <module>loadtest/simulations</module>
+        <module>loadtest/baselines</module>
+      </modules>
+    </profile>
     <profile>
       <id>full</id>
       <properties>
-        <integration.excluded/>
+        <tests.selected>full | scales</tests.selected>
+        <packaged.selected>full | scales</packaged.selected>
+        <aot.phase>pre-integration-test</aot.phase>
+        <licences.phase>prepare-package</licences.phase>
         <sbom.phase>prepare-package</sbom.phase>
         <fuzz.hooks>true</fuzz.hooks>
         <argLine>-Dsim.histories=30000 -Dtallygate.crash.rounds=3 -Dtallygate.screenshots=true</argLine>
@@ -551,8 +551,7 @@
       <id>named-test</id>
       <activation><property><name>test</name></property></activation>
       <properties>
-        <unit.excluded/>
-        <integration.skip>true</integration.skip>
+        <tests.selected>any() | none()</tests.selected>
         <fuzz.hooks>true</fuzz.hooks>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
@@ -561,10 +560,8 @@
       <id>named-packaged-test</id>
       <activation><property><name>it.test</name></property></activation>
       <properties>
-        <unit.excluded>any() | none()</unit.excluded>
-        <integration.excluded/>
-        <integration.skip>true</integration.skip>
-        <lint.phase>none</lint.phase>
+        <tests.selected>any() &amp; none()</tests.selected>
+        <packaged.selected>any() | none()</packaged.selected>
       </properties>
     </profile>
     <profile>

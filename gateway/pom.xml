@@ -9,8 +9,8 @@
   <description>The Tallygate application.</description>
 
   <properties>
-    <!-- Tests mostly wait for servers. Each fork starts its own, on its own ports. -->
-    <forkCount>3</forkCount>
+    <!-- Each fork starts its own servers, on its own ports. -->
+    <forkCount>2</forkCount>
     <!-- Linting this module takes long enough for the optimizing compiler to pay off. -->
     <lint.jit>4</lint.jit>
   </properties>
@@ -136,10 +136,9 @@
           <execution>
             <!-- The packaged tests start the program hundreds of times, and an AOT cache makes each start cheaper. They also pass without it. -->
             <id>record-start</id>
-            <phase>pre-integration-test</phase>
+            <phase>${aot.phase}</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <skip>${integration.skip}</skip>
               <target><exec executable="${project.build.directory}/tallygate/bin/tallygate" failifexecutionfails="false" output="${project.build.directory}/record-start.log"><arg value="record-start"/></exec></target>
             </configuration>
           </execution>
@@ -198,7 +197,7 @@
             <configuration>
               <classesDirectory>${project.build.outputDirectory}</classesDirectory>
               <argLine>@{argLine} ${test.jvm} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -Xmx1g</argLine>
-              <excludedGroups>${integration.excluded}</excludedGroups>
+              <groups>${packaged.selected}</groups>
               <redirectTestOutputToFile>true</redirectTestOutputToFile>
               <environmentVariables><TALLYGATE_JAVA_OPTS>-XX:TieredStopAtLevel=1</TALLYGATE_JAVA_OPTS></environmentVariables>
             </configuration>
@@ -219,6 +218,19 @@
               </systemPropertyVariables>
             </configuration>
           </execution>
+          <execution>
+            <id>on-mysql</id>
+            <phase>${mysql.phase}</phase>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <groups>mysql &amp; !ci &amp; !full</groups>
+              <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>
+              <systemPropertyVariables>
+                <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
+                <tallygate.test.shuffles>1</tallygate.test.shuffles>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
         </executions>
         <configuration>
           <!-- the exports are for the formatter, which reads sources with javac's own parser -->
@@ -235,7 +247,7 @@
   </build>
 
   <profiles>
-    <!-- A second archive carries a Java runtime for the platform of the build. -->
+    <!-- Two more archives: one with a Java runtime for the platform of the build, and the demo's database. -->
     <profile>
       <id>release</id>
       <build>
@@ -291,36 +303,15 @@
                   <tarLongFileMode>posix</tarLongFileMode>
                 </configuration>
               </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- Repeats the tests tagged "mysql" on MySQL, unless -Dtest names the tests to run. -->
-    <profile>
-      <id>on-mysql</id>
-      <activation><property><name>!test</name></property></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
               <execution>
-                <id>on-mysql</id>
-                <phase>integration-test</phase>
-                <goals><goal>test</goal></goals>
+                <id>demo-database</id>
+                <phase>package</phase>
+                <goals><goal>single</goal></goals>
                 <configuration>
-                  <skip>${integration.skip}</skip>
-                  <!-- Each fork initializes a MySQL server, and these tests rarely wait. -->
-                  <forkCount>2</forkCount>
-                  <groups>mysql</groups>
-                  <excludedGroups>${integration.excluded}</excludedGroups>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>
-                  <systemPropertyVariables>
-                    <tallygate.test.on-mysql>true</tallygate.test.on-mysql>
-                    <tallygate.test.shuffles>1</tallygate.test.shuffles>
-                  </systemPropertyVariables>
+                  <descriptors><descriptor>src/assembly/demo-database.xml</descriptor></descriptors>
+                  <finalName>tallygate-${project.version}</finalName>
+                  <attach>false</attach>
+                  <tarLongFileMode>posix</tarLongFileMode>
                 </configuration>
               </execution>
             </executions>

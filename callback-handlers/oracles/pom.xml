@@ -9,6 +9,8 @@
   <description>Official SDKs of payment providers as test oracles, and a Kafka broker as a test peer. Tests only: nothing of this is ever distributed.</description>
 
   <properties>
+    <!-- The whole module belongs to the CI tier. -->
+    <tests.selected>!full</tests.selected>
     <!-- The SDKs bring whatever they like; nothing here reaches a class path that runs in production. -->
     <enforcer.skip>true</enforcer.skip>
     <mdep.analyze.skip>true</mdep.analyze.skip>

@@ -11,7 +11,6 @@
 
   <properties>
     <lint.phase>none</lint.phase>
-    <integration.skip>true</integration.skip>
   </properties>
 
   <dependencies>

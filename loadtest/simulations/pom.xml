@@ -9,6 +9,7 @@
   <description>Gatling simulations of providers against a whole gateway. Tests only: nothing of this is ever distributed.</description>
 
   <properties>
+    <tests.selected>!full</tests.selected>
     <!-- Gatling brings what it likes; nothing here reaches a class path that runs in production. -->
     <enforcer.skip>true</enforcer.skip>
     <mdep.analyze.skip>true</mdep.analyze.skip>

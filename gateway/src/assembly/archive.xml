@@ -8,7 +8,7 @@
     <fileSet>
       <directory>${project.build.directory}/tallygate</directory>
       <outputDirectory>.</outputDirectory>
-      <excludes><exclude>bin/**</exclude></excludes>
+      <excludes><exclude>bin/**</exclude><exclude>lib/embedded/**</exclude></excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

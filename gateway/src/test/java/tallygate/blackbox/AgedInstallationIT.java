@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,6 @@ import tallygate.deploy.Deployment.Said;
 import tallygate.gateway.mysql.AgedInstallation;
 
 /** A year-old installation in production mode is upgraded during a dump, works, is restored from that dump, and starts again. */
-@Tag("full")
 class AgedInstallationIT {
     private static final Duration PATIENCE = Duration.ofMinutes(Integer.getInteger("tallygate.aged.minutes", 5));
     private static final Pattern JOB = Pattern.compile("tallygate_job_successes_total\\{name=\"(.*)\"} 0.0");
@@ -60,8 +60,14 @@ class AgedInstallationIT {
         }
     }
 
+    @Test
+    void with20000Tasks() throws Exception {
+        upgradesRestoresAndRestarts(Kind.MARIADB, 20_000);
+    }
+
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
     void with200000Tasks(Kind kind) throws Exception {
         upgradesRestoresAndRestarts(kind, Integer.getInteger("tallygate.aged.tasks", 200_000));
     }

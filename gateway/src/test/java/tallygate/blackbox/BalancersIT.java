@@ -83,7 +83,6 @@ class BalancersIT {
                         // optional: HAProxy sends the header, nginx does not
                         "TALLYGATE__SERVER__CALLBACKS__PROXY_PROTOCOL", "optional",
                         "TALLYGATE__SERVER__CALLBACKS__TRUSTED_PROXIES", "[127.0.0.1]",
-                        "TALLYGATE__SERVER__CALLBACKS__LIMITS__ANSWER_DEADLINE", "8s",
                         "TALLYGATE__SERVER__DRAIN__DELAY", "5s"));
     }
 

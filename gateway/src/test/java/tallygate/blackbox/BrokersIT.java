@@ -36,24 +36,21 @@ class BrokersIT {
     private final Sender sender = new Sender();
 
     private RunningGateway gateway(String handler) throws Exception {
-        return new RunningGateway(
-                        folder,
-                        """
-                        database: { url: "%s", username: %s, password: "%s" }
-                        mode: development
-                        endpoints:
-                          - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
-                        routes:
-                          orders:
-                            handler: %s
-                            retry: { schedule: [1s, 2s, 4s, 8s, 16s, 16s, 16s], jitter: 20%% }
-                        """.formatted(
-                                        database.settings().url(),
-                                        database.settings().username(),
-                                        database.settings().password(),
-                                        Sender.SECRET,
-                                        handler),
-                        RunningGateway.LONG_ACK_DEADLINE)
+        return new RunningGateway(folder, """
+            database: { url: "%s", username: %s, password: "%s" }
+            mode: development
+            endpoints:
+              - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
+            routes:
+              orders:
+                handler: %s
+                retry: { schedule: [1s, 2s, 4s, 8s, 16s, 16s, 16s], jitter: 20%% }
+            """.formatted(
+                                database.settings().url(),
+                                database.settings().username(),
+                                database.settings().password(),
+                                Sender.SECRET,
+                                handler))
                 .awaitReady();
     }
 

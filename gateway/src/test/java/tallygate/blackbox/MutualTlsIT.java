@@ -38,7 +38,7 @@ class MutualTlsIT {
     private final TestDatabase database = TestDatabases.embedded();
 
     private RunningGateway gateway(BalancerTls server, Path authority) throws IOException {
-        Map<String, String> environment = new HashMap<>(RunningGateway.LONG_ACK_DEADLINE);
+        Map<String, String> environment = new HashMap<>();
         environment.put(
                 "TALLYGATE__SERVER__CALLBACKS__TLS__CERTIFICATE",
                 server.certificate().toString());

@@ -39,21 +39,18 @@ class RolledBackIT {
     static void start() throws Exception {
         database = TestDatabases.embedded();
         proxy = new FaultProxy(database.port());
-        gateway = new RunningGateway(
-                folder,
-                """
-                database: { url: "%s", username: %s, password: "%s", pool-size: 2 }
-                mode: development
-                endpoints:
-                  - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
-                routes:
-                  orders: { handler: { kind: log } }
-                """.formatted(
-                                database.through(proxy.port()).settings().url(),
-                                database.settings().username(),
-                                database.settings().password(),
-                                Sender.SECRET),
-                RunningGateway.LONG_ACK_DEADLINE);
+        gateway = new RunningGateway(folder, """
+            database: { url: "%s", username: %s, password: "%s", pool-size: 2 }
+            mode: development
+            endpoints:
+              - { name: shop, provider: stripe, secrets: ["%s"], route: orders }
+            routes:
+              orders: { handler: { kind: log } }
+            """.formatted(
+                        database.through(proxy.port()).settings().url(),
+                        database.settings().username(),
+                        database.settings().password(),
+                        Sender.SECRET));
         gateway.awaitReady();
         assertThat(sender.send(gateway, Sender.newId()).status()).isEqualTo(200);
     }

@@ -28,10 +28,6 @@ import tallygate.project.TestPorts;
  * and data.
  */
 public final class RunningGateway implements AutoCloseable {
-    /** An environment for tests that expect every ACK. On a busy machine, a cold JVM can miss the default deadline. */
-    static final Map<String, String> LONG_ACK_DEADLINE =
-            Map.of("TALLYGATE__SERVER__CALLBACKS__LIMITS__ANSWER_DEADLINE", "8s");
-
     private static final Duration READY_MAX = Duration.ofSeconds(240);
     private static final Duration PAGE_MAX = Duration.ofSeconds(20);
     /** As long as a start may take: a node that is told to end while it starts ends after it. */

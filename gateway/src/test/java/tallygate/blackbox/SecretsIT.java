@@ -120,9 +120,6 @@ class SecretsIT {
         return Map.of(
                 "TALLYGATE_LOG_LEVEL",
                 "DEBUG",
-                // what is slow here is the machine of the test
-                "TALLYGATE__SERVER__CALLBACKS__LIMITS__ANSWER_DEADLINE",
-                "8s",
                 key + "ISSUER",
                 "http://127.0.0.1:1/realm",
                 key + "CLIENT_ID",

@@ -34,7 +34,7 @@ class ServeIT {
     @BeforeAll
     static void start() throws IOException {
         receiver = new Receiver();
-        gateway = new RunningGateway(folder, config(""), RunningGateway.LONG_ACK_DEADLINE).awaitReady();
+        gateway = new RunningGateway(folder, config("")).awaitReady();
     }
 
     @AfterAll

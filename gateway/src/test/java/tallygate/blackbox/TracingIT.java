@@ -48,9 +48,7 @@ class TracingIT {
     void propagatesOneTraceFromCallbackToReceiver() throws Exception {
         try (OtlpReceiver collector = new OtlpReceiver();
                 Receiver receiver = new Receiver();
-                RunningGateway gateway = new RunningGateway(
-                                folder, config(receiver, collector), RunningGateway.LONG_ACK_DEADLINE)
-                        .awaitReady()) {
+                RunningGateway gateway = new RunningGateway(folder, config(receiver, collector)).awaitReady()) {
             AtomicInteger tries = new AtomicInteger();
             receiver.answerBy(_ -> new Receiver.Reply(tries.incrementAndGet() == 1 ? 500 : 200, Map.of()));
             StripeCallback callback = StripeCallback.of("evt_traced", SECRET);

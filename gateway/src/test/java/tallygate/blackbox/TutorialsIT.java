@@ -72,7 +72,6 @@ class TutorialsIT {
                         "127.0.0.1:" + TestPorts.next(),
                         "TALLYGATE__SERVER__MANAGEMENT__BIND",
                         management));
-        builder.environment().putAll(RunningGateway.LONG_ACK_DEADLINE);
         Process shell = builder.start();
         try {
             boolean finished = shell.waitFor(4, TimeUnit.MINUTES);

@@ -27,8 +27,8 @@ import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 /** Under each kind of database fault, the gateway acknowledges only what is stored, loses nothing and recovers by itself. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UnhappyDatabaseIT {
-    /** The shortest time that a provider waits for a response: WeChat Pay's. */
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
+    /** The default deadline, and half a second to carry the response over. */
+    private static final Duration ANSWER_MAX = Duration.ofMillis(3_500);
 
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
     private static final int ER_NO_SUCH_THREAD = 1094;

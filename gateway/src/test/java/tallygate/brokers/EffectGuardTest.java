@@ -132,6 +132,7 @@ class EffectGuardTest {
     }
 
     @Test
+    @Tag("ci")
     void redisFiltersDuplicatesAndItsLossAppliesNothingTwice(@TempDir Path folder) throws SQLException, IOException {
         Optional<RedisServer> server = RedisServer.start(folder);
         assumeTrue(server.isPresent(), "no Redis here: Debian's redis-server is not installed");

@@ -39,7 +39,7 @@ import tallygate.callback.handler.Handlers;
 import tallygate.project.TestPorts;
 
 /** The AMQP handler's outcome for each behaviour of a real RabbitMQ and its consumers. */
-@Tag("integration")
+@Tag("ci")
 class RabbitMqTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -32,7 +32,7 @@ import tallygate.callback.handler.RedisConfig;
 import tallygate.project.TestPorts;
 
 /** The Redis handler's outcome for each behaviour of a real Redis and its consumers. */
-@Tag("integration")
+@Tag("ci")
 class RedisTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -24,7 +24,7 @@ import tallygate.project.Repository;
 import tallygate.project.TestPorts;
 
 /** HAProxy, nginx and systemd accept the shipped configuration files. */
-@Tag("integration")
+@Tag("ci")
 class BalancerFilesTest {
     @TempDir
     private Path folder;

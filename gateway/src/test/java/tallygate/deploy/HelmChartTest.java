@@ -27,7 +27,7 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 
 /** Renders the chart with Helm and validates each object against the Kubernetes API types, which reject unknown fields. */
-@Tag("integration")
+@Tag("ci")
 class HelmChartTest {
     private static final String LEAST = """
         database: { url: "jdbc:mysql://db:3306/tallygate" }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.project.InstalledPrograms;
 
 /** Validates alert rules and dashboards with promtool, and checks that their metrics exist. */
-@Tag("integration")
+@Tag("ci")
 class MonitoringFilesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

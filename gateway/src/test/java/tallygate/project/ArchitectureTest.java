@@ -4,6 +4,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -133,9 +134,16 @@ class ArchitectureTest {
                     .dependOnClassesThat(resideInAnyPackage(forbidden.stream()
                             .map(s -> "tallygate.gateway." + s + "..")
                             .toArray(String[]::new)))
-                    .allowEmptyShould(true)
                     .check(classes);
         });
+        assertThat(classes.stream()
+                        .map(JavaClass::getPackageName)
+                        .filter(name -> name.startsWith("tallygate.gateway."))
+                        .map(name -> name.split("\\.")[2])
+                        .filter(name -> !Set.of("cli", "command", "json").contains(name))
+                        .distinct())
+                .as("every package has a rule, except the commands and the JSON mapper")
+                .containsExactlyInAnyOrderElementsOf(DEPENDENCIES.keySet());
     }
 
     @ArchTest

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Every source file is as the formatter writes it. {@code mvn -pl gateway -am test -Dtest=FormatTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dtallygate.format=apply} rewrites what is not.
  */
-@Tag("integration")
+@Tag("ci")
 class FormatTest {
     private static final Formatter FORMATTER = Formatter.createFormatter(JavaFormatterOptions.builder()
             .style(JavaFormatterOptions.Style.PALANTIR)

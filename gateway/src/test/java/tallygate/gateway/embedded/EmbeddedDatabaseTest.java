@@ -157,11 +157,13 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
+    @Tag("ci")
     void runsAnInstalledMariaDb() throws SQLException {
         runsInstalledServer(InstalledPrograms.program(Path.of("/usr/sbin/mariadbd")), ServerProgram.Kind.MARIADB);
     }
 
     @Test
+    @Tag("ci")
     void runsAnInstalledMySql() throws SQLException {
         runsInstalledServer(MySqlProgram.find(), ServerProgram.Kind.MYSQL);
         assertThatThrownBy(() -> ServerProgram.installed(List.of(), settings().serverData(), "Mac OS X", "aarch64"))
@@ -195,6 +197,6 @@ class EmbeddedDatabaseTest {
                 .hasMessageEndingWith("brew install mariadb");
         assertThatThrownBy(() -> ServerArchive.find(Optional.of(folder)))
                 .isInstanceOf(EmbeddedException.class)
-                .hasMessageContaining("this distribution was built without it");
+                .hasMessageContaining("demo-database.tar.gz");
     }
 }

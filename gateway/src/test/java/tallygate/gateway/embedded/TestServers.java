@@ -1,7 +1,9 @@
 package tallygate.gateway.embedded;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 import tallygate.project.InstalledPrograms;
 import tallygate.project.MySqlProgram;
 import tallygate.project.TestPorts;
@@ -54,6 +58,7 @@ public final class TestServers {
 
     /** The server that comes with the gateway, as the gateway starts it. */
     public static ServerAddress embedded() {
+        assumeServerProgram();
         return Embedded.ADDRESS;
     }
 
@@ -80,6 +85,18 @@ public final class TestServers {
             Files.createDirectories(link.getParent());
             Files.createSymbolicLink(link, programs);
         }
+    }
+
+    public static void assumeServerProgram() {
+        assumeTrue(hasServerProgram(), "this platform needs an installed MariaDB or MySQL: see the README");
+    }
+
+    /** The bundled server is for Linux x86-64. */
+    private static boolean hasServerProgram() {
+        return (OS.LINUX.isCurrentOs() && "amd64".equals(System.getProperty("os.arch")))
+                || Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "mariadbd"))
+                                || Files.isExecutable(Path.of(folder, "mysqld")));
     }
 
     private static ServerAddress startEmbedded() {

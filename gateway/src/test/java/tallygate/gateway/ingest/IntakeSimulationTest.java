@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,9 +21,10 @@ import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import tallygate.gateway.task.InMemoryStore;
 
 /** Seeded fault-injection simulation of the production ingest path. */
+@Tag("scales")
 class IntakeSimulationTest {
     private static final long FIRST_SEED = Long.getLong("sim.first", 1);
-    private static final int HISTORIES = Integer.getInteger("sim.histories", 2_500);
+    private static final int HISTORIES = Integer.getInteger("sim.histories", 300);
     private static final int HISTORIES_TO_NOTICE = 5_000;
     private static final List<String> REQUIRED_COVERAGE = List.of(
             "tallygate.events.stored",

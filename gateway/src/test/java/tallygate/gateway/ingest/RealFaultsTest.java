@@ -99,7 +99,7 @@ class RealFaultsTest {
             slow += exchange.isAnswered() ? 0 : 1;
             during.add(exchange);
         }
-        await().atMost(Duration.ofSeconds(6)).until(() -> during.stream().allMatch(Exchange::isAnswered));
+        await().atMost(Duration.ofSeconds(2)).until(() -> during.stream().allMatch(Exchange::isAnswered));
         assertThat(during).allMatch(e -> e.status() == 503);
         assertThat(slow)
                 .as("one now and then finds out, the rest is answered at once")

@@ -40,13 +40,14 @@ public final class FaultProxy implements AutoCloseable {
 
     private final ServerSocket listener;
     private final int serverPort;
+    private final Thread acceptor;
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final AtomicReference<Plan> plan = new AtomicReference<>(Plan.NOTHING);
 
     public FaultProxy(int serverPort) throws IOException {
         this.serverPort = serverPort;
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        Thread.ofVirtual().start(this::accept);
+        this.acceptor = Thread.ofVirtual().start(this::accept);
     }
 
     public int port() {
@@ -186,6 +187,12 @@ public final class FaultProxy implements AutoCloseable {
     @Override
     public void close() throws IOException {
         listener.close();
+        try {
+            // Until its accept call has returned, a closed listener can still take one connection.
+            acceptor.join();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
         close(open.toArray(Socket[]::new));
     }
 }

@@ -49,6 +49,7 @@ class OrderRaceTest {
     }
 
     @Test
+    @Tag("ci")
     void keepsOrderOnDebianServer() throws Exception {
         Optional<TestDatabases.TestDatabase> database = TestDatabases.debian();
         assumeTrue(database.isPresent(), "no MariaDB of Debian (/usr/sbin/mariadbd) is installed");

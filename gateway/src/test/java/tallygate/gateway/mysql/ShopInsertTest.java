@@ -31,6 +31,7 @@ class ShopInsertTest {
     }
 
     @Test
+    @Tag("ci")
     void taskCommitsWithMerchantTransactionOnDebianServer() throws SQLException {
         Optional<TestDatabases.TestDatabase> database = TestDatabases.debian();
         assumeTrue(database.isPresent(), "no MariaDB of Debian (/usr/sbin/mariadbd) is installed");

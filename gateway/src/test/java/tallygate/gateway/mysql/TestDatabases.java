@@ -122,6 +122,7 @@ public final class TestDatabases {
      * On the embedded server, or with {@code -Dtallygate.test.on-mysql} on MySQL; skips the test if that is missing.
      */
     public static TestDatabase embedded() {
+        TestServers.assumeServerProgram();
         return Boolean.getBoolean("tallygate.test.on-mysql")
                 ? mysql().orElseGet(() -> Assumptions.abort(NO_MYSQL))
                 : fresh(EmbeddedServer.ADDRESS);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sagas with message-based steps on a real RabbitMQ. */
-@Tag("integration")
+@Tag("ci")
 class SagaQueueTest extends SagaQueueRig {
     @Test
     void completesSagaThroughMessages() throws Exception {

@@ -17,9 +17,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 /** Seeded fault-injection simulation of the production saga engine. */
+@Tag("scales")
 class SagaSimulationTest {
     private static final long FIRST_SEED = Long.getLong("sim.first", 1);
-    private static final int HISTORIES = Integer.getInteger("sim.histories", 2_500);
+    private static final int HISTORIES = Integer.getInteger("sim.histories", 300);
 
     private static final Set<String> REQUIRED_COVERAGE = Set.of(
             "applied-LOCKED",

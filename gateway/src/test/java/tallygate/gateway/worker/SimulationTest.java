@@ -16,12 +16,13 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.task.InMemoryStore;
 
 /** Seeded fault-injection simulation of the production worker. */
+@Tag("scales")
 class SimulationTest {
     private static final long FIRST_SEED = Long.getLong("sim.first", 1);
     /** Only about one history in several thousand calls the receiver on a lost lease. This one does. */
     private static final long LOST_LEASE_SEED = 3_795;
 
-    private static final int HISTORIES = Integer.getInteger("sim.histories", 2_500);
+    private static final int HISTORIES = Integer.getInteger("sim.histories", 300);
 
     /** Situations that the runs must cover. */
     private static final Set<String> REQUIRED_COVERAGE = Set.of(

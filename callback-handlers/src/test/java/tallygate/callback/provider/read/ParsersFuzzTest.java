@@ -7,11 +7,13 @@ import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Any bytes at all are read or refused, and never end in another exception. A normal test run tries the recorded inputs;
  * {@code JAZZER_FUZZ=1} with one of these tests searches for new ones.
  */
+@Tag("scales")
 class ParsersFuzzTest {
     private static final int BYTES_MAX = 20_000;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
  * With {@code -Dtallygate.screenshots=true}, screenshots go to target/console-screens. Skipped without Chromium.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
+@Tag("ci")
 class ConsoleBrowserTest {
     private final ScreenCheck check = new ScreenCheck();
     private final List<String> faults = check.faults();

@@ -21,7 +21,7 @@ import tallygate.gateway.admin.HostileRows;
 
 /** The console by keyboard alone, without its script, and with hostile text in every field. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
+@Tag("ci")
 class ConsoleKeyboardTest {
     private static final ScreenCheck.Variant WIDE = new ScreenCheck.Variant("en", "light", 1280, 900);
     private static final ScreenCheck.Variant PHONE = new ScreenCheck.Variant("zh", "light", 390, 844);
@@ -182,7 +182,6 @@ class ConsoleKeyboardTest {
     @Tag("O-141")
     @Tag("T-25")
     @Test
-    @Tag("full")
     void hostileTextInEveryFieldIsTextOnEveryPage() {
         try (ConsoleFixture spoilt = new ConsoleFixture("target/console-hostile")) {
             hostile(spoilt, PHONE);

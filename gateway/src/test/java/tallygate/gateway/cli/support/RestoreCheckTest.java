@@ -111,6 +111,7 @@ class RestoreCheckTest {
     }
 
     @Test
+    @Tag("ci")
     void reportsEachAccountsGapAndRecoveryMethod() throws Exception {
         Optional<Path> dump = InstalledPrograms.program(DUMP);
         assumeTrue(dump.isPresent(), DUMP + " is not there");

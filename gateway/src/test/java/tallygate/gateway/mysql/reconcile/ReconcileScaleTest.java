@@ -29,7 +29,7 @@ import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.task.PaymentInfo.Flag;
 
 /** The database's work grows linearly with the day, also with fresh statistics. */
-@Tag("full")
+@Tag("ci")
 @Tag("mysql")
 class ReconcileScaleTest extends ReconcileRig {
     private static final Logger log = LoggerFactory.getLogger(ReconcileScaleTest.class);

@@ -27,7 +27,7 @@ import tallygate.project.InstalledPrograms;
  * Runs the manual's PHP and Node guard samples unchanged. Forward and compensation requests race in both orders on a
  * real database, followed by duplicates.
  */
-@Tag("integration")
+@Tag("ci")
 class GuardSamplesTest {
     private static final int STEPS = 400;
 

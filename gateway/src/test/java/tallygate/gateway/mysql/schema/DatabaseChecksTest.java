@@ -55,11 +55,13 @@ class DatabaseChecksTest {
     }
 
     @Test
+    @Tag("ci")
     void debianDefaultsAreSafe() {
         isSafe(TestDatabases.debian(), "no MariaDB of Debian (/usr/sbin/mariadbd) is installed");
     }
 
     @Test
+    @Tag("ci")
     void mysqlDefaultsAreSafe() {
         isSafe(TestDatabases.mysql(), TestDatabases.NO_MYSQL);
     }
