@@ -12,7 +12,7 @@
 <section class="card" aria-label="${text.get("preview.period")}">
 <header><h2>${text.get("preview.period")}</h2></header>
 <form class="in flow" method="post" action="/statements/jobs/${job.id()}/import"><input type="hidden" name="form" value="${context.formToken()}">
-<p>${text.get(preview.periodStated() ? "preview.period-stated" : "preview.period-confirm")}</p>
+<p>${text.get(!preview.coversDays() ? "preview.covers-no-day" : preview.periodStated() ? "preview.period-stated" : "preview.period-confirm")}</p>
 <p class="line"><label><span>${text.get("upload.day")}</span> <input type="date" name="day" value="${preview.periodFrom()}" required></label><label><span>${text.get("upload.through")}</span> <input type="date" name="through" value="${preview.periodThrough()}" required></label><button class="main">${text.get("upload.import")}</button></p>
 </form>
 </section>

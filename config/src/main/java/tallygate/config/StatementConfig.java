@@ -6,7 +6,10 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.Kinds;
@@ -23,6 +26,7 @@ import tallygate.config.value.UnfitException;
  * @param folder the watched folder, if any
  * @param discrepanciesMax the limit per run
  * @param csv for {@code format: csv} only
+ * @param journal the names of the journal's accounts that are set, by role
  */
 public record StatementConfig(
         String account,
@@ -38,7 +42,8 @@ public record StatementConfig(
         int discrepanciesMax,
         Fees fees,
         Optional<CsvConfig> csv,
-        Reading reading) {
+        Reading reading,
+        Map<String, String> journal) {
 
     /** How to interpret ambiguous values. */
     public record Reading(String dateOrder, String decimalSeparator, List<String> nonPaymentKinds, String currency) {}
@@ -157,6 +162,13 @@ public record StatementConfig(
             .orAbsent(Words.of("statement.currency.default"))
             .since("0.3.0");
 
+    private static final List<Key<String>> JOURNAL = Stream.of(
+                    "balance", "bank", "sales", "refunds", "disputes", "fees", "other")
+            .map(role -> Key.of(role, Kinds.line(100), Words.of("journal." + role))
+                    .orAbsent(Words.of("journal.default"))
+                    .since("0.4.0"))
+            .toList();
+
     static final Group GROUP = Group.of(
                     "statements.ACCOUNT",
                     Words.of("statement.section"),
@@ -178,7 +190,12 @@ public record StatementConfig(
                     DECIMAL_SEPARATOR,
                     NON_PAYMENT_KINDS,
                     CURRENCY)
-            .with(Group.Branch.one("csv", CsvConfig.GROUP));
+            .with(
+                    Group.Branch.one("csv", CsvConfig.GROUP),
+                    Group.Branch.one(
+                            "journal",
+                            Group.of("statements.ACCOUNT.journal", Words.of("journal.section"))
+                                    .plus(JOURNAL)));
 
     public StatementConfig {
         merchants = List.copyOf(merchants);
@@ -208,6 +225,7 @@ public record StatementConfig(
                 section.value(DECIMAL_SEPARATOR),
                 section.value(NON_PAYMENT_KINDS),
                 section.optional(CURRENCY).orElse(""));
+        Map<String, String> journal = section.one("journal", StatementConfig::journal);
         if (fees.percent().isEmpty()) {
             section.warnUnused("without fee-percent; for a flat fee write fee-percent: 0", "fee-fixed");
         }
@@ -228,7 +246,14 @@ public record StatementConfig(
                 discrepanciesMax,
                 fees,
                 csv,
-                reading));
+                reading,
+                journal));
+    }
+
+    private static Map<String, String> journal(Section section) {
+        Map<String, String> names = new TreeMap<>();
+        JOURNAL.forEach(key -> section.optional(key).ifPresent(name -> names.put(key.name(), name)));
+        return names;
     }
 
     private static String percent(String text) {

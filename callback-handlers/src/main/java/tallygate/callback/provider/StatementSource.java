@@ -21,6 +21,11 @@ public interface StatementSource {
         return List.of(TRADE);
     }
 
+    /** The kinds that complete a day's trade statement, such as its payouts, in the order in which to import them. */
+    default List<String> supplements() {
+        return List.of();
+    }
+
     /** Whether statements are daily, as opposed to per settlement batch and announced by the provider. */
     default boolean isByDay() {
         return true;
@@ -41,7 +46,7 @@ public interface StatementSource {
     /**
      * The statement to download.
      *
-     * @param kind one of {@link #kinds}
+     * @param kind one of {@link #kinds} or {@link #supplements}
      * @param day in the provider's time zone
      * @param report the provider's report name; empty for daily statements
      * @param going resume state from the previous attempt; empty to start over

@@ -29,6 +29,7 @@ public final class Runbooks {
             case "job-stale", "clock-skew", "clock-stops-work", "lane-order-unknown", "test" -> "nodes";
             case "state-unexplained", "illegal-move", "payload-unreadable", "audit-heads" -> "integrity";
             case "reconcile",
+                    "not-reconciled",
                     "statement-late",
                     "statement-not-fetched",
                     "statement-refused",

@@ -28,6 +28,7 @@ import tallygate.gateway.admin.api.AuditApi;
 import tallygate.gateway.admin.api.BooksApi;
 import tallygate.gateway.admin.api.ConflictsApi;
 import tallygate.gateway.admin.api.DiscrepanciesApi;
+import tallygate.gateway.admin.api.DiscrepancyMoves;
 import tallygate.gateway.admin.api.EndpointsApi;
 import tallygate.gateway.admin.api.JobsApi;
 import tallygate.gateway.admin.api.KeysApi;
@@ -81,6 +82,7 @@ import tallygate.gateway.admin.web.AdminDispatcher;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.AdminRouter;
 import tallygate.gateway.admin.web.PendingForms;
+import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.ConfiguredBookingContext;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.EndpointFactory;
@@ -100,6 +102,7 @@ import tallygate.gateway.operations.BulkPlans;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.ReplayPlanner;
 import tallygate.gateway.payment.OrderLedger;
+import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -256,7 +259,10 @@ public final class AdminModule {
         routes.addAll(jobs().routes());
         routes.addAll(new PrivacyApi(approvals(), stores.revocations(), stores.vault()).routes());
         routes.addAll(new ConflictsApi(stores.operations()).routes());
-        routes.addAll(new DiscrepanciesApi(stores.discrepancies(), stores.statements()).routes());
+        var reconciliation = new ReconciliationFactory(this::config, bindings, stores, ids, runtime);
+        StatementService statements = reconciliation.statementService();
+        var discrepancies = new DiscrepancyMoves(stores.discrepancies(), stores.statements(), statements);
+        routes.addAll(new DiscrepanciesApi(discrepancies).routes());
 
         // Console
         routes.addAll(new Assets().routes());
@@ -272,7 +278,7 @@ public final class AdminModule {
                         trend,
                         endpoints::endpoints,
                         routeStatus,
-                        stores.statements(),
+                        this::coverage,
                         alerts)
                 .routes());
         routes.addAll(alerts.routes());
@@ -303,13 +309,9 @@ public final class AdminModule {
         routes.addAll(new ReplayPages(views, replays, this::configSummary).routes());
         routes.addAll(new RejectedPayloadPages(views, stores.rejected(), stores.admin(), this::configSummary).routes());
         routes.addAll(new ConflictPages(views, operations).routes());
-        routes.addAll(new ReconciliationPage(
-                        views,
-                        stores.discrepancies(),
-                        stores.statements(),
-                        () -> config().statements().keySet())
-                .routes());
-        routes.addAll(new DiscrepancyPages(views, stores.discrepancies()).routes());
+        routes.addAll(
+                new ReconciliationPage(views, stores.discrepancies(), stores.statements(), this::coverage).routes());
+        routes.addAll(new DiscrepancyPages(views, discrepancies).routes());
         routes.addAll(new StatementPages(
                         views, stores.statements(), () -> configSummary().accounts())
                 .routes());
@@ -325,8 +327,6 @@ public final class AdminModule {
                 stores.shopIntake(ids), ids, () -> config().routes().keySet());
         routes.addAll(new ShopApi(submissions, results, stores.arrivals()).routes());
         routes.addAll(new LanesApi(stores.lanes(), stores.nodes(), stores.probes(), stores.backoff()).routes());
-        var reconciliation = new ReconciliationFactory(this::config, bindings, stores, ids, runtime);
-        StatementService statements = reconciliation.statementService();
         routes.addAll(new PaymentsApi(orderLedger(), reconciliation.backfill()).routes());
         var ledger = new LedgerApi(
                 stores.ledger(),
@@ -336,12 +336,14 @@ public final class AdminModule {
                 runtime.clock());
         routes.addAll(ledger.routes());
         routes.addAll(new PaymentPages(views, ledger).routes());
-        routes.addAll(new OrdersApi(stores.orders()).routes());
+        routes.addAll(new OrdersApi(stores.orders(), statements::accounts).routes());
         routes.addAll(
                 new StatementsApi(statements, stores.statements(), stores.fetches(), stores.inquiries()).routes());
         PeriodReports reports = new PeriodReports(stores.reconciliation(), stores.ledger());
-        BooksApi books = new BooksApi(statements, reports, stores.discrepancies(), approvals(), stores.admin());
+        BooksApi books =
+                new BooksApi(statements, reports, stores.discrepancies(), approvals(), stores.admin(), runtime.clock());
         routes.addAll(books.routes());
+        routes.add(BooksApi.coverageRoute(this::coverage));
         routes.addAll(new BookPages(views, books, reports).routes());
         routes.addAll(new UploadPages(views, statements, stores.statements()).routes());
 
@@ -399,5 +401,10 @@ public final class AdminModule {
     private OrderLedger orderLedger() {
         return new OrderLedger(
                 stores.ledger(), stores.payments(ConfiguredBookingContext.of(this::config, bindings), ids));
+    }
+
+    private List<Coverage> coverage() {
+        return new ConfiguredAccounts(this::config, bindings)
+                .coverage(stores.reconciliation().reports());
     }
 }

@@ -8,6 +8,9 @@ import tallygate.gateway.task.StoreException;
 
 /** Stores discrepancies between our records and those of a provider or the merchant. */
 public interface DiscrepancyStore {
+    /** The actor recorded for automatic resolutions and reopenings. */
+    Actor RECONCILE = new Actor("reconcile", "gateway");
+
     /** The result of opening a discrepancy, with the committed row. */
     sealed interface Opened {
         long id();

@@ -320,7 +320,8 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public Reconciliation.Stores reconciliation() {
-        return new Reconciliation.Stores(statements(), new MySqlReportStore(pool), funds(), orders(), discrepancies());
+        return new Reconciliation.Stores(
+                statements(), new MySqlReportStore(pool), funds(), orders(), discrepancies(), gaps());
     }
 
     public ImportedTasks importedTasks() {

@@ -5,8 +5,10 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.EventRouting;
@@ -17,6 +19,7 @@ import tallygate.gateway.task.EventRouting;
  * @param source the account's name, which scopes its event ids
  * @param zone defines its statement days
  * @param merchants the accepted merchant numbers; empty accepts any
+ * @param journal the configured names of the journal's accounts, by role
  */
 public record Account(
         String source,
@@ -25,7 +28,8 @@ public record Account(
         Set<String> merchants,
         Rules rules,
         List<Target> endpoints,
-        ReadOptions options) {
+        ReadOptions options,
+        Map<String, String> journal) {
 
     /** How to handle a statement row that has no callback. */
     public enum RecoveryMode {
@@ -75,11 +79,18 @@ public record Account(
 
     /** This account with its fund statement format, if the provider has one. */
     public Optional<Account> fund() {
-        return format.fund().map(fund -> new Account(source, fund, zone, merchants, rules, endpoints, options));
+        return format.fund()
+                .map(fund -> new Account(source, fund, zone, merchants, rules, endpoints, options, journal));
     }
 
     public StatementFormat.Day day(LocalDate date) {
         return format.day(date, zone);
+    }
+
+    /** From the start of the first day to the end of the last. */
+    public StatementFormat.Day days(Period period) {
+        return new StatementFormat.Day(
+                day(period.first()).from(), day(period.last()).to());
     }
 
     public String zoneName() {

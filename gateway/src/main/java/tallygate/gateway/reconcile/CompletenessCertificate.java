@@ -38,9 +38,12 @@ public record CompletenessCertificate(
             "fee-unknown",
             "refund-snapshot",
             "late-booked",
-            "environment");
+            "environment",
+            "before-opening",
+            MatchResult.ACCEPTED);
     /** Results of rows that are left out of the sums. */
-    private static final Set<String> EXCLUDED_FROM_SUMS = Set.of("foreign", "reversed", "refund-failed");
+    private static final Set<String> EXCLUDED_FROM_SUMS =
+            Set.of("foreign", "reversed", "refund-failed", "before-opening", MatchResult.ACCEPTED);
 
     /**
      * What a run knows about a day besides its totals.

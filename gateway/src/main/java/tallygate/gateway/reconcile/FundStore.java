@@ -54,4 +54,7 @@ public interface FundStore {
      * @param refundsByPayment whether refund movements carry the payment's id
      */
     Map<String, Map<RowKind, Booked>> booked(String source, Collection<String> businesses, boolean refundsByPayment);
+
+    /** What the day's movements add up to, by kind. */
+    Map<RowKind, Long> sums(String source, LocalDate day);
 }

@@ -1,8 +1,10 @@
 package tallygate.gateway.reconcile;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
@@ -16,6 +18,7 @@ import tallygate.gateway.task.TaskStatus;
  * @param effect the effect key without the account; may be empty
  * @param status of its delivery
  * @param isVoided the ledger has taken the effect back, or an operator has voided its event
+ * @param occurredAt the time of its entry
  */
 public record LocalPayment(
         TaskId id,
@@ -26,7 +29,22 @@ public record LocalPayment(
         OptionalLong amountMinor,
         String currency,
         TaskStatus status,
-        boolean isVoided) {
+        boolean isVoided,
+        Optional<Instant> occurredAt) {
+
+    /** For an effect without an entry. */
+    public LocalPayment(
+            TaskId id,
+            String endpoint,
+            String bizId,
+            String effect,
+            String transaction,
+            OptionalLong amountMinor,
+            String currency,
+            TaskStatus status,
+            boolean isVoided) {
+        this(id, endpoint, bizId, effect, transaction, amountMinor, currency, status, isVoided, Optional.empty());
+    }
 
     /** @param id the newest task of its payment */
     public static LocalPayment voided(TaskId id, String effect) {
@@ -47,10 +65,14 @@ public record LocalPayment(
         return status == TaskStatus.SUCCESS || status == TaskStatus.COMPENSATED;
     }
 
-    /** Whether it is a payment, refund or chargeback that moved money. */
+    /** Whether it moved money. */
     public boolean mustBeListed() {
-        return (collects() || is(EffectKind.REFUNDED) || is(EffectKind.CHARGED_BACK))
-                && !amountMinor.equals(OptionalLong.of(0));
+        return sign() != 0 && !amountMinor.equals(OptionalLong.of(0));
+    }
+
+    /** 1 if the merchant got money, -1 if a payer got it back, otherwise 0. */
+    public int sign() {
+        return effect.isEmpty() ? 0 : EffectKey.parse(effect).sign();
     }
 
     /** What it adds to a day's sums. */

@@ -10,6 +10,9 @@ import tallygate.gateway.task.TaskId;
  * API.
  */
 public sealed interface MatchResult {
+    /** Stored instead of the code of a difference that a user has accepted. */
+    String ACCEPTED = "accepted";
+
     /** A result about the task that the row lists. */
     sealed interface OfTask extends MatchResult {
         TaskId task();
@@ -98,6 +101,9 @@ public sealed interface MatchResult {
     /** Matched in the statement of a later day. */
     record LateBooked(TaskId task) implements OfTask {}
 
+    /** A movement from before the gateway took the account over, which the shop has booked another way. */
+    record BeforeOpening() implements MatchResult {}
+
     /** A test row, which is left out of all sums. */
     record Environment() implements MatchResult {}
 
@@ -164,6 +170,7 @@ public sealed interface MatchResult {
             case DisputeUnknown _ -> "dispute-unknown";
             case Contradiction _ -> "contradiction";
             case LateBooked _ -> "late-booked";
+            case BeforeOpening _ -> "before-opening";
             case Environment _ -> "environment";
 
             case Noted _ -> "noted";
@@ -185,6 +192,7 @@ public sealed interface MatchResult {
                     FeeUnknown _,
                     RefundSnapshot _,
                     LateBooked _,
+                    BeforeOpening _,
                     Environment _ -> Action.NOTE;
             case TaskOpen _, InPool _, SplitIncomplete _ -> Action.WAIT;
             case CallbackMissing _, RefundUnknown _, RefundUnderWay _ -> Action.ASK;

@@ -1,7 +1,10 @@
 package tallygate.gateway.reconcile;
 
+import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Order data across accounts: states reported by the shop, and payments through other accounts. */
@@ -18,8 +21,33 @@ public interface OrderStore {
         }
     }
 
-    /** Stores an order's state. The latest report wins. */
-    void save(String order, ShopOrder reported);
+    /**
+     * @param account that is to have its payment; empty for any
+     * @param paidAt empty for now
+     */
+    record Report(String order, ShopOrder state, String account, Optional<Instant> paidAt) {}
+
+    /**
+     * An order that the shop calls paid.
+     *
+     * @param collected by currency, what the ledger has collected for it through any account, before refunds
+     */
+    record Unverified(String order, boolean namesAccount, Instant paidAt, Map<String, Long> collected) {}
+
+    /** Stores the orders' states. The latest report wins. A paid order stays unverified until {@link #markVerified}. */
+    void save(List<Report> reports);
+
+    default void save(String order, ShopOrder reported) {
+        save(List.of(new Report(order, reported, "", Optional.empty())));
+    }
+
+    /** A page of those that name this account or none, by order number. */
+    List<Unverified> unverified(String source, String afterOrder, int limit);
+
+    void markVerified(Collection<String> orders);
+
+    /** Gives an unverified order to this account, so that no other reports it too. False if another was first. */
+    boolean claim(String order, String source);
 
     /** By order number. */
     Map<String, ShopOrder> find(Collection<String> orders);

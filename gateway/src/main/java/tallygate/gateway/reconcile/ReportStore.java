@@ -1,36 +1,35 @@
 package tallygate.gateway.reconcile;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Queries an account's statements across days, for payouts and the reports of a period. */
 public interface ReportStore {
-    /**
-     * What is known about a payout besides its rows.
-     *
-     * @param bankMinor as entered by a user
-     * @param openingMinor the balance before a withdrawal's first row
-     * @param closingMinor the balance after the withdrawal
-     */
-    record PayoutFacts(
-            String payout,
-            String currency,
-            OptionalLong bankMinor,
-            OptionalLong openingMinor,
-            OptionalLong closingMinor) {
-        public static PayoutFacts none(String payout, String currency) {
-            return new PayoutFacts(payout, currency, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty());
-        }
-    }
+    /** @param bankMinor the amount as entered by a user */
+    record PayoutFacts(PayoutRecord record, OptionalLong bankMinor) {}
+
+    /** An upload. Its days are those within the period that was asked for. */
+    record SourceFile(String name, String sha256, Period days, String importedBy, Instant importedAt) {}
+
+    /** @param totals by currency and figure, such as {@code EUR settled.fees} */
+    record Closing(String closedBy, Instant closedAt, Map<String, BigDecimal> totals) {}
+
+    /** A ledger entry that was made after a given time. */
+    record LaterEntry(
+            Instant occurredAt, Instant enteredAt, String order, String effect, long minor, String currency) {}
 
     /** Sums the period's files that have changed since they were last summed. */
     void refreshGroups(String source, Period period);
@@ -43,18 +42,49 @@ public interface ReportStore {
 
     List<PayoutFacts> payoutFacts(String source, Collection<String> payouts);
 
-    /** Stores the amount that reached the bank, with an audit entry. */
-    void enterBankAmount(String source, String payout, String currency, long minor, Actor actor);
+    /** The payouts that are dated within the period. */
+    List<PayoutFacts> payoutFacts(String source, Period period);
 
-    /**
-     * Gives each of the period's withdrawals, and the next one after it, the rows since the withdrawal before.
-     *
-     * @param reachDays how far to look for those two
-     */
-    void assignToWithdrawals(String source, Period period, int reachDays);
+    /** Adds to what is known about these payouts. */
+    void savePayouts(String source, List<PayoutRecord> payouts);
+
+    /** Stores the amount that reached the bank, with an audit entry. */
+    void enterBankAmount(String source, PayoutRecord payout, long minor, Actor actor);
+
+    List<StatedBalance> balances(String source, Period period);
+
+    /** Each replaces the balance of the same day, side, origin and currency. */
+    void saveBalances(String source, List<StatedBalance> balances);
+
+    /** Replaces the balances that the day's rows state. */
+    void saveColumnBalances(String source, LocalDate day, List<StatedBalance> balances);
+
+    /** Replaces the opening and closing balance that a user entered for the period, with an audit entry. */
+    void enterBalances(String source, Period period, String currency, List<StatedBalance> balances, Actor actor);
+
+    /** The uploads that are imported for days of the period, oldest first. */
+    List<SourceFile> sourceFiles(String source, Period period);
+
+    /** Keeps the period's totals, with an audit entry. */
+    void close(String source, Period period, Map<String, BigDecimal> totals, Actor actor);
+
+    /** The latest closing of exactly this period. */
+    Optional<Closing> closing(String source, Period period);
+
+    /** The day's live entries that were made after this time. */
+    List<LaterEntry> entriesSince(String source, StatementFormat.Day day, Instant since, int limit);
+
+    /** The time of the account's first entry in this range. */
+    Optional<Instant> firstEntry(String source, Instant from, Instant until);
+
+    /** The discrepancies that a user has resolved, oldest first. */
+    List<DiscrepancyRow> accepted(String source);
 
     /** The account's latest certificate of each endpoint and day. */
     List<StoredCertificate> certificates(String source, Period period);
+
+    /** The latest day whose certificates are complete, and that has no open discrepancy. */
+    Optional<LocalDate> lastCompleteDay(String source);
 
     /** Whether the ledger has booked or corrected a movement of the day since this time. */
     boolean isBookedSince(String source, StatementFormat.Day day, Instant since);

@@ -9,7 +9,7 @@ import tallygate.config.text.Messages;
  * Where the rows of one imported file went. The other counts sum to {@code rows}.
  *
  * @param pending not reconciled yet, or waiting for a task
- * @param nonPayment fees, payouts, test rows, other systems' orders and payments that were undone
+ * @param nonPayment fees, payouts, test rows, other systems' orders, and payments that were undone or are older than the account
  * @param duplicates counted in another row or file, or removed by retention
  */
 public record RowAccounting(
@@ -47,7 +47,8 @@ public record RowAccounting(
     private static Group group(String result) {
         return switch (result) {
             case "", "task-open", "recovered", "split-incomplete" -> Group.PENDING;
-            case "noted", "foreign", "reversed", "environment" -> Group.NON_PAYMENT;
+            case "noted", "foreign", "reversed", "environment", "before-opening" -> Group.NON_PAYMENT;
+            case MatchResult.ACCEPTED -> Group.DISCREPANCY;
             case "not-understood" -> Group.NOT_UNDERSTOOD;
             default -> CompletenessCertificate.DONE.contains(result) ? Group.MATCHED : Group.DISCREPANCY;
         };

@@ -2,6 +2,7 @@ package tallygate.gateway.reconcile;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.Optional;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -12,6 +13,7 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  * Statement rows of one day that agree in kind, result, currencies, payout and direction, with their sums.
  *
  * @param result of the last run; empty before the first
+ * @param bookedDay the day of their ledger entries, if that is another day
  */
 public record RowGroup(
         LocalDate day,
@@ -21,7 +23,8 @@ public record RowGroup(
         long grossMinor,
         String currency,
         Fee fee,
-        Settlement settlement) {
+        Settlement settlement,
+        Optional<LocalDate> bookedDay) {
     public static RowGroup of(StoredStatementRow stored) {
         StatementRow row = stored.row();
         return new RowGroup(
@@ -32,7 +35,8 @@ public record RowGroup(
                 row.grossMinor(),
                 row.currency(),
                 row.fee(),
-                row.settlement());
+                row.settlement(),
+                stored.bookedDay());
     }
 
     public DayTotals.RowTotal total() {
@@ -95,11 +99,8 @@ public record RowGroup(
                 || (Category.of(kind) == Category.OTHER && settlement.net().isEmpty());
     }
 
-    /** Whether it adds to this figure in this currency. Fees are also part of other rows. */
-    public boolean countsFor(Category figure, String inCurrency) {
-        if (figure == Category.FEES) {
-            return fees().signum() != 0 && settledCurrency().equals(inCurrency);
-        }
-        return category() == figure && currency.equals(inCurrency);
+    /** Fees are also part of other rows. */
+    public boolean countsFor(Category figure) {
+        return figure == Category.FEES ? fees().signum() != 0 : category() == figure;
     }
 }

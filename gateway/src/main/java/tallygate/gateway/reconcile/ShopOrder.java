@@ -1,10 +1,21 @@
 package tallygate.gateway.reconcile;
 
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
+import tallygate.gateway.reconcile.statement.OrderRow;
 
 /** An order as reported by the shop. Times are by the shop's clock. */
 public record ShopOrder(State state, Optional<Instant> closedAt, Optional<Due> due) {
+
+    public static ShopOrder of(OrderRow row) {
+        return new ShopOrder(
+                State.valueOf(row.status().toUpperCase(Locale.ROOT)),
+                Optional.empty(),
+                row.totalMinor() < 1
+                        ? Optional.empty()
+                        : Optional.of(new Due(row.totalMinor(), row.currency(), Optional.empty())));
+    }
 
     /** The ordinals are stored. */
     public enum State {

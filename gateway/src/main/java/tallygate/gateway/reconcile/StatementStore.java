@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
@@ -20,7 +21,14 @@ import tallygate.gateway.task.TaskId;
 /** Stores statements, match results and certificates. The pool holds the bookings that no statement lists yet. */
 public interface StatementStore {
     /** @param sha256 of the file as uploaded */
-    record NewFile(String source, String format, LocalDate day, String name, byte[] sha256, String importedBy) {}
+    record NewFile(
+            String source,
+            String format,
+            LocalDate day,
+            String name,
+            byte[] sha256,
+            String importedBy,
+            Set<Contents> contents) {}
 
     /**
      * A stored file.
@@ -28,6 +36,7 @@ public interface StatementStore {
      * @param isImported false while its import is running or interrupted
      * @param rowsKnown rows that the account already had
      * @param coversDay false if it shows only a part of its day
+     * @param contents empty if an earlier version imported it
      */
     record StoredFile(
             long id,
@@ -39,7 +48,20 @@ public interface StatementStore {
             long rowsNew,
             long rowsKnown,
             boolean coversDay,
-            Optional<Instant> importedAt) {
+            Optional<Instant> importedAt,
+            Set<Contents> contents) {
+
+        /** False for a list of payouts. */
+        public boolean hasMovements() {
+            return !contents.equals(Set.of(Contents.PAYOUTS));
+        }
+
+        /** Movements replace movements, and a list of payouts only another. */
+        public boolean isReplacedBy(Set<Contents> other) {
+            return hasMovements()
+                    ? other.contains(Contents.ACTIVITY) || other.contains(Contents.PAYOUT_ROWS)
+                    : other.contains(Contents.PAYOUTS);
+        }
 
         public boolean isFund() {
             return format.endsWith("-fund");
@@ -67,8 +89,19 @@ public interface StatementStore {
      * The stored result of one row.
      *
      * @param booked what is booked and delivered for it
+     * @param bookedDay the day of its ledger entry, if that is another day
      */
-    record RowResult(long file, long line, String result, Optional<TaskId> task, Optional<Money> booked) {}
+    record RowResult(
+            long file,
+            long line,
+            String result,
+            Optional<TaskId> task,
+            Optional<Money> booked,
+            Optional<LocalDate> bookedDay) {
+        public RowResult(long file, long line, String result, Optional<TaskId> task) {
+            this(file, line, result, task, Optional.empty(), Optional.empty());
+        }
+    }
 
     /** Finds the file by content and day, or creates it. */
     StoredFile beginImport(NewFile file);
@@ -101,14 +134,14 @@ public interface StatementStore {
         return files(source, Period.of(day));
     }
 
-    /** Ordered by day. */
+    /** Ordered by day. Files with only balances or orders are left out. */
     List<StoredFile> files(String source, Period period);
 
     /** Rows of any day that have one of these as their id, their payment's id or their order number. */
     List<StoredStatementRow> rowsNaming(String source, Collection<String> ids);
 
-    /** Corrects a refund or reversal whose callback has shown it to be a chargeback. */
-    void markChargeback(StoredStatementRow row);
+    /** Stores the kind, amount and currency that the ledger has shown a row to have. */
+    void correct(StoredStatementRow row);
 
     /** A page of the day's rows, ordered by file and line. */
     List<StoredStatementRow> rows(String source, LocalDate day, long afterFile, long afterLine, int limit);
@@ -125,7 +158,7 @@ public interface StatementStore {
     /** Stores results, which must be ordered by line. */
     void saveResults(List<RowResult> results);
 
-    /** Streams the day's payments, refunds and chargebacks that no statement row lists. */
+    /** Streams the day's entries that no statement row lists. */
     void unlisted(String source, StatementFormat.Day day, Consumer<List<LocalPayment>> batches);
 
     /** Adds bookings to the pool. Those already there keep their day. */

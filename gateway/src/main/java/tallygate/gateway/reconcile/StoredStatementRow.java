@@ -10,9 +10,20 @@ import tallygate.gateway.task.TaskId;
  *
  * @param result of the last run; empty before the first
  * @param task the task that it is matched with
+ * @param bookedDay the day of its ledger entry, if that is another day
  */
-public record StoredStatementRow(long file, LocalDate day, StatementRow row, String result, Optional<TaskId> task) {
+public record StoredStatementRow(
+        long file,
+        LocalDate day,
+        StatementRow row,
+        String result,
+        Optional<TaskId> task,
+        Optional<LocalDate> bookedDay) {
     public StoredStatementRow(long file, LocalDate day, StatementRow row) {
-        this(file, day, row, "", Optional.empty());
+        this(file, day, row, "", Optional.empty(), Optional.empty());
+    }
+
+    public StoredStatementRow with(StatementRow other) {
+        return new StoredStatementRow(file, day, other, result, task, bookedDay);
     }
 }

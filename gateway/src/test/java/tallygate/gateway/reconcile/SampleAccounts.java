@@ -3,6 +3,7 @@ package tallygate.gateway.reconcile;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.reconcile.statement.Notation;
@@ -24,7 +25,7 @@ public final class SampleAccounts {
             Account.Rules rules,
             List<Account.Target> endpoints) {
         var options = new ReadOptions(Optional.of(zone), Notation.AUTO, List.of(), "", List.of(), "");
-        return new Account(source, format, zone, merchants, rules, endpoints, options);
+        return new Account(source, format, zone, merchants, rules, endpoints, options, Map.of("sales", "4400"));
     }
 
     /** At most 1,000 discrepancies per run, and no fee check. */

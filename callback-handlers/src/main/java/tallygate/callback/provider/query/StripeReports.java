@@ -17,7 +17,7 @@ import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
- * Downloads Stripe's itemized balance change report (docs.stripe.com/reports/api). Report runs are asynchronous, so a
+ * Downloads a day's activity, payouts and balances from Stripe (docs.stripe.com/reports/api). Report runs are asynchronous, so a
  * retry polls the existing run. Needs a live key that may write reports.
  */
 record StripeReports(Api api, List<String> orderFields) implements StatementSource {
@@ -38,6 +38,16 @@ record StripeReports(Api api, List<String> orderFields) implements StatementSour
             "customer_facing_amount",
             "customer_facing_currency");
 
+    private static final String PAYOUTS = "payouts";
+    private static final String BALANCE = "balance";
+    private static final String PAYOUT_ROWS = "payout-rows";
+
+    /** The last exists only for accounts with automatic payouts. */
+    @Override
+    public List<String> supplements() {
+        return List.of(PAYOUTS, BALANCE, PAYOUT_ROWS);
+    }
+
     /** Data are prepared twice a day. */
     @Override
     public Duration readyAfter() {
@@ -57,14 +67,44 @@ record StripeReports(Api api, List<String> orderFields) implements StatementSour
     private String runParameters(Wanted wanted) {
         long from = wanted.day().atStartOfDay(wanted.zone()).toEpochSecond();
         long to = wanted.day().plusDays(1).atStartOfDay(wanted.zone()).toEpochSecond();
+        List<String> movements = Stream.concat(
+                        COLUMNS.stream(),
+                        (orderFields.isEmpty() ? Stream.of("order_id", "orderId") : orderFields.stream())
+                                .map(field -> "payment_metadata[" + field.replaceFirst(".*[./]", "") + "]")
+                                .distinct())
+                .toList();
+        record Report(String type, List<String> columns) {}
+        Report report = switch (wanted.kind()) {
+            case PAYOUTS ->
+                new Report(
+                        "payouts.itemized.3",
+                        List.of(
+                                "payout_id",
+                                "effective_at_utc",
+                                "currency",
+                                "gross",
+                                "fee",
+                                "net",
+                                "reporting_category",
+                                "balance_transaction_id",
+                                "payout_status",
+                                "trace_id"));
+            case BALANCE -> new Report("balance.summary.1", List.of());
+            case PAYOUT_ROWS ->
+                new Report(
+                        "payout_reconciliation.itemized.5",
+                        Stream.concat(
+                                        Stream.of("automatic_payout_id", "automatic_payout_effective_at_utc"),
+                                        movements.stream())
+                                .toList());
+            default -> new Report("balance_change_from_activity.itemized.3", movements);
+        };
         Stream<String> fixed = Stream.of(
-                "report_type=balance_change_from_activity.itemized.3",
+                "report_type=" + report.type(),
                 "parameters%5Binterval_start%5D=" + from,
                 "parameters%5Binterval_end%5D=" + to);
-        Stream<String> metadata = (orderFields.isEmpty() ? Stream.of("order_id", "orderId") : orderFields.stream())
-                .map(field -> "payment_metadata[" + field.replaceFirst(".*[./]", "") + "]");
-        Stream<String> columns = Stream.concat(COLUMNS.stream(), metadata.distinct())
-                .map(column -> "parameters%5Bcolumns%5D%5B%5D=" + Api.encoded(column));
+        Stream<String> columns =
+                report.columns().stream().map(column -> "parameters%5Bcolumns%5D%5B%5D=" + Api.encoded(column));
         return Stream.concat(fixed, columns).collect(Collectors.joining("&"));
     }
 

@@ -1,15 +1,22 @@
 package tallygate.gateway.admin.api;
 
 import java.math.BigDecimal;
-import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tallygate.config.text.Language;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
@@ -25,12 +32,17 @@ import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
+import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.imports.StatementService;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.task.AdminStore;
 
 /** A period's figures, payouts and workbook, the export of discrepancies, and the delivery of a missing payment. */
@@ -40,13 +52,16 @@ public final class BooksApi {
     private final DiscrepancyStore discrepancies;
     private final ApprovalStore approvals;
     private final AdminStore auditLog;
+    private final InstantSource clock;
 
     public BooksApi(
             StatementService statements,
             PeriodReports reports,
             DiscrepancyStore discrepancies,
             ApprovalStore approvals,
-            AdminStore auditLog) {
+            AdminStore auditLog,
+            InstantSource clock) {
+        this.clock = clock;
         this.statements = statements;
         this.reports = reports;
         this.discrepancies = discrepancies;
@@ -54,7 +69,10 @@ public final class BooksApi {
         this.auditLog = auditLog;
     }
 
-    /** @param ledgerComplete false while the history of an earlier version is being entered */
+    /**
+     * @param ledgerComplete false while the history of an earlier version is being entered
+     * @param inTransit the first 1,000 items that explain the differences between statement and ledger, and the rest as sums
+     */
     public record PeriodView(
             String account,
             String from,
@@ -64,14 +82,72 @@ public final class BooksApi {
             long openDiscrepancies,
             List<DayView> days,
             List<CurrencyView> currencies,
-            List<PayoutView> payouts) {}
+            List<PayoutView> payouts,
+            List<SettledView> settled,
+            List<InTransitView> inTransit,
+            List<DiscrepanciesApi.DiscrepancyView> accepted,
+            Optional<ClosingView> closing) {}
+
+    /**
+     * @param figures signed decimals in major units, from opening to closing; an unknown one is left out
+     * @param status of the balance: agrees, differs or unchecked
+     */
+    public record SettledView(String currency, Map<String, String> figures, String status, String detail) {
+        static SettledView of(Settled settled, Language language) {
+            Map<String, String> figures = new LinkedHashMap<>();
+            settled.lines()
+                    .forEach((code, amount) -> amount.ifPresent(known -> figures.put(code, known.toPlainString())));
+            return new SettledView(
+                    settled.currency(),
+                    figures,
+                    settled.balance().status().code(),
+                    settled.balance().sentence().in(language));
+        }
+    }
+
+    public record InTransitView(
+            Optional<String> day,
+            String order,
+            String transaction,
+            String figure,
+            String amount,
+            String currency,
+            String detail) {}
+
+    /** @param totals as they were at closing */
+    public record ClosingView(
+            String closedBy,
+            Instant closedAt,
+            Map<String, String> totals,
+            List<ReportStore.LaterEntry> laterEntries,
+            List<String> laterFiles) {}
+
+    /** Decimals in major units. One that is left out is removed. */
+    public record EnteredBalances(String currency, Optional<String> opening, Optional<String> closing) {}
+
+    /** @param detection what finds a lost webhook by itself: event-list, statements or none */
+    public record CoverageView(String account, Optional<String> lastCompleteDay, String detection) {}
+
+    public static AdminRoute coverageRoute(Supplier<List<Coverage>> coverage) {
+        return AdminRoute.get(
+                        "/api/v1/books",
+                        Permission.READ,
+                        "books.list",
+                        _ -> AdminResponse.list(coverage.get().stream()
+                                .map(one -> new CoverageView(
+                                        one.account(),
+                                        one.lastCompleteDay().map(LocalDate::toString),
+                                        one.detection().code()))
+                                .toList()))
+                .lists(CoverageView.class);
+    }
 
     /** @param status complete, incomplete or no-statement */
     public record DayView(String day, String status, long openDiscrepancies, List<String> reasons) {}
 
-    /** Signed decimals in major units, by figure: collected, refunded and disputed; for the statement also fees, other, adjustments, net and payouts. */
+    /** Signed decimals in major units, by figure: collected, refunded and disputed; for the statement also fees, other, adjustments, net and payouts. An unknown figure is left out. */
     public record CurrencyView(String currency, Map<String, String> ledger, Map<String, String> statement) {
-        static CurrencyView of(PeriodReport.Figures figures) {
+        static CurrencyView of(PeriodReport report, PeriodReport.Figures figures) {
             Map<String, String> ledger = new LinkedHashMap<>();
             Map<String, String> statement = new LinkedHashMap<>();
             Category.booked()
@@ -82,6 +158,17 @@ public final class BooksApi {
                             category.code(), figures.statement(category).toPlainString()));
             statement.put("adjustments", figures.adjustments().toPlainString());
             statement.put("net", figures.net().toPlainString());
+            for (Settled settled : report.settled()) {
+                if (settled.currency().equals(figures.currency())) {
+                    List.of("fees", "net", "payouts")
+                            .forEach(code -> statement.compute(
+                                    code,
+                                    (_, _) -> settled.lines()
+                                            .getOrDefault(code, Optional.empty())
+                                            .map(BigDecimal::toPlainString)
+                                            .orElse(null)));
+                }
+            }
             return new CurrencyView(figures.currency(), ledger, statement);
         }
     }
@@ -101,7 +188,8 @@ public final class BooksApi {
             Map<String, String> parts,
             String expected,
             Optional<String> amount,
-            String detail) {
+            String detail,
+            String bankReference) {
         static PayoutView of(Payout payout, Language language) {
             Map<String, String> parts = new LinkedHashMap<>();
             payout.parts()
@@ -119,15 +207,18 @@ public final class BooksApi {
                     payout.amount()
                             .map(amount ->
                                     Amounts.scaled(amount, payout.currency()).toPlainString()),
-                    payout.sentence().in(language));
+                    payout.sentence().in(language),
+                    payout.record().bankReference());
         }
     }
 
     /**
      * @param amount that reached the bank, in major units, such as 74.50
      * @param currency needed only if the payout has several
+     * @param day on which it was paid out, if no report says
      */
-    public record BankAmount(String amount, Optional<String> currency) {}
+    public record BankAmount(
+            String amount, Optional<String> currency, Optional<String> day, Optional<String> bankReference) {}
 
     /** @param approval its id; it is done already if approvals are switched off */
     public record DeliveryRequested(String approval) {}
@@ -142,16 +233,29 @@ public final class BooksApi {
                         .query("format", "xlsx, or csv for a zip of the sheets; default xlsx")
                         .query(
                                 "sheet",
-                                "only this one: summary, entries, statement, fees, payouts, discrepancies or days")
+                                "only this one: summary, journal, in-transit, accepted, entries, statement, fees, "
+                                        + "payouts, discrepancies, days, sources or later")
                         .responseType(AdminRoute.Workbook.class),
+                withPeriod(AdminRoute.post(
+                                "/api/v1/books/{account}/balances", Permission.RECONCILE, "books.balances", call -> {
+                                    enterBalances(call, call.body(EnteredBalances.class));
+                                    return show(call);
+                                }))
+                        .body(EnteredBalances.class)
+                        .responseType(PeriodView.class),
+                withPeriod(AdminRoute.post(
+                                "/api/v1/books/{account}/close", Permission.RECONCILE, "books.close", call -> {
+                                    close(call);
+                                    return show(call);
+                                }))
+                        .responseType(PeriodView.class),
                 AdminRoute.post(
                                 "/api/v1/books/{account}/payouts/{payout}",
                                 Permission.RECONCILE,
                                 "books.payout",
                                 call -> {
                                     BankAmount body = call.body(BankAmount.class);
-                                    return AdminResponse.ok(PayoutView.of(
-                                            enterAmount(call, body.amount(), body.currency()), Language.ENGLISH));
+                                    return AdminResponse.ok(PayoutView.of(enterAmount(call, body), Language.ENGLISH));
                                 })
                         .body(BankAmount.class)
                         .responseType(PayoutView.class),
@@ -173,8 +277,11 @@ public final class BooksApi {
     }
 
     private static AdminRoute periodRoute(String pattern, String summary, AdminRoute.Action action) {
-        return AdminRoute.get(pattern, Permission.READ, summary, action)
-                .query("month", "such as 2026-03")
+        return withPeriod(AdminRoute.get(pattern, Permission.READ, summary, action));
+    }
+
+    private static AdminRoute withPeriod(AdminRoute route) {
+        return route.query("month", "such as 2026-03")
                 .query("from", "the first day, instead of a month")
                 .query("through", "the last day")
                 .query("lang", StatementsApi.LANG);
@@ -211,15 +318,96 @@ public final class BooksApi {
                                         .map(reason -> reason.in(language))
                                         .toList()))
                         .toList(),
-                report.currencies().stream().map(CurrencyView::of).toList(),
+                report.currencies().stream()
+                        .map(figures -> CurrencyView.of(report, figures))
+                        .toList(),
                 report.payouts().stream()
                         .map(payout -> PayoutView.of(payout, language))
-                        .toList()));
+                        .toList(),
+                report.settled().stream()
+                        .map(settled -> SettledView.of(settled, language))
+                        .toList(),
+                reports.inTransit(report, 1000).stream()
+                        .map(item -> new InTransitView(
+                                item.day().map(LocalDate::toString),
+                                item.order(),
+                                item.transaction(),
+                                item.figure().code(),
+                                item.amount().toPlainString(),
+                                item.currency(),
+                                item.reason().in(language)))
+                        .toList(),
+                report.accepted().stream()
+                        .map(row -> DiscrepanciesApi.DiscrepancyView.of(row, language))
+                        .toList(),
+                report.closing().map(closing -> closing(report, closing))));
+    }
+
+    private ClosingView closing(PeriodReport report, ReportStore.Closing closing) {
+        Map<String, String> totals = new LinkedHashMap<>();
+        closing.totals().forEach((figure, amount) -> totals.put(figure, amount.toPlainString()));
+        return new ClosingView(
+                closing.closedBy(),
+                closing.closedAt(),
+                totals,
+                reports.laterEntries(report),
+                reports.laterFiles(report).stream()
+                        .map(ReportStore.SourceFile::name)
+                        .toList());
+    }
+
+    /** Keeps the totals of a complete period. It locks nothing, and may be repeated. */
+    public void close(AdminRequest call) {
+        PeriodReport report = reports.of(account(call), period(call));
+        if (!report.isComplete() || !report.isLedgerComplete()) {
+            throw ProblemException.conflict(
+                    "error.not-closable", report.completeDays(), report.days().size());
+        }
+        reports.store().close(report.account().source(), report.period(), report.totals(), call.actor());
+    }
+
+    /** Stores the balances and reconciles the period's last day, which checks them. */
+    public void enterBalances(AdminRequest call, EnteredBalances entered) {
+        String source = account(call).source();
+        Period period = period(call);
+        String currency =
+                Objects.requireNonNullElse(entered.currency(), "").strip().toUpperCase(Locale.ROOT);
+        if (!Amounts.isCurrency(currency)) {
+            throw ProblemException.badRequest("currency", "error.invalid-currency");
+        }
+        List<StatedBalance> balances = new ArrayList<>();
+        entered.opening()
+                .filter(text -> !text.isBlank())
+                .ifPresent(text -> balances.add(new StatedBalance(
+                        period.first(),
+                        false,
+                        StatedBalance.Origin.ENTERED,
+                        currency,
+                        minor("opening", text, currency))));
+        entered.closing()
+                .filter(text -> !text.isBlank())
+                .ifPresent(text -> balances.add(new StatedBalance(
+                        period.last(),
+                        true,
+                        StatedBalance.Origin.ENTERED,
+                        currency,
+                        minor("closing", text, currency))));
+        reports.store().enterBalances(source, period, currency, balances, call.actor());
+        DiscrepancyMoves.runAgain(statements, source, Period.of(period.last()));
+    }
+
+    private static long minor(String field, @Nullable String amount, String currency) {
+        int decimals = Amounts.decimals(currency);
+        if (amount == null
+                || !amount.strip().matches("-?\\d{1,14}" + (decimals == 0 ? "" : "(\\.\\d{1," + decimals + "})?"))) {
+            throw ProblemException.badRequest(field, "error.invalid-amount", decimals);
+        }
+        return Amounts.minor(new BigDecimal(amount.strip()), currency);
     }
 
     public AdminResponse export(AdminRequest call, Language language) {
         PeriodReport report = reports.of(account(call), period(call));
-        List<Spreadsheets.Sheet> all = new ReportSheets(reports, language).of(report);
+        List<Spreadsheets.Sheet> all = new ReportSheets(reports, language).of(report, clock.instant());
         List<Spreadsheets.Sheet> sheets = all.stream()
                 .filter(sheet -> call.query("sheet").map(sheet.code()::equals).orElse(true))
                 .toList();
@@ -259,16 +447,25 @@ public final class BooksApi {
     }
 
     /** Stores the amount and reconciles the payout's day, which opens or resolves its discrepancy. */
-    public Payout enterAmount(AdminRequest call, String amount, Optional<String> currency) {
-        Payout payout = payout(call, currency);
-        int decimals = Amounts.decimals(payout.currency());
-        if (!amount.strip().matches("-?\\d{1,14}" + (decimals == 0 ? "" : "(\\.\\d{1," + decimals + "})?"))) {
-            throw ProblemException.badRequest("amount", "error.invalid-amount", decimals);
-        }
-        reports.enterBankAmount(
-                account(call), payout, Amounts.minor(new BigDecimal(amount.strip()), payout.currency()), call.actor());
-        StatementsApi.start(() -> statements.run(call.path("account"), Period.of(payout.day()), false))
-                .ifPresent(job -> job.await(Duration.ofSeconds(5)));
+    public Payout enterAmount(AdminRequest call, BankAmount entered) {
+        Payout payout = payout(call, entered.currency());
+        LocalDate day = entered.day()
+                .filter(text -> !text.isBlank())
+                .map(StatementsApi::day)
+                .orElse(payout.day());
+        var record = new PayoutRecord(
+                payout.id(),
+                payout.currency(),
+                Optional.of(day),
+                entered.bankReference().orElse("").strip(),
+                false);
+        reports.store()
+                .enterBankAmount(
+                        call.path("account"),
+                        record,
+                        minor("amount", entered.amount(), payout.currency()),
+                        call.actor());
+        DiscrepancyMoves.runAgain(statements, call.path("account"), Period.of(day));
         return payout(call, Optional.of(payout.currency()));
     }
 

@@ -27,12 +27,14 @@ import tallygate.gateway.reconcile.StoredCertificate;
 
 /** Lists, assigns and resolves discrepancies, and lists completeness certificates. */
 public final class DiscrepanciesApi {
+    private final DiscrepancyMoves moves;
     private final DiscrepancyStore store;
     private final StatementStore statements;
 
-    public DiscrepanciesApi(DiscrepancyStore store, StatementStore statements) {
-        this.store = store;
-        this.statements = statements;
+    public DiscrepanciesApi(DiscrepancyMoves moves) {
+        this.moves = moves;
+        this.store = moves.store();
+        this.statements = moves.statements();
     }
 
     /**
@@ -205,7 +207,7 @@ public final class DiscrepanciesApi {
             case "resolve" -> new DiscrepancyMove.Resolve(text("reason", reason, 1000));
             default -> new DiscrepancyMove.Reopen(text("reason", reason, 1000));
         };
-        return switch (store.move(call.id("id"), version, move, call.actor())) {
+        return switch (moves.move(call.id("id"), version, move, call.actor())) {
             case DiscrepancyStore.Moved.Made(DiscrepancyRow after) -> after;
             case DiscrepancyStore.Moved.Stale(DiscrepancyRow now) ->
                 throw ProblemException.conflict("error.discrepancy-state", now.id(), now.stateLine());

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -17,8 +19,10 @@ import tallygate.gateway.reconcile.ShopOrder;
 /** Receives order states from the shop, against which payments are reconciled. */
 public final class OrdersApi {
     private final OrderStore orders;
+    private final Supplier<Set<String>> accounts;
 
-    public OrdersApi(OrderStore orders) {
+    public OrdersApi(OrderStore orders, Supplier<Set<String>> accounts) {
+        this.accounts = accounts;
         this.orders = orders;
     }
 
@@ -29,6 +33,8 @@ public final class OrdersApi {
      * @param closedAt by the shop's clock, as 2026-03-01T10:00:00Z; for closed ones
      * @param amountMinor the order total; requires currency
      * @param payUntil the deadline for further partial payments
+     * @param paidAt for paid ones; default: now
+     * @param account that is to have its payment; default: any
      */
     public record OrderTold(
             String orderId,
@@ -36,7 +42,9 @@ public final class OrdersApi {
             Optional<String> closedAt,
             Optional<Long> amountMinor,
             Optional<String> currency,
-            Optional<String> payUntil) {}
+            Optional<String> payUntil,
+            Optional<String> paidAt,
+            Optional<String> account) {}
 
     public List<AdminRoute> routes() {
         return List.of(AdminRoute.post("/api/v1/orders", Permission.OPERATE, "orders.report", this::report)
@@ -49,14 +57,23 @@ public final class OrdersApi {
         if (order.isBlank()) {
             throw ProblemException.badRequest("orderId", LocalizedText.verbatim("is missing"));
         }
+        if (request.account().filter(name -> !accounts.get().contains(name)).isPresent()) {
+            throw ProblemException.badRequest("account", "error.no-statement-settings");
+        }
         try {
             ShopOrder.State state = ShopOrder.State.valueOf(
                     Optional.ofNullable(request.status()).orElse("").toUpperCase(Locale.ROOT));
-            orders.save(order, new ShopOrder(state, request.closedAt().map(Instant::parse), due(request)));
+            var reported = new ShopOrder(state, request.closedAt().map(Instant::parse), due(request));
+            orders.save(List.of(new OrderStore.Report(
+                    order,
+                    reported,
+                    request.account().orElse(""),
+                    request.paidAt().map(Instant::parse))));
             return AdminResponse.none();
         } catch (DateTimeException e) {
             throw ProblemException.badRequest(
-                    "closedAt, payUntil", LocalizedText.verbatim("must be a time such as 2026-03-01T10:00:00Z"));
+                    "closedAt, paidAt, payUntil",
+                    LocalizedText.verbatim("must be a time such as 2026-03-01T10:00:00Z"));
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("status", LocalizedText.verbatim("must be open, paid, closed or failed"));
         }

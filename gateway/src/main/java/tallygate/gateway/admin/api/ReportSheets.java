@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -27,28 +28,77 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.RowGroup;
+import tallygate.gateway.reconcile.books.Journal;
 import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
+import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
 
 /** The sheets of the accountant's workbook. Times are in the account's zone. */
 public record ReportSheets(PeriodReports reports, Language language) {
+    private static final int IN_TRANSIT_MAX = 100_000;
+
     private Messages text() {
         return Messages.of("books", language);
     }
 
-    public List<Sheet> of(PeriodReport report) {
+    public List<Sheet> of(PeriodReport report, Instant now) {
         Account account = report.account();
         Period period = report.period();
         Messages text = text();
         return List.of(
                 sheet(
                         "summary",
-                        "currency:10 figure:34 ledger:16 statement:16 difference:16 note:60",
-                        () -> summary(report).iterator(),
+                        "currency:10 figure:26 ledger:16 statement:16 difference:16 note:90",
+                        () -> summary(report, now).iterator(),
                         row -> row),
+                sheet(
+                        "journal",
+                        "day:12 journal-account:28 debit:14 credit:14 currency:10 note:80",
+                        () -> report.settled().stream()
+                                .flatMap(settled -> Journal.of(settled).stream())
+                                .iterator(),
+                        line -> List.of(
+                                period.last(),
+                                account.journal()
+                                        .getOrDefault(
+                                                line.role(), text.get("journal." + line.role(), account.source())),
+                                line.debit().signum() > 0 ? line.debit() : "",
+                                line.debit().signum() < 0 ? line.debit().negate() : "",
+                                line.currency(),
+                                text.get(
+                                                "journal." + line.entry(),
+                                                account.source(),
+                                                period.sentence().in(language))
+                                        + (report.isComplete() ? "" : " " + text.get("journal.provisional")))),
+                sheet(
+                        "in-transit",
+                        "day:12 order:24 figure:14 difference:14 currency:10 transaction:32 note:80",
+                        () -> reports.inTransit(report, IN_TRANSIT_MAX).iterator(),
+                        item -> List.of(
+                                orEmpty(item.day()),
+                                item.order(),
+                                text.get("figure." + item.figure().code()),
+                                item.amount(),
+                                item.currency(),
+                                item.transaction(),
+                                item.reason().in(language))),
+                sheet(
+                        "accepted",
+                        "day:12 order:24 ledger:14 statement:14 currency:10 accepted-by:16 time:20 reason:50 note:110",
+                        () -> report.accepted().iterator(),
+                        row -> List.of(
+                                orEmpty(row.finding().day()),
+                                row.finding().bizId(),
+                                signed(row.finding().oursMinor(), row.finding()),
+                                signed(row.finding().theirsMinor(), row.finding()),
+                                row.finding().currency(),
+                                row.resolvedBy(),
+                                orEmpty(row.resolvedAt().map(time -> local(time, account))),
+                                row.resolution(),
+                                row.finding().sentence().in(language))),
                 sheet(
                         "entries",
                         "time:20 order:24 figure:14 amount:14 currency:10 payment:32 effect:48 delivery:14",
@@ -66,7 +116,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
                 sheet(
                         "statement",
                         "day:12 time:20 order:24 figure:14 amount:14 currency:10 fees:12 net:14 settled-currency:12"
-                                + " transaction:32 payout:28 result:32",
+                                + " transaction:32 payout:28 result:32 settled-amount:16",
                         () -> reports.rows(account, period, _ -> true, Optional.empty()),
                         stored -> {
                             RowGroup row = RowGroup.of(stored);
@@ -82,7 +132,8 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                     row.settledCurrency(),
                                     stored.row().ids().transaction(),
                                     row.settlement().payout(),
-                                    MatchResult.label(stored.result()).in(language));
+                                    MatchResult.label(stored.result()).in(language),
+                                    settled(row.settled(), row));
                         }),
                 sheet(
                         "fees",
@@ -104,7 +155,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
                 sheet(
                         "payouts",
                         "payout:28 day:12 currency:10 collected:14 refunded:14 disputed:14 fees:12 other:12 carried:16"
-                                + " expected:14 paid-out:14 difference:12 status:12 note:90",
+                                + " expected:14 paid-out:14 difference:12 status:12 note:90 bank-reference:24",
                         () -> report.payouts().iterator(),
                         this::payout),
                 discrepancies(DiscrepancyQuery.unsettled(1)
@@ -119,7 +170,59 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                 text.get("day." + day.status().code()),
                                 day.reasons().stream()
                                         .map(reason -> reason.in(language))
-                                        .collect(Collectors.joining(" ")))));
+                                        .collect(Collectors.joining(" ")))),
+                sheet(
+                        "sources",
+                        "file:70 from:12 through:12 imported-by:16 time:20 sha256:68",
+                        () -> reports.store()
+                                .sourceFiles(account.source(), period)
+                                .iterator(),
+                        file -> List.of(
+                                file.name(),
+                                file.days().first(),
+                                file.days().last(),
+                                file.importedBy(),
+                                local(file.importedAt(), account),
+                                file.sha256())),
+                sheet(
+                        "later",
+                        "time:20 order:24 amount:14 currency:10 closed:14 now:14 note:70",
+                        () -> later(report).iterator(),
+                        row -> row));
+    }
+
+    /** What has come since the period was closed. */
+    private Stream<List<Object>> later(PeriodReport report) {
+        Account account = report.account();
+        Stream<List<Object>> totals = report.changes().stream()
+                .map(change -> List.of(
+                        "",
+                        "",
+                        "",
+                        change.currency(),
+                        orUnknown(change.closed()),
+                        orUnknown(change.now()),
+                        text().get(change.figure())));
+        Stream<List<Object>> entries = reports.laterEntries(report).stream()
+                .map(entry -> List.of(
+                        local(entry.enteredAt(), account),
+                        entry.order(),
+                        Amounts.major(entry.minor(), entry.currency()),
+                        entry.currency(),
+                        "",
+                        "",
+                        entry.effect()));
+        Stream<List<Object>> files = reports.laterFiles(report).stream()
+                .map(file -> List.of(local(file.importedAt(), account), "", "", "", "", "", file.name()));
+        return Stream.of(totals, entries, files).flatMap(Function.identity());
+    }
+
+    private static Object orEmpty(Optional<?> value) {
+        return value.isPresent() ? value.get() : "";
+    }
+
+    private Object orUnknown(Optional<BigDecimal> amount) {
+        return amount.isPresent() ? amount.get() : text().get("unknown");
     }
 
     public Sheet discrepancies(DiscrepancyQuery query) {
@@ -153,62 +256,69 @@ public record ReportSheets(PeriodReports reports, Language language) {
                 : Amounts.major(sign < 0 ? -Math.abs(minor.getAsLong()) : minor.getAsLong(), finding.currency());
     }
 
-    private List<List<Object>> summary(PeriodReport report) {
+    private List<List<Object>> summary(PeriodReport report, Instant now) {
         Messages text = text();
         List<List<Object>> rows = new ArrayList<>();
+        Consumer<String> note = sentence -> rows.add(List.of("", "", "", "", "", sentence));
+        for (Settled settled : report.settled()) {
+            settled.lines()
+                    .forEach((code, amount) -> rows.add(List.of(
+                            settled.currency(),
+                            text.get("settled." + code),
+                            "",
+                            orUnknown(amount),
+                            "",
+                            code.equals("closing")
+                                    ? settled.balance().sentence().in(language)
+                                    : "")));
+            note.accept("");
+        }
+        note.accept(text.get("comparison"));
         for (PeriodReport.Figures figures : report.currencies()) {
-            String currency = figures.currency();
             for (Category category : Category.booked()) {
                 rows.add(List.of(
-                        currency,
+                        figures.currency(),
                         text.get("figure." + category.code()),
                         figures.ledger(category),
-                        figures.statement(category),
-                        figures.difference(category),
+                        orUnknown(Optional.of(figures.statement(category)).filter(_ -> report.hasStatement())),
+                        orUnknown(Optional.of(figures.difference(category)).filter(_ -> report.hasStatement())),
                         ""));
             }
-            BiConsumer<String, BigDecimal> stated =
-                    (figure, amount) -> rows.add(List.of(currency, text.get("figure." + figure), "", amount, "", ""));
-            stated.accept("fees", figures.statement(Category.FEES));
-            stated.accept("other", figures.statement(Category.OTHER));
-            stated.accept("adjustments", figures.adjustments());
-            stated.accept("net", figures.net());
-            stated.accept("payouts", figures.statement(Category.PAYOUTS));
         }
-        rows.add(List.of(
-                "",
-                "",
-                "",
-                "",
-                "",
-                text.get(
-                        "lead",
-                        report.account().source(),
-                        report.period().sentence().in(language),
-                        report.account().zoneName())));
-        rows.add(List.of(
-                "",
-                "",
-                "",
-                "",
-                "",
-                text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies())));
+        note.accept("");
+        note.accept(text.get(
+                "lead",
+                report.account().source(),
+                report.period().sentence().in(language),
+                report.account().zoneName()));
+        note.accept(text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies()) + " "
+                + text.get("accepted-count", report.accepted().size()));
+        report.closing()
+                .ifPresent(closing -> note.accept(text.get(
+                        report.changes().isEmpty() ? "closed" : "closed-changed",
+                        closing.closedBy(),
+                        minute(closing.closedAt(), report.account()))));
         if (!report.isLedgerComplete()) {
-            rows.add(List.of("", "", "", "", "", text.get("ledger-incomplete")));
+            note.accept(text.get("ledger-incomplete"));
         }
+        note.accept(text.get("made", minute(now, report.account())));
         return rows;
+    }
+
+    private static String minute(Instant time, Account account) {
+        return local(time, account).truncatedTo(ChronoUnit.MINUTES).toString().replace('T', ' ');
     }
 
     private List<Object> payout(Payout payout) {
         List<Object> cells = new ArrayList<>(List.of(payout.id(), payout.day(), payout.currency()));
-        Stream.of(Category.COLLECTED, Category.REFUNDED, Category.DISPUTED, Category.FEES, Category.OTHER)
-                .forEach(category -> cells.add(Amounts.scaled(payout.part(category), payout.currency())));
+        Settled.PARTS.forEach(category -> cells.add(Amounts.scaled(payout.part(category), payout.currency())));
         Stream.of(Optional.of(payout.carried()), Optional.of(payout.expected()), payout.amount(), payout.difference())
                 .forEach(amount -> cells.add(amount.isEmpty() ? "" : Amounts.scaled(amount.get(), payout.currency())));
         Collections.addAll(
                 cells,
                 text().get("payout." + payout.status().code()),
-                payout.sentence().in(language));
+                payout.sentence().in(language),
+                payout.record().bankReference());
         return cells;
     }
 

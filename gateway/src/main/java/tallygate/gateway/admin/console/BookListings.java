@@ -5,22 +5,31 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.Mentions;
+import tallygate.gateway.admin.console.view.DiscrepancyKinds;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
 import tallygate.gateway.admin.console.view.Listing.Row;
 import tallygate.gateway.admin.console.view.PageContext;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.books.Coverage;
+import tallygate.gateway.reconcile.books.PeriodReport;
+import tallygate.gateway.reconcile.books.PeriodReports;
+import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
@@ -47,6 +56,117 @@ public record BookListings(PageContext context, Messages text) {
     /** Fees with more decimals than their currency are rounded. */
     public String money(BigDecimal amount, String currency) {
         return context.money(Amounts.minor(amount, currency), currency);
+    }
+
+    /** A dash would read as zero. */
+    public String money(Optional<BigDecimal> amount, String currency) {
+        return amount.map(known -> money(known, currency)).orElse(text.get("unknown"));
+    }
+
+    Listing coverage(List<Coverage> accounts, LocalDate today) {
+        return listing(
+                text.get("coverage"),
+                "account last-complete detection",
+                accounts.stream()
+                        .map(one -> new Row(
+                                one.account(),
+                                one.hasStatements() ? "/books/" + LocalUrls.encode(one.account()) : "",
+                                Cell.of(one.account()),
+                                Cell.withIcon(
+                                        one.isCurrent(today) ? "good" : "warn",
+                                        one.lastCompleteDay()
+                                                .map(LocalDate::toString)
+                                                .orElse(text.get(
+                                                        one.hasStatements()
+                                                                ? "coverage.never"
+                                                                : "coverage.no-statements"))),
+                                Cell.withIcon(
+                                        one.detection() == Coverage.Detection.NONE ? "warn" : "good",
+                                        text.get("detection." + one.detection().code()))))
+                        .toList(),
+                "no-rows");
+    }
+
+    Listing accepted(List<DiscrepancyRow> accepted) {
+        return listing(
+                text.get("sheet.accepted"),
+                "order day amount accepted-by reason",
+                accepted.stream()
+                        .map(one -> {
+                            DiscrepancyFinding finding = one.finding();
+                            OptionalLong ours = finding.oursMinor();
+                            OptionalLong theirs = finding.theirsMinor();
+                            return new Row(
+                                    Long.toString(one.id()),
+                                    "/discrepancies/" + one.id(),
+                                    Cell.of(
+                                            finding.bizId().isEmpty()
+                                                    ? context.shortened(finding.reference())
+                                                    : finding.bizId(),
+                                            DiscrepancyKinds.of(context, finding.kind())),
+                                    Cell.of(finding.day().orElseThrow().toString()),
+                                    Cell.of(
+                                            ours.isEmpty() && theirs.isEmpty()
+                                                    ? "–"
+                                                    : context.money(
+                                                            Math.abs(theirs.orElse(0) - ours.orElse(0)),
+                                                            finding.currency())),
+                                    Cell.of(one.resolvedBy()),
+                                    Cell.of(one.resolution()));
+                        })
+                        .toList(),
+                "no-rows");
+    }
+
+    Listing inTransit(List<PeriodReports.InTransit> items) {
+        return listing(
+                text.get("sheet.in-transit"),
+                "order day figure difference note",
+                items.stream()
+                        .map(item -> row(
+                                "",
+                                item.order().isEmpty()
+                                        ? item.transaction().isEmpty() ? "–" : context.shortened(item.transaction())
+                                        : item.order(),
+                                item.day().map(LocalDate::toString).orElse("–"),
+                                text.get("figure." + item.figure().code()),
+                                money(item.amount(), item.currency()),
+                                say(item.reason())))
+                        .toList(),
+                "no-rows");
+    }
+
+    Listing changes(List<PeriodReport.Change> changes) {
+        return listing(
+                text.get("changes"),
+                "figure closed now",
+                changes.stream()
+                        .map(change -> row(
+                                "",
+                                text.get(change.figure()),
+                                money(change.closed(), change.currency()),
+                                money(change.now(), change.currency())))
+                        .toList(),
+                "no-rows");
+    }
+
+    Listing later(List<ReportStore.LaterEntry> entries, List<ReportStore.SourceFile> files) {
+        return listing(
+                text.get("sheet.later"),
+                "reference order time amount",
+                Stream.concat(
+                                files.stream()
+                                        .map(file -> row("", file.name(), "", context.time(file.importedAt()), "")),
+                                entries.stream()
+                                        .map(entry -> row(
+                                                "",
+                                                entry.effect(),
+                                                entry.order(),
+                                                context.time(entry.enteredAt()),
+                                                context.money(entry.minor(), entry.currency()))))
+                        .limit(100)
+                        .toList(),
+                "no-rows");
     }
 
     private Listing listing(String title, String columns, List<Row> rows, String empty) {
@@ -120,12 +240,10 @@ public record BookListings(PageContext context, Messages text) {
                         .map(payout -> new Row(
                                 "",
                                 address(account, payout),
-                                Cell.of(payout.id()),
+                                Cell.of(payout.id(), payout.record().bankReference()),
                                 Cell.of(payout.day().toString()),
-                                Cell.of(money(payout.expected(), payout.currency())),
-                                Cell.of(payout.amount()
-                                        .map(amount -> money(amount, payout.currency()))
-                                        .orElse("–")),
+                                Cell.of(payout.isWithdrawal() ? "–" : money(payout.expected(), payout.currency())),
+                                Cell.of(money(payout.amount(), payout.currency())),
                                 Cell.withIcon(
                                         switch (payout.status()) {
                                             case EXPLAINED -> "good";
@@ -141,8 +259,7 @@ public record BookListings(PageContext context, Messages text) {
         String rows = address(account, "/rows", payout.days()) + "&payout=" + LocalUrls.encode(payout.id());
         String currency = payout.currency();
         List<Row> parts = new ArrayList<>();
-        for (Category category :
-                List.of(Category.COLLECTED, Category.REFUNDED, Category.DISPUTED, Category.FEES, Category.OTHER)) {
+        for (Category category : Settled.PARTS) {
             parts.add(row(
                     rows + "&figure=" + category.code(),
                     text.get("figure." + category.code()),
@@ -152,10 +269,13 @@ public record BookListings(PageContext context, Messages text) {
             parts.add(row("", text.get("column.carried"), money(payout.carried(), currency)));
         }
         parts.add(row(rows, text.get("column.expected"), money(payout.expected(), currency)));
+        parts.add(row("", text.get("column.paid-out"), money(payout.amount(), currency)));
         parts.add(row(
                 "",
-                text.get("column.paid-out"),
-                payout.amount().map(amount -> money(amount, currency)).orElse("–")));
+                text.get("column.bank-reference"),
+                payout.record().bankReference().isEmpty()
+                        ? text.get("unknown")
+                        : payout.record().bankReference()));
         payout.difference()
                 .ifPresent(
                         difference -> parts.add(row("", text.get("column.difference"), money(difference, currency))));
@@ -176,7 +296,10 @@ public record BookListings(PageContext context, Messages text) {
                         text.get("payout.enter"),
                         address(account, payout),
                         text.get("payout.check"),
-                        Listing.Field.text(text.get("payout.amount", currency), "amount"));
+                        Listing.Field.text(text.get("payout.amount", currency), "amount"),
+                        Listing.Field.preset(
+                                text.get("payout.day"), "day", payout.day().toString()),
+                        Listing.Field.optional(text.get("column.bank-reference"), "reference"));
     }
 
     Listing rows(List<StoredStatementRow> rows) {

@@ -52,6 +52,17 @@ public final class BookPages {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/books/{account}", Permission.READ, this::month),
+                AdminRoute.post("/books/{account}/balances", Permission.RECONCILE, call -> {
+                    books.enterBalances(
+                            call,
+                            new BooksApi.EnteredBalances(
+                                    call.requiredField("currency"), call.form("opening"), call.form("closing")));
+                    return backToMonth(call);
+                }),
+                AdminRoute.post("/books/{account}/close", Permission.RECONCILE, call -> {
+                    books.close(call);
+                    return backToMonth(call);
+                }),
                 AdminRoute.get("/books/{account}/rows", Permission.READ, this::rows),
                 AdminRoute.get("/books/{account}/entries", Permission.READ, this::entries),
                 AdminRoute.get("/books/{account}/export", Permission.READ, call -> books.export(call, language(call))),
@@ -67,7 +78,13 @@ public final class BookPages {
                         Permission.RECONCILE,
                         call -> AdminResponse.seeOther(BookListings.address(
                                 call.path("account"),
-                                books.enterAmount(call, call.requiredField("amount"), call.query("currency"))))),
+                                books.enterAmount(
+                                        call,
+                                        new BooksApi.BankAmount(
+                                                call.requiredField("amount"),
+                                                call.query("currency"),
+                                                call.form("day"),
+                                                call.form("reference")))))),
                 AdminRoute.get(
                         "/discrepancies.csv",
                         Permission.READ,
@@ -82,6 +99,10 @@ public final class BookPages {
                                                 .filter(text -> text.matches("\\d{1,9}"))
                                                 .map(Integer::valueOf),
                                         call.requiredField("reason")))));
+    }
+
+    private static AdminResponse backToMonth(AdminRequest call) {
+        return AdminResponse.seeOther(BookListings.address(call.path("account"), "", BooksApi.period(call)));
     }
 
     private BookListings listings(AdminRequest call) {
@@ -121,6 +142,14 @@ public final class BookPages {
                         listings,
                         "allDifferences",
                         all,
+                        "inTransit",
+                        listings.inTransit(report.hasStatement() ? reports.inTransit(report, DIFFERENCES) : List.of()),
+                        "accepted",
+                        listings.accepted(report.accepted()),
+                        "changes",
+                        listings.changes(report.changes()),
+                        "later",
+                        listings.later(reports.laterEntries(report), reports.laterFiles(report)),
                         "differences",
                         differences.nextPage(
                                 report.openDiscrepancies() > DIFFERENCES
@@ -154,19 +183,13 @@ public final class BookPages {
         Optional<Category> figure = figure(call);
         Optional<String> currency = call.query("currency");
         Optional<String> payout = call.query("payout");
-        boolean isAdjusted = call.query("figure").equals(Optional.of("adjustments"));
-        Predicate<RowGroup> selection = group -> payout.map(group.settlement().payout()::equals)
-                        .orElse(true)
-                && currency.map(code -> code.equals(group.currency()) || code.equals(group.settledCurrency()))
-                        .orElse(true)
-                && figure.map(category -> group.countsFor(
-                                category,
-                                currency.orElse(
-                                        category == Category.FEES ? group.settledCurrency() : group.currency())))
-                        .orElse(true)
-                && (!isAdjusted
-                        || !group.currency().equals(group.settledCurrency())
-                        || group.amount().compareTo(group.settled()) != 0);
+        // A payout and the settled figures count a row in the currency of the balance.
+        boolean isSettled = payout.isPresent() || call.query("settled").isPresent();
+        Predicate<RowGroup> selection =
+                group -> payout.map(group.settlement().payout()::equals).orElse(true)
+                        && currency.map((isSettled ? group.settledCurrency() : group.currency())::equals)
+                                .orElse(true)
+                        && figure.map(group::countsFor).orElse(true);
         Optional<PeriodReports.Position> after = call.query("after")
                 .map(POSITION::matcher)
                 .filter(Matcher::matches)
@@ -211,7 +234,7 @@ public final class BookPages {
 
     private AdminResponse page(
             AdminRequest call, Account account, Period period, String page, Listing listing, String after) {
-        String filters = call.queryString("figure", "currency", "payout");
+        String filters = call.queryString("figure", "currency", "payout", "settled");
         return views.table(
                 call,
                 listing.parent(

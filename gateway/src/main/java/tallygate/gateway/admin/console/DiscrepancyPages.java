@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.DiscrepanciesApi;
+import tallygate.gateway.admin.api.DiscrepancyMoves;
 import tallygate.gateway.admin.console.view.DiscrepancyKinds;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
@@ -33,11 +34,13 @@ public final class DiscrepancyPages {
     private static final String[] FILTERS = {"source", "kind", "order", "from", "through", "show"};
 
     private final Views views;
+    private final DiscrepancyMoves moves;
     private final DiscrepancyStore store;
 
-    public DiscrepancyPages(Views views, DiscrepancyStore store) {
+    public DiscrepancyPages(Views views, DiscrepancyMoves moves) {
         this.views = views;
-        this.store = store;
+        this.moves = moves;
+        this.store = moves.store();
     }
 
     public List<AdminRoute> routes() {
@@ -242,7 +245,7 @@ public final class DiscrepancyPages {
         String version = Optional.of(call.requiredField("version"))
                 .filter(text -> text.matches("\\d{1,9}"))
                 .orElse("0");
-        return switch (store.move(call.id("id"), Integer.parseInt(version), move, call.actor())) {
+        return switch (moves.move(call.id("id"), Integer.parseInt(version), move, call.actor())) {
             case DiscrepancyStore.Moved.Made made ->
                 AdminResponse.seeOther("/discrepancies/" + made.after().id());
             case DiscrepancyStore.Moved.Stale stale ->

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,8 +23,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.OperationsStore;
-import tallygate.gateway.reconcile.StatementStore;
-import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskCounts;
 
@@ -43,7 +41,7 @@ public final class OverviewPage {
     private final Trend trend;
     private final Supplier<List<EndpointService.EndpointUse>> endpoints;
     private final RouteStatusReader routeStatus;
-    private final StatementStore statements;
+    private final Supplier<List<Coverage>> coverage;
     private final AlertsApi alerts;
     private double storedBefore;
     private long storedBeforeAt;
@@ -58,11 +56,11 @@ public final class OverviewPage {
             Trend trend,
             Supplier<List<EndpointService.EndpointUse>> endpoints,
             RouteStatusReader routeStatus,
-            StatementStore statements,
+            Supplier<List<Coverage>> coverage,
             AlertsApi alerts) {
         this.alerts = alerts;
         this.routeStatus = routeStatus;
-        this.statements = statements;
+        this.coverage = coverage;
         this.views = views;
         this.store = store;
         this.operations = operations;
@@ -105,7 +103,7 @@ public final class OverviewPage {
                 endpoints.get(),
                 routeStatus.all(counts),
                 rejections(),
-                reconciliation(context),
+                coverage.get(),
                 alerts.list());
     }
 
@@ -119,18 +117,6 @@ public final class OverviewPage {
             }
         }
         return byReason;
-    }
-
-    /** The most recent day of the last week that was reconciled. */
-    private Optional<OverviewView.ReconciledDay> reconciliation(PageContext context) {
-        LocalDate today = LocalDate.ofInstant(context.now(), context.zone());
-        for (int age = 0; age <= 7; age++) {
-            List<StoredCertificate> certificates = statements.certificates(today.minusDays(age));
-            if (!certificates.isEmpty()) {
-                return Optional.of(new OverviewView.ReconciledDay(today.minusDays(age), age, certificates));
-            }
-        }
-        return Optional.empty();
     }
 
     private synchronized OverviewView.Intake intake(PageContext context) {

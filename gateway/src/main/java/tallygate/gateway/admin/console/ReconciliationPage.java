@@ -5,9 +5,10 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tallygate.gateway.admin.console.view.CoverageSummary;
 import tallygate.gateway.admin.console.view.DiscrepancyKinds;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
@@ -22,18 +23,19 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.reconcile.books.Coverage;
 
-/** The reconciliation status of the last seven days, and open discrepancies. */
+/** Each account's coverage, the last seven days, and open discrepancies. */
 public final class ReconciliationPage {
     private static final int DAYS = 7;
 
     private final Views views;
     private final DiscrepancyStore discrepancies;
     private final StatementStore statements;
-    private final Supplier<Set<String>> accounts;
+    private final Supplier<List<Coverage>> accounts;
 
     public ReconciliationPage(
-            Views views, DiscrepancyStore discrepancies, StatementStore statements, Supplier<Set<String>> accounts) {
+            Views views, DiscrepancyStore discrepancies, StatementStore statements, Supplier<List<Coverage>> accounts) {
         this.views = views;
         this.discrepancies = discrepancies;
         this.statements = statements;
@@ -44,81 +46,80 @@ public final class ReconciliationPage {
         return List.of(AdminRoute.get("/books", Permission.READ, this::show));
     }
 
-    /** A statement day and its certificates. */
-    private record Day(LocalDate day, List<StoredCertificate> certificates) {
-        long complete() {
-            return certificates.stream().filter(StoredCertificate::isComplete).count();
-        }
-
-        boolean isWhole() {
-            return complete() == certificates.size();
-        }
-    }
-
     private AdminResponse show(AdminRequest call) {
         PageContext context = views.context(call);
         LocalDate today = context.now().atZone(context.zone()).toLocalDate();
-        List<Day> days = IntStream.rangeClosed(1, DAYS)
-                .mapToObj(today::minusDays)
-                .map(day -> new Day(day, statements.certificates(day)))
-                .toList();
+        List<Coverage> coverage = accounts.get();
         List<DiscrepancyStore.Count> counts = discrepancies.counts();
+        Listing days = new Listing(
+                        context,
+                        context.text("reconciliation.statement-days"),
+                        "",
+                        IntStream.rangeClosed(1, DAYS)
+                                .mapToObj(age -> row(context, today.minusDays(age), coverage.size()))
+                                .toList())
+                .columns("reconciliation.statement-day", "common.status", "reconciliation.accounts");
         return views.page(
                 call,
                 "books",
                 Map.of(
                         "verdict",
-                        verdict(context, days.getFirst(), counts),
+                        verdict(context, coverage, counts),
                         "days",
-                        days(context, days),
+                        days,
                         "open",
                         open(context, counts),
+                        "coverage",
+                        BookListings.of(context).coverage(coverage, today),
                         "months",
-                        BookListings.of(context).months(accounts.get(), YearMonth.from(today))));
+                        BookListings.of(context)
+                                .months(
+                                        coverage.stream()
+                                                .filter(Coverage::hasStatements)
+                                                .map(Coverage::account)
+                                                .collect(Collectors.toSet()),
+                                        YearMonth.from(today))));
     }
 
-    private static Listing.Note verdict(PageContext context, Day day, List<DiscrepancyStore.Count> counts) {
+    private static Listing.Note verdict(
+            PageContext context, List<Coverage> coverage, List<DiscrepancyStore.Count> counts) {
         long open = counts.stream().mapToLong(DiscrepancyStore.Count::unsettled).sum();
-        String rest = open == 0
-                ? context.text("reconciliation.no-open-discrepancies")
-                : context.text("todo.discrepancies", context.number(open));
-        if (day.certificates().isEmpty()) {
-            return new Listing.Note(
-                    context.text("reconciliation.yesterday-not-reconciled", rest), open == 0 ? "" : "wait");
-        }
+        CoverageSummary summary = CoverageSummary.of(context, coverage);
         return new Listing.Note(
-                (day.isWhole()
-                                ? context.text("reconciliation.yesterday-complete")
-                                : context.text("reconciliation.yesterday-not-complete"))
-                        + rest,
-                day.isWhole() && open == 0 ? "good" : "wait");
+                context.text(
+                        "reconciliation.verdict",
+                        summary.title(),
+                        summary.text(),
+                        open == 0
+                                ? context.text("reconciliation.no-open-discrepancies")
+                                : context.text("todo.discrepancies", context.number(open))),
+                open > 0 ? "wait" : summary.tone());
     }
 
-    private static Listing days(PageContext context, List<Day> days) {
-        return new Listing(
-                        context,
-                        context.text("reconciliation.statement-days"),
-                        "",
-                        days.stream().map(day -> row(context, day)).toList())
-                .columns("reconciliation.statement-day", "common.status", "reconciliation.certificates");
-    }
-
-    private static Row row(PageContext context, Day day) {
-        String count = context.text(
-                "reconciliation.complete-label",
-                day.complete(),
-                day.certificates().size());
-        Cell state = day.certificates().isEmpty()
+    /** A day is complete only if it is for every account, also those without a certificate. */
+    private Row row(PageContext context, LocalDate day, int accountCount) {
+        Map<String, Boolean> certified = statements.certificates(day).stream()
+                .collect(Collectors.toMap(
+                        StoredCertificate::source, StoredCertificate::isComplete, Boolean::logicalAnd));
+        long complete =
+                certified.values().stream().filter(isComplete -> isComplete).count();
+        Cell state = certified.isEmpty()
                 ? Cell.withIcon("idle", context.text("reconciliation.not-reconciled"))
-                : day.isWhole()
+                : complete >= Math.max(accountCount, certified.size())
                         ? Cell.withIcon("good", context.text("reconciliation.complete"))
                         : Cell.withIcon("warn", context.text("reconciliation.incomplete"));
         return new Row(
-                day.day().toString(),
-                "/statements?day=" + day.day(),
-                Cell.of(day.day().toString()),
+                day.toString(),
+                "/statements?day=" + day,
+                Cell.of(day.toString()),
                 state,
-                Cell.of(day.certificates().isEmpty() ? "–" : count));
+                Cell.of(
+                        certified.isEmpty()
+                                ? "–"
+                                : context.text(
+                                        "reconciliation.complete-label",
+                                        complete,
+                                        Math.max(accountCount, certified.size()))));
     }
 
     private static Listing open(PageContext context, List<DiscrepancyStore.Count> counts) {

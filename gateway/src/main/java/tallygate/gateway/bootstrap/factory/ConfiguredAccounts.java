@@ -24,6 +24,8 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.StatementConfig;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.AgreedFee;
+import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
 import tallygate.gateway.reconcile.statement.CsvMapping;
 import tallygate.gateway.reconcile.statement.Notation;
@@ -70,6 +72,31 @@ public final class ConfiguredAccounts {
             }
         }
         return eventLists;
+    }
+
+    /** Of every account that has an endpoint. */
+    public List<Coverage> coverage(ReportStore store) {
+        return config.get().endpoints().stream()
+                .map(EndpointConfig::account)
+                .distinct()
+                .sorted()
+                .map(name -> new Coverage(
+                        name,
+                        config.get().statements().containsKey(name),
+                        detection(name),
+                        store.lastCompleteDay(name)))
+                .toList();
+    }
+
+    public Coverage.Detection detection(String account) {
+        if (eventLists().containsKey(account)) {
+            return Coverage.Detection.EVENT_LIST;
+        }
+        StatementConfig statement = config.get().statements().get(account);
+        boolean isAutomatic = statement != null
+                && (statement.folder().isPresent()
+                        || (statement.fetch().isOn() && feed(account).isPresent()));
+        return isAutomatic ? Coverage.Detection.STATEMENTS : Coverage.Detection.NONE;
     }
 
     /** How long the account's provider keeps listable events; empty if it has no event list. */
@@ -167,7 +194,8 @@ public final class ConfiguredAccounts {
                                         new BigDecimal(percent),
                                         statement.fees().fixedMinor()))),
                 targets,
-                readOptions(statement));
+                readOptions(statement),
+                statement.journal());
     }
 
     private static CsvMapping mapping(CsvConfig csv, ZoneId zone) {

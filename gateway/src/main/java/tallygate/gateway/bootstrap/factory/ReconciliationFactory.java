@@ -55,7 +55,7 @@ public final class ReconciliationFactory {
     /** Static, because an import creates no tasks and so needs no node number. */
     public static StatementImport importer(GatewayConfig config, MySqlStores stores, InstantSource clock) {
         return new StatementImport(
-                stores.statements(), new StatementReader(StatementLimits.standard(), uploadFolder(config)), clock);
+                stores.reconciliation(), new StatementReader(StatementLimits.standard(), uploadFolder(config)), clock);
     }
 
     public StatementImport importer() {

@@ -122,6 +122,12 @@ public final class MaintenanceJobs implements AutoCloseable {
 
     private void startReconciliationJobs() {
         scheduledGapCheck.start();
+        jobs.definePaced(
+                        "coverage",
+                        CoverageJob.INTERVAL,
+                        LONG_RUN,
+                        new CoverageJob(accounts, stores.reconciliation().reports(), runtime)::run)
+                .start();
         var folders = new StatementFolderJob(
                 config, accounts::account, factory.importer(), factory.reconciliation("reconcile"), stores, runtime);
         jobs.definePaced("statement-folders", POLL_INTERVAL, LONG_RUN, () -> {

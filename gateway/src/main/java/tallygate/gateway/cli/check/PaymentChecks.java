@@ -10,8 +10,10 @@ import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
+import tallygate.gateway.bootstrap.factory.ConfiguredAccounts;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.cli.check.Checkpoint.BilingualText;
+import tallygate.gateway.reconcile.books.Coverage;
 
 /** The go-live checks for endpoints: whether real payments are booked, reconciled and protected. */
 final class PaymentChecks {
@@ -79,8 +81,11 @@ final class PaymentChecks {
 
     /** Also names the movements for which a provider sends no webhook. */
     private Checkpoint reconciliation() {
+        var accounts = new ConfiguredAccounts(() -> config, () -> bindings);
         Checkpoint checked = check(
-                "reconciliation", endpoints(endpoint -> !config.statements().containsKey(endpoint.account())));
+                "reconciliation",
+                endpoints(endpoint -> !config.statements().containsKey(endpoint.account())
+                        || accounts.detection(endpoint.account()) == Coverage.Detection.NONE));
         var evidence = new BilingualText(
                 checked.evidence().english() + unreportedMovements("en"),
                 checked.evidence().chinese() + unreportedMovements("zh"));

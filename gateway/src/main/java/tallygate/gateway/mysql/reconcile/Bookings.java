@@ -213,7 +213,8 @@ final class Bookings {
                 amount.stream().mapToLong(money -> Math.abs(money.minor())).findAny(),
                 amount.map(Money::currency).orElse(""),
                 carrier.map(LocalPayment::status).orElse(TaskStatus.SUCCESS),
-                false);
+                false,
+                Optional.of(entry.time()));
         return Optional.of(new Booking(local, Optional.of(entry), isIgnored(payment, entry.effect())));
     }
 

@@ -18,7 +18,7 @@ import tallygate.gateway.reconcile.statement.Settlement;
 final class FileTotals {
     static final String COLUMNS =
             "SELECT bill_day, kind, verdict, currency, fee_currency, net_currency, payout, row_count, gross_minor,"
-                    + " fee, net FROM statement_total";
+                    + " fee, net, booked_day FROM statement_total";
 
     /** Imports and runs take the same lock before they change the file's rows. */
     private static final String LOCK =
@@ -26,17 +26,17 @@ final class FileTotals {
 
     private static final String SUM = """
         SELECT MIN(source) AS account, MIN(bill_day) AS bill_day, kind, verdict, currency, fee_currency, net_currency, payout,
-               COUNT(*) AS row_count, SUM(gross_minor) AS gross_minor, SUM(fee) AS fee, SUM(net) AS net
+               COUNT(*) AS row_count, SUM(gross_minor) AS gross_minor, SUM(fee) AS fee, SUM(net) AS net, booked_day
           FROM statement_row FORCE INDEX (PRIMARY)
          WHERE file_id = ? AND line > ? AND line <= ?
-         GROUP BY kind, verdict, currency, fee_currency, net_currency, payout, SIGN(statement_row.net)
+         GROUP BY kind, verdict, currency, fee_currency, net_currency, payout, booked_day, SIGN(statement_row.net)
         """;
 
     private static final MultiRowSql INSERT = MultiRowSql.of("""
         INSERT INTO statement_total (file_id, position, source, bill_day, kind, verdict, currency, fee_currency, net_currency, payout,
-                                     row_count, gross_minor, fee, net)
+                                     row_count, gross_minor, fee, net, booked_day)
         VALUES (…)
-        """, "(?" + ", ?".repeat(13) + ")");
+        """, "(?" + ", ?".repeat(14) + ")");
 
     private static final String MARK = "UPDATE statement_file SET is_summed = 1 WHERE id = ?";
 
@@ -84,7 +84,8 @@ final class FileTotals {
                         group.count(),
                         group.grossMinor(),
                         group.fee().amount(),
-                        group.settlement().net());
+                        group.settlement().net(),
+                        group.bookedDay());
     }
 
     static RowGroup group(Row row) throws SQLException {
@@ -96,6 +97,7 @@ final class FileTotals {
                 row.getLong("gross_minor"),
                 row.getString("currency"),
                 new Fee(row.optionalDecimal("fee"), row.getString("fee_currency")),
-                new Settlement(row.optionalDecimal("net"), row.getString("net_currency"), row.text("payout")));
+                new Settlement(row.optionalDecimal("net"), row.getString("net_currency"), row.text("payout")),
+                StatementRows.optionalDay(row, "booked_day"));
     }
 }

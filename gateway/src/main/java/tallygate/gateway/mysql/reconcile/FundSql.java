@@ -20,6 +20,9 @@ final class FundSql {
          LIMIT ?
         """;
 
+    static final String SUMS = "SELECT kind, SUM(amount_minor) AS sum_minor FROM fund_row FORCE INDEX (k_day)"
+            + " WHERE source = ? AND bill_day = ? GROUP BY kind";
+
     static final String LAST_BALANCE = """
         SELECT balance_minor
           FROM fund_row

@@ -22,8 +22,6 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 
 /** Stores discrepancies. Each transition commits together with its audit entry. */
 public final class MySqlDiscrepancyStore implements DiscrepancyStore {
-    /** The actor recorded for automatic resolutions and reopenings. */
-    static final Actor RECONCILE = new Actor("reconcile", "gateway");
 
     private final Transactor transactor;
 

@@ -100,6 +100,14 @@ public final class MySqlFundStore implements FundStore {
         });
     }
 
+    @Override
+    public Map<RowKind, Long> sums(String source, LocalDate day) {
+        return transactor.read(
+                "sum movements",
+                session -> session.prepare(FundSql.SUMS, IdColumns.column(source), day)
+                        .map(row -> RowKind.of(row.getInt("kind")), row -> row.getLong("sum_minor")));
+    }
+
     /** A sum is known only if every row states its value. */
     private static void book(Map<String, Map<RowKind, Booked>> found, Row row) throws SQLException {
         long rows = row.getLong("total");

@@ -4,9 +4,12 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import tallygate.gateway.ledger.Report;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -51,6 +54,24 @@ public final class MySqlOrderStore implements OrderStore {
            AND (LOCATE(CONCAT(source, ':paid:'), effect_key) = 1 OR LOCATE(CONCAT(source, ':captured:'), effect_key) = 1)
         """, "?");
 
+    private static final String ADD_UNVERIFIED = """
+        INSERT INTO unverified_order (order_no, source, paid_at)
+        VALUES (?, ?, COALESCE(CAST(? AS DATETIME(3)), UTC_TIMESTAMP(3)))
+            ON DUPLICATE KEY UPDATE source = IF(source = '', VALUES(source), source), paid_at = LEAST(paid_at, VALUES(paid_at))
+        """;
+    private static final MultiRowSql DELETE_UNVERIFIED =
+            MultiRowSql.of("DELETE FROM unverified_order WHERE order_no IN ((…))", "?");
+    private static final String UNVERIFIED = "SELECT order_no, source, paid_at FROM unverified_order"
+            + " WHERE source IN ('', ?) AND order_no > ? ORDER BY order_no LIMIT ?";
+    private static final String CLAIM = "UPDATE unverified_order SET source = ? WHERE order_no = ? AND source = ''";
+    private static final MultiRowSql COLLECTED = MultiRowSql.of("""
+        SELECT order_id, currency, SUM(delta_minor) AS collected
+          FROM ledger_entry FORCE INDEX (k_order)
+         WHERE order_id IN ((…)) AND kind IN ('paid', 'captured', 'payment-reversed') AND NOT is_test
+         GROUP BY order_id, currency
+        HAVING collected > 0
+        """, "?");
+
     private final Transactor transactor;
 
     public MySqlOrderStore(Transactor transactor) {
@@ -58,16 +79,60 @@ public final class MySqlOrderStore implements OrderStore {
     }
 
     @Override
-    public void save(String order, ShopOrder reported) {
-        transactor.update(
-                "save order",
-                SAVE,
-                IdColumns.column(order),
-                reported.state().ordinal(),
-                reported.closedAt(),
-                reported.due().map(ShopOrder.Due::amountMinor),
-                reported.due().map(ShopOrder.Due::currency).orElse(""),
-                reported.due().flatMap(ShopOrder.Due::until));
+    public void save(List<Report> reports) {
+        transactor.transaction("save orders", session -> {
+            for (Report report : reports) {
+                ShopOrder reported = report.state();
+                byte[] order = IdColumns.column(report.order());
+                session.update(
+                        SAVE,
+                        order,
+                        reported.state().ordinal(),
+                        reported.closedAt(),
+                        reported.due().map(ShopOrder.Due::amountMinor),
+                        reported.due().map(ShopOrder.Due::currency).orElse(""),
+                        reported.due().flatMap(ShopOrder.Due::until));
+                if (reported.state() == ShopOrder.State.PAID) {
+                    session.update(ADD_UNVERIFIED, order, IdColumns.column(report.account()), report.paidAt());
+                } else {
+                    Batches.updateAll(session, DELETE_UNVERIFIED, List.of(order));
+                }
+            }
+            return reports.size();
+        });
+    }
+
+    @Override
+    public List<Unverified> unverified(String source, String afterOrder, int limit) {
+        return transactor.read("unverified orders", session -> {
+            List<Unverified> page = session.prepare(
+                            UNVERIFIED, IdColumns.column(source), IdColumns.column(afterOrder), limit)
+                    .list(row -> new Unverified(
+                            row.text("order_no"),
+                            !row.text("source").isEmpty(),
+                            row.instant("paid_at"),
+                            new HashMap<>()));
+            Map<String, Map<String, Long>> byOrder =
+                    page.stream().collect(Collectors.toMap(Unverified::order, Unverified::collected));
+            Batches.forEach(
+                    session,
+                    COLLECTED,
+                    IdColumns.columns(byOrder.keySet()),
+                    row -> byOrder.getOrDefault(row.text("order_id"), new HashMap<>())
+                            .put(row.getString("currency"), row.getLong("collected")));
+            return page;
+        });
+    }
+
+    @Override
+    public void markVerified(Collection<String> orders) {
+        transactor.autocommit(
+                "verify orders", session -> Batches.updateAll(session, DELETE_UNVERIFIED, IdColumns.columns(orders)));
+    }
+
+    @Override
+    public boolean claim(String order, String source) {
+        return transactor.update("claim order", CLAIM, IdColumns.column(source), IdColumns.column(order)) == 1;
     }
 
     @Override

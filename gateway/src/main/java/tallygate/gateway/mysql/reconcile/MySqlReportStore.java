@@ -1,26 +1,38 @@
 package tallygate.gateway.mysql.reconcile;
 
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.mysql.audit.AuditSql;
+import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.TaskIds;
 
@@ -34,20 +46,58 @@ public final class MySqlReportStore implements ReportStore {
     private static final String GROUPS = FileTotals.COLUMNS + " WHERE source = ? AND bill_day BETWEEN ? AND ?";
     private static final MultiRowSql OF_PAYOUTS =
             MultiRowSql.of(FileTotals.COLUMNS + " FORCE INDEX (k_payout) WHERE source = ? AND payout IN ((…))", "?");
-    private static final MultiRowSql FACTS = MultiRowSql.of(
-            "SELECT payout, currency, bank_minor, opening_minor, closing_minor FROM statement_payout WHERE source = ?"
-                    + " AND payout IN ((…))",
-            "?");
-
-    private static final String ENTER = """
-        INSERT INTO statement_payout (source, payout, currency, bank_minor) VALUES (?, ?, ?, ?)
-            ON DUPLICATE KEY UPDATE bank_minor = VALUES(bank_minor)
+    private static final String FACT_COLUMNS =
+            "SELECT payout, currency, paid_on, bank_reference, is_whole, bank_minor FROM statement_payout";
+    private static final MultiRowSql FACTS =
+            MultiRowSql.of(FACT_COLUMNS + " WHERE source = ? AND payout IN ((…))", "?");
+    private static final String DATED_FACTS = FACT_COLUMNS + " WHERE source = ? AND paid_on BETWEEN ? AND ?";
+    private static final MultiRowSql SAVE_PAYOUTS = MultiRowSql.of("""
+        INSERT INTO statement_payout (source, payout, currency, paid_on, bank_reference, is_whole, bank_minor)
+        VALUES (…)
+            ON DUPLICATE KEY UPDATE paid_on = COALESCE(VALUES(paid_on), paid_on),
+               bank_reference = IF(VALUES(bank_reference) = '', bank_reference, VALUES(bank_reference)),
+               is_whole = GREATEST(is_whole, VALUES(is_whole)), bank_minor = COALESCE(VALUES(bank_minor), bank_minor)
+        """, "(?, ?, ?, ?, ?, ?, ?)");
+    private static final String BALANCES = "SELECT bill_day, is_closing, origin, currency, minor FROM statement_balance"
+            + " WHERE source = ? AND bill_day BETWEEN ? AND ?";
+    private static final MultiRowSql SAVE_BALANCES = MultiRowSql.of("""
+        INSERT INTO statement_balance (source, bill_day, is_closing, origin, currency, minor)
+        VALUES (…)
+            ON DUPLICATE KEY UPDATE minor = VALUES(minor)
+        """, "(?, ?, ?, ?, ?, ?)");
+    private static final String DELETE_BALANCES =
+            "DELETE FROM statement_balance WHERE source = ? AND bill_day = ? AND origin = ?";
+    private static final String DELETE_BALANCE = DELETE_BALANCES + " AND is_closing = ? AND currency = ?";
+    private static final String SOURCE_FILES = """
+        SELECT MIN(file_name) AS name, LOWER(HEX(sha256)) AS digest, MIN(bill_day) AS first_day, MAX(bill_day) AS last_day,
+               MIN(taken_by) AS imported_by, MAX(ended_at) AS imported_at
+          FROM statement_file
+         WHERE source = ? AND bill_day BETWEEN ? AND ? AND status = {file.imported}
+         GROUP BY sha256
+         ORDER BY imported_at
         """;
-
+    private static final String CLOSE =
+            "INSERT INTO period_close (source, first_day, last_day, closed_by, totals) VALUES (?, ?, ?, ?, ?)";
+    private static final String CLOSING = "SELECT closed_by, closed_at, totals FROM period_close"
+            + " WHERE source = ? AND first_day = ? AND last_day = ? ORDER BY id DESC LIMIT 1";
+    private static final String ENTRIES =
+            " FROM ledger_entry FORCE INDEX (PRIMARY) WHERE occurred_at >= ? AND occurred_at < ? AND account = ?";
+    private static final String ENTRIES_SINCE =
+            "SELECT occurred_at, entered_at, order_id, effect_key, overlong, delta_minor, currency" + ENTRIES
+                    + " AND entered_at >= ? AND delta_minor <> 0 AND NOT is_test ORDER BY occurred_at LIMIT ?";
+    private static final String FIRST_ENTRY = "SELECT occurred_at" + ENTRIES + " ORDER BY occurred_at LIMIT 1";
+    private static final String ACCEPTED = DiscrepancySql.COLUMNS + " FORCE INDEX (k_source)"
+            + " WHERE source = ? AND status = {discrepancy.resolved} AND resolved_by <> ? ORDER BY id";
     private static final String CERTIFICATES =
             CertificateSql.LATEST + " AND c.source = ? AND c.bill_day BETWEEN ? AND ? ORDER BY c.bill_day, c.endpoint";
 
     private static final String IS_OPEN = "d.status <> {discrepancy.resolved}";
+    private static final String LAST_COMPLETE_DAY =
+            "SELECT l.bill_day FROM (" + CertificateSql.LATEST.replace("c.body, ", "")
+                    + " AND c.source = ? AND c.bill_day > UTC_DATE() - INTERVAL 400 DAY) l"
+                    + " WHERE NOT EXISTS (SELECT 1 FROM discrepancy d FORCE INDEX (k_source) WHERE d.source = l.source"
+                    + " AND d.status IN ({discrepancy.open}, {discrepancy.in_work}) AND d.bill_day = l.bill_day)"
+                    + " GROUP BY l.bill_day HAVING MIN(l.is_complete) ORDER BY l.bill_day DESC LIMIT 1";
     private static final String UNDATED = """
         SELECT d.id, COALESCE(t.occurred_at, t.created_at, d.opened_at) AS occurred_at,
                IF(d.statement LIKE 'statement% of ____-__-__%', SUBSTRING(d.statement, LOCATE(' of ', d.statement) + 4, 10), NULL) AS named_day
@@ -79,7 +129,7 @@ public final class MySqlReportStore implements ReportStore {
         this.transactor = transactor;
     }
 
-    static Params bind(Params params, String source, Period period) throws SQLException {
+    private static Params bind(Params params, String source, Period period) throws SQLException {
         return params.addAll(IdColumns.column(source), period.first(), period.last());
     }
 
@@ -119,39 +169,209 @@ public final class MySqlReportStore implements ReportStore {
 
     @Override
     public List<PayoutFacts> payoutFacts(String source, Collection<String> payouts) {
-        return byPayouts(
-                FACTS,
-                source,
-                payouts,
-                row -> new PayoutFacts(
-                        row.text("payout"),
-                        row.getString("currency"),
-                        row.optionalLong("bank_minor"),
-                        row.optionalLong("opening_minor"),
-                        row.optionalLong("closing_minor")));
+        return byPayouts(FACTS, source, payouts, MySqlReportStore::facts);
     }
 
     @Override
-    public void enterBankAmount(String source, String payout, String currency, long minor, Actor actor) {
+    public List<PayoutFacts> payoutFacts(String source, Period period) {
+        return list("payouts of a period", DATED_FACTS, source, period, MySqlReportStore::facts);
+    }
+
+    private static PayoutFacts facts(Row row) throws SQLException {
+        return new PayoutFacts(
+                new PayoutRecord(
+                        row.text("payout"),
+                        row.getString("currency"),
+                        StatementRows.optionalDay(row, "paid_on"),
+                        row.getString("bank_reference"),
+                        row.getBoolean("is_whole")),
+                row.optionalLong("bank_minor"));
+    }
+
+    @Override
+    public void savePayouts(String source, List<PayoutRecord> payouts) {
+        transactor.transaction("save payouts", session -> savePayouts(session, source, payouts, OptionalLong.empty()));
+    }
+
+    private static int savePayouts(
+            JdbcSession session, String source, List<PayoutRecord> payouts, OptionalLong bankMinor)
+            throws SQLException {
+        return Batches.update(
+                session,
+                SAVE_PAYOUTS,
+                payouts,
+                (to, payout) -> to.addAll(
+                        IdColumns.column(source),
+                        IdColumns.column(payout.id()),
+                        payout.currency(),
+                        payout.day(),
+                        TextColumns.truncate(payout.bankReference(), 255),
+                        payout.isWhole(),
+                        bankMinor));
+    }
+
+    @Override
+    public void enterBankAmount(String source, PayoutRecord payout, long minor, Actor actor) {
         transactor.transaction("enter payout amount", session -> {
-            session.update(ENTER, IdColumns.column(source), IdColumns.column(payout), currency, minor);
-            String after = payout + ": " + Amounts.text(minor, currency);
-            AuditSql.write(session, actor, new AuditSql.Entry("payout-amount", "account", source, "", after, ""));
-            return minor;
+            audit(session, actor, "payout-amount", source, payout.id() + ": " + Amounts.text(minor, payout.currency()));
+            return savePayouts(session, source, List.of(payout), OptionalLong.of(minor));
+        });
+    }
+
+    private static void audit(JdbcSession session, Actor actor, String action, String source, String after)
+            throws SQLException {
+        AuditSql.write(session, actor, new AuditSql.Entry(action, "account", source, "", after, ""));
+    }
+
+    @Override
+    public List<StatedBalance> balances(String source, Period period) {
+        return list(
+                "balances",
+                BALANCES,
+                source,
+                period,
+                row -> new StatedBalance(
+                        row.date("bill_day"),
+                        row.getBoolean("is_closing"),
+                        StatedBalance.Origin.values()[row.getInt("origin")],
+                        row.getString("currency"),
+                        row.getLong("minor")));
+    }
+
+    @Override
+    public void saveBalances(String source, List<StatedBalance> balances) {
+        transactor.transaction("save balances", session -> saveBalances(session, source, balances));
+    }
+
+    private static int saveBalances(JdbcSession session, String source, List<StatedBalance> balances)
+            throws SQLException {
+        return Batches.update(
+                session,
+                SAVE_BALANCES,
+                balances,
+                (to, balance) -> to.addAll(
+                        IdColumns.column(source),
+                        balance.day(),
+                        balance.isClosing(),
+                        balance.origin().ordinal(),
+                        balance.currency(),
+                        balance.minor()));
+    }
+
+    @Override
+    public void saveColumnBalances(String source, LocalDate day, List<StatedBalance> balances) {
+        transactor.transaction("save balances of a day", session -> {
+            session.update(DELETE_BALANCES, IdColumns.column(source), day, StatedBalance.Origin.COLUMN.ordinal());
+            return saveBalances(session, source, balances);
         });
     }
 
     @Override
-    public void assignToWithdrawals(String source, Period period, int reachDays) {
-        Period reach = period.widened(reachDays, reachDays);
-        refreshGroups(source, reach);
-        transactor.autocommit(
-                "assign rows to withdrawals", session -> new Withdrawals(session, source).assign(period, reach));
+    public void enterBalances(
+            String source, Period period, String currency, List<StatedBalance> balances, Actor actor) {
+        transactor.transaction("enter balances", session -> {
+            int entered = StatedBalance.Origin.ENTERED.ordinal();
+            session.update(DELETE_BALANCE, IdColumns.column(source), period.first(), entered, false, currency);
+            session.update(DELETE_BALANCE, IdColumns.column(source), period.last(), entered, true, currency);
+            audit(
+                    session,
+                    actor,
+                    "balances-entered",
+                    source,
+                    period + " " + currency + ": "
+                            + balances.stream()
+                                    .map(balance -> (balance.isClosing() ? "closing " : "opening ") + balance.amount())
+                                    .collect(Collectors.joining(", ")));
+            return saveBalances(session, source, balances);
+        });
+    }
+
+    @Override
+    public List<SourceFile> sourceFiles(String source, Period period) {
+        return list(
+                "source files",
+                SOURCE_FILES,
+                source,
+                period,
+                row -> new SourceFile(
+                        row.getString("name"),
+                        row.getString("digest"),
+                        new Period(row.date("first_day"), row.date("last_day")),
+                        row.getString("imported_by"),
+                        row.instant("imported_at")));
+    }
+
+    @Override
+    public void close(String source, Period period, Map<String, BigDecimal> totals, Actor actor) {
+        String lines = totals.entrySet().stream()
+                .map(total -> total.getKey() + "=" + total.getValue().toPlainString())
+                .collect(Collectors.joining("\n"));
+        transactor.transaction("close period", session -> {
+            audit(session, actor, "period-closed", source, period.toString());
+            return bind(session.prepare(CLOSE), source, period)
+                    .addAll(TextColumns.truncate(actor.name(), 128), lines)
+                    .update();
+        });
+    }
+
+    @Override
+    public Optional<Closing> closing(String source, Period period) {
+        return list("closing", CLOSING, source, period, row -> {
+                    Map<String, BigDecimal> totals = new LinkedHashMap<>();
+                    row.getString("totals")
+                            .lines()
+                            .map(line -> line.split("=", 2))
+                            .forEach(total -> totals.put(total[0], new BigDecimal(total[1])));
+                    return new Closing(row.getString("closed_by"), row.instant("closed_at"), totals);
+                })
+                .stream()
+                .findFirst();
+    }
+
+    @Override
+    public List<LaterEntry> entriesSince(String source, StatementFormat.Day day, Instant since, int limit) {
+        return transactor.list(
+                "entries since a closing",
+                row -> new LaterEntry(
+                        row.instant("occurred_at"),
+                        row.instant("entered_at"),
+                        LongIds.text(row, "order_id"),
+                        Bookings.effectOf(row),
+                        row.getLong("delta_minor"),
+                        row.getString("currency")),
+                ENTRIES_SINCE,
+                day.from(),
+                day.to(),
+                IdColumns.column(source),
+                since,
+                limit);
+    }
+
+    @Override
+    public Optional<Instant> firstEntry(String source, Instant from, Instant until) {
+        return transactor.first(
+                "first entry", row -> row.instant("occurred_at"), FIRST_ENTRY, from, until, IdColumns.column(source));
+    }
+
+    @Override
+    public List<DiscrepancyRow> accepted(String source) {
+        return transactor.list(
+                "accepted discrepancies",
+                DiscrepancyRows::row,
+                ACCEPTED,
+                IdColumns.column(source),
+                DiscrepancyStore.RECONCILE.name());
     }
 
     @Override
     public List<StoredCertificate> certificates(String source, Period period) {
         return list("certificates", CERTIFICATES, source, period, MySqlStatementStore::certificate);
+    }
+
+    @Override
+    public Optional<LocalDate> lastCompleteDay(String source) {
+        return transactor.first(
+                "last complete day", row -> row.date("bill_day"), LAST_COMPLETE_DAY, IdColumns.column(source));
     }
 
     @Override

@@ -59,7 +59,10 @@ public final class MySqlStatementStore implements StatementStore {
                     file.day(),
                     TextColumns.truncate(file.name(), 255),
                     file.sha256(),
-                    TextColumns.truncate(file.importedBy(), 128));
+                    TextColumns.truncate(file.importedBy(), 128),
+                    file.contents().stream()
+                            .mapToInt(part -> 1 << part.ordinal())
+                            .sum());
             return session.prepare(StatementSql.FILE, IdColumns.column(file.source()), file.sha256(), file.day())
                     .list(StatementRows::file)
                     .getFirst();
@@ -129,11 +132,7 @@ public final class MySqlStatementStore implements StatementStore {
 
     private static RowResult match(Row row) throws SQLException {
         return new RowResult(
-                row.getLong("file_id"),
-                row.getLong("line"),
-                row.getString("verdict"),
-                row.optionalTaskId("task_id"),
-                Optional.empty());
+                row.getLong("file_id"), row.getLong("line"), row.getString("verdict"), row.optionalTaskId("task_id"));
     }
 
     @Override
@@ -171,12 +170,16 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public void markChargeback(StoredStatementRow row) {
+    public void correct(StoredStatementRow stored) {
+        StatementRow row = stored.row();
         transactor.update(
-                "mark chargeback",
-                StatementSql.MARK_CHARGEBACK,
-                row.file(),
-                row.row().line());
+                "correct statement row",
+                StatementSql.CORRECT,
+                row.kind().code(),
+                row.grossMinor(),
+                row.currency(),
+                stored.file(),
+                row.line());
     }
 
     @Override
@@ -236,6 +239,9 @@ public final class MySqlStatementStore implements StatementStore {
                     for (RowResult row : batch) {
                         params.addAll(
                                 row.line(), row.booked().map(Money::currency).orElse(""));
+                    }
+                    for (RowResult row : batch) {
+                        params.addAll(row.line(), row.bookedDay());
                     }
                     params.addAll(
                                     batch.getFirst().file(),

@@ -102,9 +102,7 @@ final class StatementRowWriter {
                         same.get(),
                         new StoredStatementRow(file.id(), file.day(), merged.at(row.line(), row.occurredAt())));
             } else if (before.file() != file.id() && !merged.equals(before.row())) {
-                replace(
-                        same.get(),
-                        new StoredStatementRow(before.file(), before.day(), merged, before.result(), before.task()));
+                replace(same.get(), before.with(merged));
             }
         }
         for (var ofFile : removed.entrySet()) {
@@ -155,6 +153,9 @@ final class StatementRowWriter {
 
     /** Keeps what is stored and adds what only the new row knows, such as its PaymentIntent or its payout. */
     private static StatementRow merge(StatementRow stored, StatementRow row) {
+        if (stored.kind() != row.kind()) {
+            return row.at(stored.line(), stored.occurredAt());
+        }
         RowIds old = stored.ids();
         boolean hasBetterIds = (old.effects().isEmpty() && !row.ids().effects().isEmpty())
                 || (RowIds.isStripeCharge(old.transaction())

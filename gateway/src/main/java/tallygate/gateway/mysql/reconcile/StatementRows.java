@@ -4,7 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -12,6 +16,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -54,7 +59,8 @@ final class StatementRows {
                         row.details().isRecurring(),
                         row.settlement().balanceMinor(),
                         stored.result(),
-                        stored.task());
+                        stored.task(),
+                        stored.bookedDay());
     }
 
     /** Identifies a movement across files. The status is left out because it can change between exports. */
@@ -116,10 +122,16 @@ final class StatementRows {
                 row.date("bill_day"),
                 read,
                 row.getString("verdict"),
-                row.optionalTaskId("task_id"));
+                row.optionalTaskId("task_id"),
+                optionalDay(row, "booked_day"));
+    }
+
+    static Optional<LocalDate> optionalDay(Row row, String column) throws SQLException {
+        return row.optionalString(column).map(LocalDate::parse);
     }
 
     static StoredFile file(Row row) throws SQLException {
+        int contents = row.getInt("contents");
         return new StoredFile(
                 row.getLong("id"),
                 row.getString("format"),
@@ -129,6 +141,9 @@ final class StatementRows {
                 row.getLong("rows_new"),
                 row.getLong("rows_known"),
                 row.getBoolean("covers_day"),
-                row.optionalInstant("ended_at"));
+                row.optionalInstant("ended_at"),
+                Stream.of(Contents.values())
+                        .filter(part -> (contents & 1 << part.ordinal()) != 0)
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 }

@@ -3,23 +3,29 @@ package tallygate.gateway.mysql.reconcile;
 import java.util.List;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.reconcile.statement.Contents;
 
 /** SQL for statement files, their rows and the pool of unmatched tasks. */
 public final class StatementSql {
+    private static final int WITH_ROWS =
+            1 << Contents.ACTIVITY.ordinal() | 1 << Contents.PAYOUT_ROWS.ordinal() | 1 << Contents.PAYOUTS.ordinal();
+
     private static final String FILE_COLUMNS = """
-        SELECT id, format, file_name, bill_day, status, rows_new, rows_known, covers_day, ended_at FROM statement_file
+        SELECT id, format, file_name, bill_day, status, rows_new, rows_known, covers_day, ended_at, contents
+          FROM statement_file
         """;
 
     static final String BEGIN = """
-        INSERT INTO statement_file (source, format, bill_day, file_name, sha256, taken_by)
-        VALUES (?, ?, ?, ?, ?, ?)
-        ON DUPLICATE KEY UPDATE id = id
+        INSERT INTO statement_file (source, format, bill_day, file_name, sha256, taken_by, contents)
+        VALUES (?, ?, ?, ?, ?, ?, ?)
+            ON DUPLICATE KEY UPDATE contents = VALUES(contents)
         """;
 
     static final String FILE = FILE_COLUMNS + " WHERE source = ? AND sha256 = ? AND bill_day = ?";
 
-    static final String FILES = FILE_COLUMNS
-            + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> {file.replaced} ORDER BY bill_day, id";
+    static final String FILES =
+            FILE_COLUMNS + " WHERE source = ? AND bill_day BETWEEN ? AND ? AND status <> {file.replaced}"
+                    + " AND (contents = 0 OR contents & %d <> 0) ORDER BY bill_day, id".formatted(WITH_ROWS);
 
     /** Serialises concurrent imports of one file. */
     static final String LOCK_FILE =
@@ -39,21 +45,22 @@ public final class StatementSql {
 
     static final String OUTDATE_TOTALS = "UPDATE statement_file SET is_summed = 0 WHERE id = ?";
 
-    static final String MARK_CHARGEBACK =
-            "UPDATE statement_row SET kind = {row.chargeback} WHERE file_id = ? AND line = ?";
+    static final String CORRECT =
+            "UPDATE statement_row SET kind = ?, gross_minor = ?, currency = ? WHERE file_id = ? AND line = ?";
 
     static final MultiRowSql ADD = MultiRowSql.of("""
                 INSERT INTO statement_row (file_id, line, source, bill_day, row_key, kind, txn, original, order_no, refund_no,
                                            effects, gross_minor, currency, fee, fee_currency, word, occurred_at, net, net_currency, payout, refunded_minor,
-                                   movement, disputed_minor, is_recurring, balance_minor, verdict, task_id)
+                                   movement, disputed_minor, is_recurring, balance_minor, verdict, task_id, booked_day)
         VALUES (…)
                 ON DUPLICATE KEY UPDATE line = line
-        """, "(?" + ", ?".repeat(26) + ")");
+        """, "(?" + ", ?".repeat(27) + ")");
 
     static final String ROW_COLUMNS = """
         SELECT r.file_id, r.line, r.bill_day, r.row_key, r.kind, r.txn, r.original, r.order_no, r.refund_no, r.effects, r.gross_minor,
                r.currency, r.fee, r.fee_currency, r.word, r.occurred_at, r.net, r.net_currency, r.payout, r.refunded_minor,
-               r.movement, r.disputed_minor, r.is_recurring, r.balance_minor, r.verdict, r.task_id
+               r.movement, r.disputed_minor, r.is_recurring, r.balance_minor, r.verdict, r.task_id,
+               r.booked_day
           FROM statement_row r
         """;
 
@@ -113,11 +120,12 @@ public final class StatementSql {
          WHERE kind = ? AND task_id IN ((…))
         """, "?");
 
-    /** Binds a line and a value for each row in each of the four lists, then the file and its range of lines. */
+    /** Binds a line and a value for each row in each of the five lists, then the file and its range of lines. */
     static final MultiRowSql SAVE_RESULTS = MultiRowSql.of("""
         UPDATE statement_row FORCE INDEX (PRIMARY)
            SET verdict = CASE line (…) ELSE verdict END, task_id = CASE line (…) ELSE task_id END,
-               booked_minor = CASE line (…) ELSE booked_minor END, booked_currency = CASE line (…) ELSE booked_currency END
+               booked_minor = CASE line (…) ELSE booked_minor END, booked_currency = CASE line (…) ELSE booked_currency END,
+               booked_day = CASE line (…) ELSE booked_day END
          WHERE file_id = ? AND line BETWEEN ? AND ?
         """, "WHEN ? THEN ?", " ");
 

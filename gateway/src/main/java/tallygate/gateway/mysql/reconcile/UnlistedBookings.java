@@ -22,14 +22,16 @@ import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 
-/** Finds a day's payments, refunds and chargebacks that no statement row lists. Each step is a query of bounded size. */
+/** Finds a day's entries that no statement row lists. Each step is a query of bounded size. */
 final class UnlistedBookings {
     private static final int PAGE = 5_000;
-    private static final String KINDS = "('paid', 'captured', 'refunded', 'charged-back')";
+    private static final String KINDS =
+            "('paid', 'captured', 'refunded', 'charged-back', 'payment-reversed', 'refund-reversed',"
+                    + " 'chargeback-reversed')";
 
     /** A reversal's row names the task of its payment without listing that payment. */
-    private static final String LISTS =
-            "(r.kind IN (%d, %d) OR %%s = 'charged-back')".formatted(RowKind.PAY.code(), RowKind.REFUND.code());
+    private static final String LISTS = "(r.kind IN (%d, %d) OR %%s NOT IN ('paid', 'captured', 'refunded'))"
+            .formatted(RowKind.PAY.code(), RowKind.REFUND.code());
 
     /** Covers all accounts, so that a page is bounded. */
     private static final String ENTRIES = """
@@ -121,7 +123,9 @@ final class UnlistedBookings {
                 boolean isPaymentOrRefund = RowKind.of(row.getInt("kind")).isPaymentOrRefund();
                 found.computeIfPresent(
                         row.taskId("task_id"),
-                        (_, local) -> isPaymentOrRefund || local.is(EffectKind.CHARGED_BACK) ? null : local);
+                        (_, local) -> isPaymentOrRefund || !(local.collects() || local.is(EffectKind.REFUNDED))
+                                ? null
+                                : local);
             });
             return found.values().stream().sorted(BookedTasks.OLDEST_FIRST).toList();
         });

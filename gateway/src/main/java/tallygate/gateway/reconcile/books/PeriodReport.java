@@ -2,12 +2,18 @@ package tallygate.gateway.reconcile.books;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.run.Balance;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
@@ -15,16 +21,22 @@ import tallygate.gateway.reconcile.statement.Period;
 /**
  * An account's period at a glance.
  *
+ * @param currencies the ledger beside the statement, in the payers' currencies
+ * @param payouts those that are dated in the period
+ * @param accepted the differences that users have accepted
  * @param isLedgerComplete false while the history of an earlier version is being entered
  */
 public record PeriodReport(
         Account account,
         Period period,
         List<Day> days,
+        List<Settled> settled,
         List<Figures> currencies,
         List<Payout> payouts,
+        List<DiscrepancyRow> accepted,
         long openDiscrepancies,
-        boolean isLedgerComplete) {
+        boolean isLedgerComplete,
+        Optional<ReportStore.Closing> closing) {
     public enum DayStatus {
         COMPLETE,
         INCOMPLETE,
@@ -72,7 +84,47 @@ public record PeriodReport(
         return days.stream().filter(day -> day.status() == DayStatus.COMPLETE).count();
     }
 
+    /** Every day is complete, and no balance differs unless that is accepted. */
     public boolean isComplete() {
-        return completeDays() == days.size();
+        return completeDays() == days.size()
+                && settled.stream()
+                        .noneMatch(one -> one.balance().status() == Balance.Status.DIFFERS
+                                && accepted.stream()
+                                        .map(DiscrepancyRow::finding)
+                                        .noneMatch(finding -> finding.kind().equals(Balance.GAP)
+                                                && finding.currency().equals(one.currency())));
+    }
+
+    public boolean hasStatement() {
+        return days.stream().anyMatch(day -> day.status() != DayStatus.NO_STATEMENT);
+    }
+
+    /** The known figures that closing keeps, such as {@code EUR settled.fees} and {@code USD ledger.collected}. */
+    public Map<String, BigDecimal> totals() {
+        Map<String, BigDecimal> totals = new LinkedHashMap<>();
+        settled.forEach(one -> one.lines()
+                .forEach((code, amount) ->
+                        amount.ifPresent(known -> totals.put(one.currency() + " settled." + code, known))));
+        currencies.forEach(one -> Category.booked()
+                .forEach(category -> totals.put(one.currency() + " ledger." + category.code(), one.ledger(category))));
+        return totals;
+    }
+
+    /** A total that has changed since the period was closed. It is empty while unknown. */
+    public record Change(String currency, String figure, Optional<BigDecimal> closed, Optional<BigDecimal> now) {}
+
+    public List<Change> changes() {
+        Map<String, BigDecimal> now = totals();
+        Map<String, BigDecimal> then = closing.map(ReportStore.Closing::totals).orElse(now);
+        return Stream.concat(then.keySet().stream(), now.keySet().stream())
+                .distinct()
+                .filter(key ->
+                        then.getOrDefault(key, BigDecimal.ZERO).compareTo(now.getOrDefault(key, BigDecimal.ZERO)) != 0)
+                .map(key -> new Change(
+                        key.substring(0, key.indexOf(' ')),
+                        key.substring(key.indexOf(' ') + 1),
+                        Optional.ofNullable(then.get(key)),
+                        Optional.ofNullable(now.get(key))))
+                .toList();
     }
 }

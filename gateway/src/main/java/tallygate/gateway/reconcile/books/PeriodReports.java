@@ -3,44 +3,63 @@ package tallygate.gateway.reconcile.books;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterators;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.gateway.audit.Actor;
+import java.util.stream.StreamSupport;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
+import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.run.Balance;
+import tallygate.gateway.reconcile.run.Balances;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.run.Payouts;
 import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /** Puts the ledger, the statements and the results of an account's period side by side. */
 public final class PeriodReports {
     private static final int PAGE = 1000;
+    private static final int POOL_MAX = 10_000;
+
+    /** How far from its entry the row of a movement in transit is looked for. */
+    private static final int TRANSIT_DAYS = 45;
+
+    /** Results of rows that need no explanation on their own day: they agree, are part of another row, or were not run. */
+    private static final Set<String> AGREEING =
+            Set.of("", "matched", "late-booked", "fee-mismatch", "fee-unknown", "refund-snapshot", "noted");
 
     private final Reconciliation.Stores stores;
     private final LedgerStore ledger;
@@ -53,28 +72,204 @@ public final class PeriodReports {
     public PeriodReport of(Account account, Period period) {
         stores.reports().dateDiscrepancies(account.source(), account::dayOf);
         Map<LocalDate, Long> open = stores.reports().openDiscrepancies(account.source(), period);
+        List<StatementStore.StoredFile> files = stores.statements().files(account.source(), period);
+        List<RowGroup> groups = stores.reports().groups(account.source(), period).stream()
+                .filter(group -> group.kind() != RowKind.UNREAD_FILE)
+                .toList();
+        List<Payout> payouts = payouts(account).of(period).stream()
+                .filter(payout -> period.contains(payout.day()))
+                .toList();
+        List<Settled> settled = settled(
+                new Balances(stores, account, period),
+                groups,
+                files.stream().anyMatch(StatementStore.StoredFile::hasMovements),
+                arePayoutsKnown(files, payouts));
         return new PeriodReport(
                 account,
                 period,
-                days(account, period, open),
-                figures(account, period),
-                payouts(account).of(period),
+                days(account, period, files, open),
+                settled,
+                figures(account, period, groups),
+                payouts,
+                stores.reports().accepted(account.source()).stream()
+                        .filter(row ->
+                                row.finding().day().filter(period::contains).isPresent())
+                        .toList(),
                 open.values().stream().mapToLong(Long::longValue).sum(),
-                ledger.state() == LedgerState.COMPLETE);
+                ledger.state() == LedgerState.COMPLETE,
+                stores.reports().closing(account.source(), period));
     }
 
     public Payouts payouts(Account account) {
-        return new Payouts(stores.statements(), stores.reports(), account);
+        return new Payouts(stores, account);
     }
 
-    public void enterBankAmount(Account account, Payout payout, long minor, Actor actor) {
-        stores.reports().enterBankAmount(account.source(), payout.id(), payout.currency(), minor, actor);
+    public ReportStore store() {
+        return stores.reports();
+    }
+
+    /** A file lists the payouts and lacks none that is dated in the period, or a user has entered every amount. */
+    private static boolean arePayoutsKnown(List<StatementStore.StoredFile> files, List<Payout> payouts) {
+        boolean areListed = files.stream().anyMatch(file -> file.contents().contains(Contents.PAYOUTS));
+        return (areListed || !payouts.isEmpty())
+                && payouts.stream()
+                        .allMatch(payout -> payout.amount().isPresent()
+                                || (areListed && payout.record().day().isEmpty()));
+    }
+
+    private static List<Settled> settled(
+            Balances balances, List<RowGroup> groups, boolean hasStatement, boolean arePayoutsKnown) {
+        Map<String, Map<Category, BigDecimal>> sums = new TreeMap<>();
+        Set<String> withoutFees = new HashSet<>();
+        balances.currencies().forEach(currency -> sums.put(currency, new EnumMap<>(Category.class)));
+        for (RowGroup group : groups) {
+            add(sums, group.settledCurrency(), Category.FEES, group.fees().negate());
+            if (group.kind() != RowKind.PAYOUT) {
+                add(sums, group.settledCurrency(), group.category(), group.settled());
+            }
+            if (group.kind() == RowKind.PAY
+                    && group.fee().amount().isEmpty()
+                    && group.settlement().net().isEmpty()) {
+                withoutFees.add(group.settledCurrency());
+            }
+        }
+        // Failed attempts and test rows move nothing, and make no currency one of the balance.
+        sums.entrySet()
+                .removeIf(sum -> !balances.currencies().contains(sum.getKey())
+                        && sum.getValue().values().stream().allMatch(amount -> amount.signum() == 0));
+        return sums.entrySet().stream()
+                .map(sum -> {
+                    Balance balance = balances.of(sum.getKey());
+                    return new Settled(
+                            sum.getValue(),
+                            hasStatement,
+                            !withoutFees.contains(sum.getKey()),
+                            arePayoutsKnown || balances.isOfFunds() || balance.status() == Balance.Status.AGREES,
+                            balance);
+                })
+                .toList();
+    }
+
+    /** The ledger entries of a closed period that were made after its closing, at most {@link #PAGE} a day. */
+    public List<ReportStore.LaterEntry> laterEntries(PeriodReport report) {
+        Account account = report.account();
+        return report.closing().stream()
+                .flatMap(closing -> report.period().days().stream()
+                        .flatMap(day -> names(account).stream()
+                                .flatMap(
+                                        name -> stores
+                                                .reports()
+                                                .entriesSince(name, account.day(day), closing.closedAt(), PAGE)
+                                                .stream())))
+                .toList();
+    }
+
+    public List<ReportStore.SourceFile> laterFiles(PeriodReport report) {
+        return report.closing().stream()
+                .flatMap(
+                        closing -> stores.reports().sourceFiles(report.account().source(), report.period()).stream()
+                                .filter(file -> file.importedAt().isAfter(closing.closedAt())))
+                .toList();
+    }
+
+    /**
+     * A movement that only the ledger or only the statement has in a period.
+     *
+     * @param amount what it adds to the difference between statement and ledger
+     */
+    public record InTransit(
+            Optional<LocalDate> day,
+            String order,
+            String transaction,
+            Category figure,
+            BigDecimal amount,
+            String currency,
+            Sentence reason) {}
+
+    /** Explains each difference by at most so many items, and ends it with what they leave unexplained. */
+    public List<InTransit> inTransit(PeriodReport report, int limit) {
+        Account account = report.account();
+        Period period = report.period();
+        Predicate<RowGroup> isBooked =
+                group -> group.kind().sign() != 0 && Category.booked().contains(group.category());
+        Stream<InTransit> onlyListed = stream(rows(
+                        account,
+                        period,
+                        isBooked.and(group -> !AGREEING.contains(group.result())
+                                || group.bookedDay()
+                                        .filter(day -> !period.contains(day))
+                                        .isPresent()),
+                        Optional.empty()))
+                .filter(stored -> stored.task().isEmpty()
+                        || stored.bookedDay()
+                                .filter(day -> !period.contains(day))
+                                .isPresent())
+                .map(stored -> item(
+                        stored,
+                        1,
+                        stored.bookedDay()
+                                .map(day -> Sentence.of("transit.booked-on", day))
+                                .orElse(Sentence.of("transit.not-booked", MatchResult.label(stored.result())))));
+        Stream<InTransit> listedOutside = stream(rows(
+                        account,
+                        period.widened(TRANSIT_DAYS, TRANSIT_DAYS),
+                        isBooked.and(group -> !period.contains(group.day())
+                                && group.bookedDay().filter(period::contains).isPresent()),
+                        Optional.empty()))
+                .map(stored -> item(stored, -1, Sentence.of("transit.listed-on", stored.day())));
+        Stream<InTransit> unlisted = stores.statements().pooled(account.source(), POOL_MAX).stream()
+                .filter(one -> period.contains(one.day()))
+                .map(one -> {
+                    LocalPayment local = one.local();
+                    return new InTransit(
+                            Optional.of(one.day()),
+                            local.bizId(),
+                            local.transaction(),
+                            Category.of(EffectKey.parse(local.effect()).kind().orElseThrow()),
+                            Amounts.major(-local.sign() * local.amountMinor().orElse(0), local.currency()),
+                            local.currency(),
+                            Sentence.of("transit.not-listed"));
+                });
+        List<InTransit> items = Stream.of(onlyListed, listedOutside, unlisted)
+                .flatMap(Function.identity())
+                .limit(limit)
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (PeriodReport.Figures figures : report.currencies()) {
+            for (Category category : Category.booked()) {
+                BigDecimal rest = items.stream()
+                        .filter(item ->
+                                item.figure() == category && item.currency().equals(figures.currency()))
+                        .map(InTransit::amount)
+                        .reduce(figures.difference(category), BigDecimal::subtract);
+                if (rest.signum() != 0) {
+                    items.add(new InTransit(
+                            Optional.empty(), "", "", category, rest, figures.currency(), Sentence.of("transit.rest")));
+                }
+            }
+        }
+        return items;
+    }
+
+    private static InTransit item(StoredStatementRow stored, int sign, Sentence reason) {
+        RowGroup row = RowGroup.of(stored);
+        return new InTransit(
+                Optional.of(stored.day()),
+                stored.row().ids().order(),
+                stored.row().ids().transaction(),
+                row.category(),
+                row.amount().multiply(BigDecimal.valueOf(sign)),
+                row.currency(),
+                reason);
+    }
+
+    private static <T> Stream<T> stream(Iterator<T> items) {
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(items, 0), false);
     }
 
     /** A certificate describes its last run, so later imports, entries and discrepancies override it. */
-    private List<PeriodReport.Day> days(Account account, Period period, Map<LocalDate, Long> open) {
-        var files = stores.statements().files(account.source(), period).stream()
-                .collect(Collectors.groupingBy(StatementStore.StoredFile::day));
+    private List<PeriodReport.Day> days(
+            Account account, Period period, List<StatementStore.StoredFile> imported, Map<LocalDate, Long> open) {
+        var files = imported.stream().collect(Collectors.groupingBy(StatementStore.StoredFile::day));
         var certificates = stores.reports().certificates(account.source(), period).stream()
                 .filter(certificate -> account.endpoints().stream()
                         .anyMatch(target -> target.endpoint().equals(certificate.endpoint())))
@@ -95,7 +290,7 @@ public final class PeriodReports {
             List<StatementStore.StoredFile> files,
             List<StoredCertificate> certificates,
             long open) {
-        if (files.isEmpty()) {
+        if (files.stream().noneMatch(StatementStore.StoredFile::hasMovements)) {
             return new PeriodReport.Day(
                     day, PeriodReport.DayStatus.NO_STATEMENT, open, List.of(Sentence.of("day.no-statement")));
         }
@@ -123,7 +318,7 @@ public final class PeriodReports {
                 reasons);
     }
 
-    private List<PeriodReport.Figures> figures(Account account, Period period) {
+    private List<PeriodReport.Figures> figures(Account account, Period period, List<RowGroup> groups) {
         Map<String, Map<Category, BigDecimal>> booked = new HashMap<>();
         Map<String, Map<Category, BigDecimal>> stated = new HashMap<>();
         Map<String, BigDecimal> adjustments = new HashMap<>();
@@ -142,13 +337,11 @@ public final class PeriodReports {
                 }
             }
         }
-        for (RowGroup group : stores.reports().groups(account.source(), period)) {
-            if (group.kind() != RowKind.UNREAD_FILE) {
-                add(stated, group.currency(), group.category(), group.amount());
-                add(stated, group.settledCurrency(), Category.FEES, group.fees().negate());
-                adjustments.merge(group.currency(), group.amount().negate(), BigDecimal::add);
-                adjustments.merge(group.settledCurrency(), group.settled(), BigDecimal::add);
-            }
+        for (RowGroup group : groups) {
+            add(stated, group.currency(), group.category(), group.amount());
+            add(stated, group.settledCurrency(), Category.FEES, group.fees().negate());
+            adjustments.merge(group.currency(), group.amount().negate(), BigDecimal::add);
+            adjustments.merge(group.settledCurrency(), group.settled(), BigDecimal::add);
         }
         return Stream.concat(booked.keySet().stream(), stated.keySet().stream())
                 .distinct()

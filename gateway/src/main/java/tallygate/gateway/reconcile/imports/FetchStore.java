@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** The queue of statement downloads. Due times use the database's clock. */
 public interface FetchStore {
-    /** @param report the provider's report name; empty for daily statements */
+    /** @param report the provider's name of a batch report, or the kind of a supplement; empty for daily statements */
     record Item(String source, LocalDate day, String report) {}
 
     /**

@@ -1,20 +1,19 @@
 package tallygate.gateway.reconcile.imports;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.FileDays;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
@@ -24,50 +23,56 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  * @param isSingleDay the user named one day, and all rows count for it
  * @param fileDays the days that the file itself names
  * @param rowDays the statement days of its rows
+ * @param range the time that selected its rows, if its name gives a period and a zone
  */
 record StatementCoverage(
-        Account account, Period period, boolean isSingleDay, FileDays fileDays, SortedSet<LocalDate> rowDays) {
-    private static final Pattern NAMED_PERIOD =
-            Pattern.compile("(?<!\\d)(20\\d\\d-?\\d\\d-?\\d\\d)([ _-]to[ _-]|[_~-])(20\\d\\d-?\\d\\d-?\\d\\d)(?!\\d)");
-
-    /**
-     * Stripe and WeChat Pay state the period in the file's name. If all rows are of one day, two dates count as a period only
-     * with "to" between them, because the second may be the date of the download.
-     */
-    private static Optional<Period> periodInName(String name, SortedSet<LocalDate> rowDays) {
-        Matcher dates = NAMED_PERIOD.matcher(name);
-        if (!dates.find() || (!dates.group(2).contains("to") && rowDays.size() < 2)) {
-            return Optional.empty();
-        }
-        try {
-            Period period = new Period(
-                    LocalDate.parse(dates.group(1).replace("-", ""), DateTimeFormatter.BASIC_ISO_DATE),
-                    LocalDate.parse(dates.group(3).replace("-", ""), DateTimeFormatter.BASIC_ISO_DATE));
-            return Optional.of(period).filter(_ -> rowDays.stream().allMatch(period.widened(1, 1)::contains));
-        } catch (DateTimeException | IllegalArgumentException _) {
-            return Optional.empty();
-        }
-    }
+        Account account,
+        Period period,
+        boolean isSingleDay,
+        FileDays fileDays,
+        SortedSet<LocalDate> rowDays,
+        Optional<StatementFormat.Day> range) {
 
     static StatementCoverage of(
-            Account account, StatementImport.Request request, FileDays read, SortedSet<LocalDate> rowDays)
+            Account account,
+            StatementImport.Request request,
+            FileDays read,
+            SortedSet<LocalDate> rowDays,
+            LocalDate today)
             throws BadStatementException {
         Optional<Period> requested = request.period();
-        FileDays fileDays = requested.isPresent()
-                ? read
-                : new FileDays(read.stated().or(() -> periodInName(request.name(), rowDays)), read.rows());
+        FileName name = new FileName(request.name());
+        Optional<Period> named = name.period(rowDays);
+        Set<Contents> contents = name.contents(read.contents());
+        FileDays fileDays =
+                new FileDays(read.stated().or(() -> named.filter(_ -> requested.isEmpty())), read.rows(), contents);
         Period period = requested
                 .or(fileDays::stated)
-                .or(() ->
-                        rowDays.isEmpty() ? Optional.empty() : Optional.of(new Period(rowDays.first(), rowDays.last())))
+                .or(() -> rowDays.isEmpty() ? read.rows() : Optional.of(new Period(rowDays.first(), rowDays.last())))
+                .or(() -> Optional.of(Period.of(today)).filter(_ -> contents.contains(Contents.ORDERS)))
                 .orElseThrow(() -> new BadStatementException(Sentence.of("file.no-period")));
+        boolean isOfDays = contents.contains(Contents.ACTIVITY)
+                || (contents.contains(Contents.PAYOUT_ROWS) && account.format().isDatedByPayout());
+        Optional<StatementFormat.Day> range = named.flatMap(days -> name.zone()
+                .map(zone -> new StatementFormat.Day(
+                        account.format().day(days.first(), zone).from(),
+                        account.format().day(days.last(), zone).to())));
+        if (contents.contains(Contents.BALANCES) && range.isPresent() && !range.equals(named.map(account::days))) {
+            throw new BadStatementException(
+                    Sentence.of("file.summary-zone", name.zone().orElseThrow(), account.zoneName()));
+        }
         StatementCoverage coverage = new StatementCoverage(
-                account, period, requested.filter(Period::isOneDay).isPresent(), fileDays, rowDays);
+                account, period, isOfDays && requested.filter(Period::isOneDay).isPresent(), fileDays, rowDays, range);
         if (coverage.span().isTooLong()) {
             throw new BadStatementException(
                     Sentence.of("file.long-period", coverage.span().sentence()));
         }
         return coverage;
+    }
+
+    /** Whether time selected the upload's rows. */
+    boolean isByTime() {
+        return fileDays.contents().contains(Contents.ACTIVITY);
     }
 
     /** The period and any other days that have rows. */
@@ -92,7 +97,7 @@ record StatementCoverage(
      * of a payout batch move together, if the batch's dates include the day.
      */
     boolean belongsTo(LocalDate day, StatementRow row) {
-        return isSingleDay && account.settlesInBatches()
+        return isSingleDay && !isByTime()
                 ? rowsReach(day, 0)
                 : account.dayOf(row.occurredAt()).equals(day);
     }
@@ -104,9 +109,15 @@ record StatementCoverage(
      */
     boolean covers(StatementStore.StoredFile part, Instant now) {
         LocalDate day = part.day();
-        // A batch is final, but an export made during its day lacks the rest of it.
-        if (!period.contains(day)
-                || (!account.settlesInBatches() && now.isBefore(account.day(day).to()))) {
+        StatementFormat.Day time = account.day(day);
+        // Payouts are final, but an export made during its day lacks the rest of it.
+        boolean isWhole = isByTime()
+                ? !now.isBefore(time.to())
+                        && range.map(shown -> !time.from().isBefore(shown.from())
+                                        && !time.to().isAfter(shown.to()))
+                                .orElse(true)
+                : isSingleDay;
+        if (!period.contains(day) || !isWhole) {
             return false;
         }
         if (fileDays.stated().isPresent()) {
@@ -115,9 +126,7 @@ record StatementCoverage(
         if (!isSingleDay || fileDays.rows().isEmpty() || rowsReach(day, 0)) {
             return true;
         }
-        // The user named a day after the file's last row. Some providers date statements so, but if no row is new, this
-        // is
-        // an earlier day's file again.
+        // Some providers date a statement after its last row. If no row is new, it is an earlier day's file again.
         return part.rowsNew() > 0 && rowsReach(day, account.format().daysLate());
     }
 

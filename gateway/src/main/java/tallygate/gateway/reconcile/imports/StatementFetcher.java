@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.provider.QueryTools;
@@ -17,6 +18,7 @@ import tallygate.callback.provider.StatementSource.Fetched;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.imports.FetchStore.Item;
 import tallygate.gateway.reconcile.imports.FetchStore.Leased;
@@ -24,6 +26,7 @@ import tallygate.gateway.reconcile.imports.FetchStore.Outcome;
 import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.signature.HashAlgorithm;
 
 /**
@@ -115,13 +118,14 @@ public final class StatementFetcher {
     private void fetch(Feed feed, Leased leased) throws InterruptedException {
         Item item = leased.item();
         try {
-            Path file = file(item);
+            Path file = file(feed, item);
             Files.createDirectories(file.getParent());
+            boolean isSupplement = feed.source().supplements().contains(item.report());
             StatementSource.Wanted wanted = new StatementSource.Wanted(
-                    StatementSource.TRADE,
+                    isSupplement ? item.report() : StatementSource.TRADE,
                     item.day(),
                     feed.account().zone(),
-                    item.report(),
+                    isSupplement ? "" : item.report(),
                     leased.resumeToken(),
                     BYTES_MAX);
             switch (feed.source().fetch(wanted, file, parts.tools())) {
@@ -140,8 +144,10 @@ public final class StatementFetcher {
     }
 
     /** Every attempt uses the same file, so a partial download is resumed or overwritten. */
-    private Path file(Item item) {
-        String name = item.report().isEmpty() ? item.day().toString() : item.report();
+    private Path file(Feed feed, Item item) {
+        String name = feed.source().isByDay()
+                ? item.day() + (item.report().isEmpty() ? "" : "-" + item.report())
+                : item.report();
         return parts.folder().resolve(safe(item.source())).resolve(safe(name));
     }
 
@@ -159,7 +165,15 @@ public final class StatementFetcher {
                     .importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
             parts.alerts().resolve(REFUSED, account.source());
             parts.alerts().resolve(NOT_FETCHED, account.source());
-            RunReport report = parts.reconciliation().run(account, item.day(), false);
+            RunReport report = parts.reconciliation()
+                    .run(account, imported.days(), false, Progress.NONE)
+                    .getLast();
+            // One after the other, so that no balance is checked before the day's payouts are there.
+            List<String> supplements = feed.source().supplements();
+            supplements.stream()
+                    .skip(supplements.indexOf(item.report()) + 1L)
+                    .findFirst()
+                    .ifPresent(next -> parts.wanted().enqueueNow(new Item(item.source(), item.day(), next)));
             parts.wanted().end(leased, Outcome.TAKEN, imported.rows() + " rows");
             log.info(
                     "account={} day={} report={} rows={} complete={} recovered={} discrepancies={} statement fetched",
@@ -198,7 +212,13 @@ public final class StatementFetcher {
         LocalDate day = leased.item().day();
         byte[] digest = HashAlgorithm.SHA256.of("no statement of " + account.source() + " " + day);
         var empty = new StatementStore.NewFile(
-                account.source(), account.format().code(), day, "no statement", digest, "fetch");
+                account.source(),
+                account.format().code(),
+                day,
+                "no statement",
+                digest,
+                "fetch",
+                Set.of(Contents.ACTIVITY));
         long file = parts.statements().beginImport(empty).id();
         Instant now = parts.tools().clock().instant();
         parts.statements()

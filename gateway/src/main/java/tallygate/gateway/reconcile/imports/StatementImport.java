@@ -24,13 +24,22 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StatementStore.NewFile;
 import tallygate.gateway.reconcile.StatementStore.StoredFile;
+import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.ExpectedStatement;
+import tallygate.gateway.reconcile.statement.OrderRow;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.RowSink;
+import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementReader;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.signature.HashAlgorithm;
@@ -46,11 +55,15 @@ public final class StatementImport {
     private static final int BUFFERED_MAX = 32 * BATCH_ROWS;
 
     private final StatementStore store;
+    private final ReportStore reports;
+    private final OrderStore orders;
     private final StatementReader statements;
     private final InstantSource clock;
 
-    public StatementImport(StatementStore store, StatementReader statements, InstantSource clock) {
-        this.store = store;
+    public StatementImport(Reconciliation.Stores stores, StatementReader statements, InstantSource clock) {
+        this.store = stores.statements();
+        this.reports = stores.reports();
+        this.orders = stores.orders();
         this.statements = statements;
         this.clock = clock;
     }
@@ -99,7 +112,9 @@ public final class StatementImport {
             byte[] sha256,
             long rows,
             StatementPreview preview,
-            StatementCoverage coverage) {
+            StatementCoverage coverage,
+            List<PayoutRecord> payouts,
+            List<StatedBalance> balances) {
         Imported imported(Request request, Collection<StoredFile> parts, boolean wasKnown, boolean dryRun) {
             return new Imported(
                     request.name(),
@@ -128,6 +143,7 @@ public final class StatementImport {
                 request.sha1(),
                 account.options(),
                 account.dayOf(clock.instant()));
+        expected = new FileName(request.name()).zone().map(expected::in).orElse(expected);
         Validated file;
         try {
             file = validate(account, request, expected, progress);
@@ -142,16 +158,22 @@ public final class StatementImport {
         if (request.replace()) {
             // Newest first: later files rely on earlier ones for the rows they share.
             store.files(account.source(), coverage.period()).stream()
-                    .filter(old -> old.isFund() == account.format().isFund())
+                    .filter(old -> old.isFund() == account.format().isFund()
+                            && old.isReplacedBy(coverage.fileDays().contents()))
                     .sorted(Comparator.comparingLong(StoredFile::id).reversed())
                     .forEach(store::discard);
         }
         Map<LocalDate, StoredFile> stored = begin(account, request, file);
         boolean wasKnown = stored.values().stream().allMatch(StoredFile::isImported);
+        if (file.coverage().fileDays().contents().contains(Contents.ORDERS)) {
+            saveOrders(account, request, file);
+        }
         if (!wasKnown) {
             insert(account, request, file, stored, progress);
             stored = begin(account, request, file);
         }
+        reports.savePayouts(account.source(), file.payouts());
+        reports.saveBalances(account.source(), file.balances());
         Instant now = clock.instant();
         store.finishImport(
                 stored.values().stream().collect(Collectors.toMap(StoredFile::id, part -> coverage.covers(part, now))));
@@ -168,7 +190,8 @@ public final class StatementImport {
                     day,
                     request.name(),
                     file.sha256(),
-                    request.importedBy());
+                    request.importedBy(),
+                    file.coverage().fileDays().contents());
             stored.put(day, store.beginImport(part));
         }
         return stored;
@@ -186,8 +209,18 @@ public final class StatementImport {
         StatementPreview.Builder preview = new StatementPreview.Builder(account, request.name(), progress);
         try (DigestInputStream in = open(request.file())) {
             long rows = statements.read(account.format(), in, expected, preview);
-            StatementCoverage coverage = StatementCoverage.of(account, request, preview.days(), preview.rowDays());
-            return new Validated(expected, in.getMessageDigest().digest(), rows, preview.build(coverage), coverage);
+            StatementCoverage coverage =
+                    StatementCoverage.of(account, request, preview.days(), preview.rowDays(), expected.today());
+            boolean arePayoutsWhole =
+                    !coverage.isByTime() && coverage.fileDays().contents().contains(Contents.PAYOUT_ROWS);
+            return new Validated(
+                    expected,
+                    in.getMessageDigest().digest(),
+                    rows,
+                    preview.build(coverage),
+                    coverage,
+                    preview.payouts(arePayoutsWhole),
+                    preview.balances());
         } catch (BadStatementException.NotationFoundException e) {
             throw e;
         } catch (BadStatementException e) {
@@ -241,6 +274,32 @@ public final class StatementImport {
             }
             throw e;
         }
+    }
+
+    /** An order without a date counts for the last day of the period. */
+    private void saveOrders(Account account, Request request, Validated file) throws IOException {
+        List<OrderStore.Report> batch = new ArrayList<>();
+        Instant undated = account.day(file.coverage().period().last()).to().minusSeconds(1);
+        try (InputStream in = Files.newInputStream(request.file())) {
+            statements.read(account.format(), in, file.expected(), new RowSink() {
+                @Override
+                public void row(StatementRow row) {}
+
+                @Override
+                public void order(OrderRow row) {
+                    batch.add(new OrderStore.Report(
+                            row.order(),
+                            ShopOrder.of(row),
+                            account.source(),
+                            row.time().or(() -> Optional.of(undated))));
+                    if (batch.size() == BATCH_ROWS) {
+                        orders.save(batch);
+                        batch.clear();
+                    }
+                }
+            });
+        }
+        orders.save(batch);
     }
 
     private static BadStatementException changed(Request request) {

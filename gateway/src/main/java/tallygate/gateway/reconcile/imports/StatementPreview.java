@@ -3,9 +3,11 @@ package tallygate.gateway.reconcile.imports;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -14,8 +16,11 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.FileDays;
+import tallygate.gateway.reconcile.statement.OrderRow;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.RowSink;
+import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
@@ -25,6 +30,7 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  * @param notUnderstood the first rows of unknown type and unread files
  * @param periodFrom the first day that the file is imported for
  * @param periodStated the file names its period; otherwise days without sales before the first or after the last row are unknown
+ * @param coversDays false for the rows of payouts, lists of payouts or orders, and balances, which show no day in full
  */
 public record StatementPreview(
         String format,
@@ -36,8 +42,10 @@ public record StatementPreview(
         List<SampleRow> notUnderstood,
         String periodFrom,
         String periodThrough,
-        boolean periodStated) {
+        boolean periodStated,
+        boolean coversDays) {
     private static final int SAMPLE_ROWS = 10;
+    private static final int RECORDS_MAX = 100_000;
 
     /** @param report empty if the file was not recognised */
     public record Member(String name, String report, long rows) {}
@@ -55,7 +63,7 @@ public record StatementPreview(
             String status,
             String occurredAt) {}
 
-    /** Builds a preview in constant memory. */
+    /** Builds a preview, and collects payouts and balances, in bounded memory. */
     static final class Builder implements RowSink {
         private final Account account;
         private final String uploadName;
@@ -67,7 +75,9 @@ public record StatementPreview(
         private Instant first = Instant.MAX;
         private Instant last = Instant.MIN;
         private final SortedSet<LocalDate> rowDays = new TreeSet<>();
-        private FileDays days = new FileDays(Optional.empty(), Optional.empty());
+        private FileDays days = new FileDays(Optional.empty(), Optional.empty(), Set.of());
+        private final Map<String, PayoutRecord> payouts = new HashMap<>();
+        private final List<StatedBalance> balances = new ArrayList<>();
         private long unsigned;
         private long rows;
 
@@ -85,8 +95,11 @@ public record StatementPreview(
         @Override
         public void row(StatementRow row) throws BadStatementException {
             progress.update(Progress.Phase.VALIDATING, ++rows, 0);
-            Member file = files.removeLast();
-            files.add(new Member(file.name(), file.report(), file.rows() + 1));
+            countRow();
+            if (!row.settlement().payout().isEmpty()) {
+                payout(new PayoutRecord(
+                        row.settlement().payout(), row.settlement().currency(), Optional.empty(), "", false));
+            }
             String kind = row.kind().label();
             long minor = row.kind().sign() != 0
                     ? row.grossMinor()
@@ -110,6 +123,43 @@ public record StatementPreview(
             if (row.kind().isNotUnderstood() && !account.options().isNonPayment(row.status())) {
                 sample(row, notUnderstood);
             }
+        }
+
+        private void countRow() {
+            Member file = files.removeLast();
+            files.add(new Member(file.name(), file.report(), file.rows() + 1));
+        }
+
+        @Override
+        public void order(OrderRow order) {
+            countRow();
+        }
+
+        @Override
+        public void payout(PayoutRecord payout) {
+            if (payouts.size() < RECORDS_MAX) {
+                payouts.merge(payout.currency() + payout.id(), payout, PayoutRecord::with);
+            }
+        }
+
+        @Override
+        public void balance(StatedBalance balance) {
+            countRow();
+            if (balances.size() < RECORDS_MAX) {
+                balances.add(balance);
+            }
+        }
+
+        /** @param areWhole the upload has all rows of its payouts */
+        List<PayoutRecord> payouts(boolean areWhole) {
+            return payouts.values().stream()
+                    .map(payout -> new PayoutRecord(
+                            payout.id(), payout.currency(), payout.day(), payout.bankReference(), areWhole))
+                    .toList();
+        }
+
+        List<StatedBalance> balances() {
+            return balances;
         }
 
         private static void sample(StatementRow row, List<SampleRow> samples) {
@@ -150,7 +200,8 @@ public record StatementPreview(
                     notUnderstood,
                     coverage.period().first().toString(),
                     coverage.period().last().toString(),
-                    coverage.fileDays().stated().isPresent());
+                    coverage.fileDays().stated().isPresent(),
+                    coverage.isByTime() || coverage.isSingleDay());
         }
 
         private String day(Instant time) {

@@ -6,9 +6,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.OrderStore;
@@ -24,7 +27,8 @@ import tallygate.gateway.task.TaskStatus;
 
 /** Loads what is known about a batch of statement rows and matches them. It changes nothing. */
 final class BatchMatcher {
-    record Match(StoredStatementRow stored, MatchResult result, RowMatcher.Context known) {
+    /** @param isCorrected the ledger has shown the row to have another kind or amount than the stored one */
+    record Match(StoredStatementRow stored, MatchResult result, RowMatcher.Context known, boolean isCorrected) {
         StatementRow row() {
             return stored.row();
         }
@@ -49,10 +53,10 @@ final class BatchMatcher {
         this.now = now;
     }
 
-    List<Match> match(List<StoredStatementRow> batch) {
+    List<Match> match(List<StoredStatementRow> read) {
         Set<String> effects = new HashSet<>();
         Set<String> orders = new HashSet<>();
-        for (StoredStatementRow stored : batch) {
+        for (StoredStatementRow stored : read) {
             effects.addAll(stored.row().ids().effects());
             String original = stored.row().ids().original();
             if (!original.isEmpty()) {
@@ -68,6 +72,8 @@ final class BatchMatcher {
         Map<String, LocalPayment> voided = new HashMap<>(byEffect);
         voided.values().removeIf(local -> !local.isVoided());
         byEffect.values().removeIf(LocalPayment::isVoided);
+        List<StoredStatementRow> batch =
+                read.stream().map(stored -> identified(stored, byEffect)).toList();
         Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch, byEffect);
         Map<String, ShopOrder> reported = shop.find(orders);
         Map<String, OrderStore.Elsewhere> elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
@@ -79,8 +85,7 @@ final class BatchMatcher {
             StoredStatementRow stored = batch.get(i);
             RowMatcher.Context known = new RowMatcher.Context(
                     byEffect, voided, byOrder, related.get(i), reported, elsewhere, links.link(stored, related.get(i)));
-            boolean isWaived = stored.row().kind().isNotUnderstood()
-                    && account.options().isNonPayment(stored.row().status());
+            stored = stored.with(asBooked(stored.row(), known));
             // Batches always settle days later, so their rows are never late.
             RowMatcher matcher = new RowMatcher(
                     account.rules().orderPrefix(),
@@ -89,10 +94,46 @@ final class BatchMatcher {
                             ? Instant.MIN
                             : account.day(stored.day()).from(),
                     now);
+            MatchResult result = matcher.match(stored.row(), known);
+            boolean isWaived = result instanceof MatchResult.NotUnderstood(String type)
+                    && account.options().isNonPayment(type);
             matches.add(
-                    new Match(stored, isWaived ? new MatchResult.Noted() : matcher.match(stored.row(), known), known));
+                    new Match(stored, isWaived ? new MatchResult.Noted() : result, known, !stored.equals(read.get(i))));
         }
         return matches;
+    }
+
+    /** A row whose type does not tell its kind has the kind of the entry with its id. */
+    private static StoredStatementRow identified(StoredStatementRow stored, Map<String, LocalPayment> byEffect) {
+        StatementRow row = stored.row();
+        if (row.kind() != RowKind.OTHER && row.kind() != RowKind.UNKNOWN) {
+            return stored;
+        }
+        return row.ids().effects().stream()
+                .map(byEffect::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(local -> local.collects()
+                        ? RowKind.PAY
+                        : local.is(EffectKind.REFUNDED) ? RowKind.REFUND : RowKind.CHARGEBACK)
+                .map(kind -> stored.with(row.as(kind, row.grossMinor(), row.currency())))
+                .orElse(stored);
+    }
+
+    /** A refund or reversal may turn out to be a chargeback, and a converted row may lack the payer's amount. */
+    private static StatementRow asBooked(StatementRow row, RowMatcher.Context known) {
+        LocalPayment local = row.kind().sign() == 0 || row.kind() == RowKind.NOT_CAPTURED
+                ? null
+                : RowMatcher.task(row, known).orElse(null);
+        if (local == null) {
+            return row;
+        }
+        RowKind kind = local.is(EffectKind.CHARGED_BACK) && Category.of(row.kind()) != Category.DISPUTED
+                ? RowKind.CHARGEBACK
+                : row.kind();
+        return PaymentLinks.hasOnlySettledAmount(row, local)
+                ? row.as(kind, local.amountMinor().orElseThrow(), local.currency())
+                : row.as(kind, row.grossMinor(), row.currency());
     }
 
     /** Only for the rows that no effect key matches. */

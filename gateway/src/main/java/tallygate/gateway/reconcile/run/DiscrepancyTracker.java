@@ -3,7 +3,9 @@ package tallygate.gateway.reconcile.run;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,11 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /** Opens and resolves an account's discrepancies during one run, within the account's limit. */
@@ -35,9 +39,17 @@ final class DiscrepancyTracker {
     private final Map<LocalDate, Long> opened = new HashMap<>();
     private final Map<LocalDate, Long> notOpened = new HashMap<>();
     private final Set<LocalDate> changedDays = new TreeSet<>();
+    /** What users have accepted, by kind and reference. */
+    private final Map<String, DiscrepancyRow> accepted = new HashMap<>();
+
+    /** For each accepted difference that this run has met: empty if its amounts are the accepted ones, otherwise the new finding. */
+    private final Map<String, Optional<DiscrepancyFinding>> changes = new HashMap<>();
+
     private long openedTotal;
 
-    DiscrepancyTracker(DiscrepancyStore store, Account account) {
+    DiscrepancyTracker(DiscrepancyStore store, Account account, List<DiscrepancyRow> acceptedRows) {
+        acceptedRows.forEach(
+                row -> accepted.put(row.finding().kind() + " " + row.finding().reference(), row));
         this.store = store;
         this.account = account;
         store.stream(DiscrepancyQuery.unsettled(PAGE).ofAccount(account.source()))
@@ -102,11 +114,54 @@ final class DiscrepancyTracker {
                 .collect(Collectors.toSet());
     }
 
+    /** Resolves those of a kind that were not found again, if they are of the period or were checked. */
+    void settleGone(String kind, Period period, Predicate<String> wasChecked, Set<String> found) {
+        for (String reference : references(kind)) {
+            boolean isOfPeriod = Objects.requireNonNull(of(reference).get(kind))
+                    .day()
+                    .filter(period::contains)
+                    .isPresent();
+            if (!found.contains(reference) && (isOfPeriod || wasChecked.test(reference))) {
+                settle(reference, kind::equals, "agrees", period.last());
+            }
+        }
+    }
+
+    boolean isAccepted(String kind, String reference) {
+        return accepted.containsKey(kind + " " + reference);
+    }
+
+    /** An acceptance is of the amounts that the user saw. */
+    void reopenChanged() {
+        changes.forEach((key, change) -> change.ifPresent(finding -> {
+            DiscrepancyRow row = Objects.requireNonNull(accepted.remove(key));
+            store.move(
+                    row.id(),
+                    row.version(),
+                    new DiscrepancyMove.Reopen("the amounts have changed since it was accepted"),
+                    DiscrepancyStore.RECONCILE);
+            store.open(finding);
+            finding.day().ifPresent(changedDays::add);
+        }));
+    }
+
     /** Known discrepancies are always updated. Only new ones count against the limit. */
     void open(DiscrepancyFinding finding) {
+        String key = finding.kind() + " " + finding.reference();
+        DiscrepancyRow before = accepted.get(key);
+        if (before != null) {
+            // Several rows can share a reference, and one of them was the accepted one.
+            if (before.finding().oursMinor().equals(finding.oursMinor())
+                    && before.finding().theirsMinor().equals(finding.theirsMinor())) {
+                changes.put(key, Optional.empty());
+            } else {
+                changes.putIfAbsent(key, Optional.of(finding));
+            }
+            return;
+        }
         LocalDate day = finding.day().orElseThrow();
         if (of(finding.reference()).containsKey(finding.kind())) {
-            seen.add(finding.kind() + " " + finding.reference());
+            seen.add(key);
         } else if (openedTotal >= account.rules().openedMax()) {
             notOpened.merge(day, 1L, Long::sum);
             return;

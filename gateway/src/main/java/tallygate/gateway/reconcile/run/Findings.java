@@ -1,21 +1,27 @@
 package tallygate.gateway.reconcile.run;
 
 import java.time.LocalDate;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
+import tallygate.gateway.reconcile.OrderStore;
+import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.StatementStore.UnlistedPayment;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 
 /** Turns match results into discrepancy findings. */
 final class Findings {
     static final String PAYOUT_GAP = "payout-gap";
+
+    static final String ORDER_UNPAID = "order-unpaid";
 
     /** Starts the origin of every finding about a row. */
     static final String OF_STATEMENT = "statement of ";
@@ -109,6 +115,51 @@ final class Findings {
                         .findAny(),
                 payout.currency(),
                 payout.sentence());
+    }
+
+    static String reference(StatedBalance balance) {
+        return String.join(
+                ":",
+                "balance",
+                balance.day().toString(),
+                balance.isClosing() ? "closing" : "opening",
+                balance.origin().name().toLowerCase(Locale.ROOT),
+                balance.currency());
+    }
+
+    /** A stated balance that does not follow from the one before it. */
+    DiscrepancyFinding balanceGap(Balance step) {
+        StatedBalance end = step.closing().orElseThrow();
+        return finding(
+                Balance.GAP,
+                reference(end),
+                "balance of " + day,
+                OptionalLong.empty(),
+                "",
+                OptionalLong.of(Amounts.minor(step.expected().orElseThrow(), step.currency())),
+                OptionalLong.of(end.minor()),
+                step.currency(),
+                step.sentence());
+    }
+
+    DiscrepancyFinding unpaid(OrderStore.Unverified order, Optional<ShopOrder.Due> due) {
+        String currency = due.map(ShopOrder.Due::currency).orElse("");
+        long collected = order.collected().getOrDefault(currency, 0L);
+        Sentence detail = due.map(total -> Sentence.of(
+                        "finding.order-underpaid",
+                        Amounts.text(total.amountMinor(), currency),
+                        Amounts.text(collected, currency)))
+                .orElse(Sentence.of("finding.order-unpaid"));
+        return finding(
+                ORDER_UNPAID,
+                "order:" + order.order(),
+                "orders of " + day,
+                OptionalLong.empty(),
+                order.order(),
+                due.isEmpty() ? OptionalLong.empty() : OptionalLong.of(collected),
+                due.stream().mapToLong(ShopOrder.Due::amountMinor).findAny(),
+                currency,
+                about(order.order(), "", detail));
     }
 
     private DiscrepancyFinding finding(

@@ -15,6 +15,7 @@ import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.FundStore.Booked;
 import tallygate.gateway.reconcile.FundStore.Moved;
 import tallygate.gateway.reconcile.FundStore.Movement;
+import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.RefundState;
@@ -32,6 +33,7 @@ final class FundCheck {
 
     private final StatementStore statements;
     private final FundStore funds;
+    private final ReportStore reports;
     private final Account account;
     private final LocalDate day;
     private final DiscrepancyTracker tracker;
@@ -43,15 +45,15 @@ final class FundCheck {
 
     /** @param counter receives the result code of each comparison */
     FundCheck(
-            StatementStore statements,
-            FundStore funds,
+            Reconciliation.Stores stores,
             Account account,
             LocalDate day,
             DiscrepancyTracker tracker,
             Findings findings,
             Consumer<String> counter) {
-        this.statements = statements;
-        this.funds = funds;
+        this.statements = stores.statements();
+        this.funds = stores.funds();
+        this.reports = stores.reports();
         this.account = account;
         this.day = day;
         this.tracker = tracker;
@@ -86,6 +88,7 @@ final class FundCheck {
                 hasStatement(day.minusDays(1), true)
                         ? funds.lastBalance(account.source(), day.minusDays(1))
                         : OptionalLong.empty());
+        BalanceColumn balances = new BalanceColumn();
         long file = 0;
         long line = 0;
         List<Movement> chunk = funds.movements(account.source(), day, file, line, CHUNK);
@@ -98,6 +101,7 @@ final class FundCheck {
                 }
                 checked.add("fund:" + one.flow());
                 chain.next(one).ifPresent(this::gap);
+                balances.add(one.currency(), one.occurredAt(), one.amountMinor(), one.balanceMinor());
                 file = one.file();
                 line = one.line();
             }
@@ -107,6 +111,7 @@ final class FundCheck {
             chunk = funds.movements(account.source(), day, file, line, CHUNK);
         }
         chain.end().ifPresent(this::gap);
+        reports.saveColumnBalances(account.source(), day, balances.of(day));
     }
 
     private void gap(BalanceChain.Gap gap) {

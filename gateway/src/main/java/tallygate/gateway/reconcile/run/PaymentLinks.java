@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.StatementStore;
@@ -110,6 +111,15 @@ final class PaymentLinks {
         };
     }
 
+    /** Stripe's dashboard gives a converted dispute only in the currency of the balance. */
+    static boolean hasOnlySettledAmount(StatementRow row, LocalPayment task) {
+        return Category.of(row.kind()) == Category.DISPUTED
+                && row.status().equalsIgnoreCase("adjustment")
+                && row.currency().equals(row.settlement().currency())
+                && !row.currency().equals(task.currency())
+                && task.amountMinor().isPresent();
+    }
+
     /** A negative row of a table without a kind column. */
     static boolean mayBeChargeback(StatementRow row) {
         return row.kind() == RowKind.REFUND
@@ -141,7 +151,9 @@ final class PaymentLinks {
                 .stream()
                         .filter(task ->
                                 (fits(row.kind(), task) || (mayBeChargeback(row) && task.is(EffectKind.CHARGED_BACK)))
-                                        && (task.hasAmountOf(row) || (row.kind() == RowKind.PAY && !byOrderNumber)));
+                                        && (task.hasAmountOf(row)
+                                                || hasOnlySettledAmount(row, task)
+                                                || (row.kind() == RowKind.PAY && !byOrderNumber)));
     }
 
     private static String paymentId(StatementRow row) {

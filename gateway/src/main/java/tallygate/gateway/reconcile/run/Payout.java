@@ -9,29 +9,30 @@ import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
 
 /**
  * A payout and what it consists of, in major units of the currency that reached the bank.
  *
- * @param day of its own row, or else of its latest row
+ * @param day on which it left the balance; if no report says, that of its own row or else of its latest row
+ * @param days of its rows
  * @param parts the signed sums of its rows; they add up to {@link #total}
  * @param stated the amount in the provider's statement
  * @param entered the amount that a user read from the bank statement
- * @param carried for a withdrawal, the balance before its first row less the balance after it
- * @param isCheckable false if the statements cannot show all of its rows
+ * @param isWithdrawal it takes any part of the balance, and has no rows
+ * @param isCheckable its rows are known to be all there, or the balances around a withdrawal agree
  */
 public record Payout(
-        String id,
-        String currency,
+        PayoutRecord record,
         LocalDate day,
         Period days,
-        long rows,
         Map<Category, BigDecimal> parts,
         Optional<BigDecimal> stated,
         Optional<BigDecimal> entered,
-        BigDecimal carried,
+        boolean isWithdrawal,
         boolean isCheckable) {
+
     public enum Status {
         EXPLAINED,
         DIFFERS,
@@ -40,6 +41,23 @@ public record Payout(
         public String code() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    public String id() {
+        return record.id();
+    }
+
+    public String currency() {
+        return record.currency();
+    }
+
+    /** What a withdrawal took from the balance. */
+    public BigDecimal carried() {
+        return Amounts.scaled(
+                stated.filter(_ -> isWithdrawal)
+                        .map(amount -> amount.subtract(total()))
+                        .orElse(BigDecimal.ZERO),
+                currency());
     }
 
     public BigDecimal part(Category category) {
@@ -52,7 +70,7 @@ public record Payout(
 
     /** What should have reached the bank. Providers round the total of fees with extra decimals. */
     public BigDecimal expected() {
-        return total().add(carried).setScale(Amounts.decimals(currency), RoundingMode.HALF_UP);
+        return total().add(carried()).setScale(Amounts.decimals(currency()), RoundingMode.HALF_UP);
     }
 
     public Optional<BigDecimal> amount() {
@@ -72,6 +90,9 @@ public record Payout(
         if (bankDiffers()) {
             return Status.DIFFERS;
         }
+        if (isWithdrawal) {
+            return isCheckable ? Status.EXPLAINED : Status.UNCHECKED;
+        }
         if (difference().filter(difference -> difference.signum() == 0).isPresent()) {
             return Status.EXPLAINED;
         }
@@ -79,24 +100,27 @@ public record Payout(
     }
 
     public Sentence sentence() {
-        String expected = Amounts.text(expected(), currency);
-        String amount = amount().map(known -> Amounts.text(known, currency)).orElse("");
+        String expected = Amounts.text(expected(), currency());
+        String amount = amount().map(known -> Amounts.text(known, currency())).orElse("");
         if (bankDiffers()) {
-            return Sentence.of("payout.bank-differs", id, amount, Amounts.text(stated.orElseThrow(), currency));
+            return Sentence.of("payout.bank-differs", id(), amount, Amounts.text(stated.orElseThrow(), currency()));
+        }
+        if (isWithdrawal) {
+            return Sentence.of(isCheckable ? "payout.withdrawn" : "payout.withdrawn-unchecked", id(), amount);
         }
         return switch (status()) {
-            case EXPLAINED -> Sentence.of("payout.explained", id, amount);
+            case EXPLAINED -> Sentence.of("payout.explained", id(), amount);
             case DIFFERS ->
                 Sentence.of(
                         "payout.differs",
-                        id,
+                        id(),
                         amount,
                         expected,
-                        Amounts.text(difference().orElseThrow().abs(), currency));
+                        Amounts.text(difference().orElseThrow().abs(), currency()));
             case UNCHECKED ->
                 amount.isEmpty()
-                        ? Sentence.of("payout.no-amount", id, expected)
-                        : Sentence.of("payout.rows-missing", id, amount, expected);
+                        ? Sentence.of("payout.no-amount", id(), expected)
+                        : Sentence.of("payout.rows-missing", id(), amount, expected);
         };
     }
 }

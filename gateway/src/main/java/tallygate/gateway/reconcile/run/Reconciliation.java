@@ -13,6 +13,7 @@ import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.task.AccountOpenings;
 
 /**
  * Reconciles statement days of an account with the ledger. Runs are idempotent: a repeated run updates discrepancies
@@ -30,7 +31,8 @@ public final class Reconciliation {
             ReportStore reports,
             FundStore funds,
             OrderStore orders,
-            DiscrepancyStore discrepancies) {}
+            DiscrepancyStore discrepancies,
+            AccountOpenings openings) {}
 
     /** Receives a run's follow-up work and alerts. */
     public interface Listener {

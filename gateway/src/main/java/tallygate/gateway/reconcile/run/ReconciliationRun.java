@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
 import tallygate.gateway.reconcile.DayTotals;
 import tallygate.gateway.reconcile.LocalPayment;
@@ -67,6 +66,7 @@ final class ReconciliationRun {
     private final Instant now;
     private final BatchMatcher matcher;
     private final DiscrepancyTracker tracker;
+    private final OpeningTime opening;
     private final Map<LocalDate, Map<String, Long>> counts = new HashMap<>();
 
     private final Set<Page> pagesWithMissing = new LinkedHashSet<>();
@@ -93,7 +93,9 @@ final class ReconciliationRun {
         this.listener = listener;
         this.now = now;
         this.matcher = new BatchMatcher(store, stores.orders(), account, now);
-        this.tracker = new DiscrepancyTracker(stores.discrepancies(), account);
+        this.tracker = new DiscrepancyTracker(
+                stores.discrepancies(), account, stores.reports().accepted(account.source()));
+        this.opening = new OpeningTime(stores, account, period);
     }
 
     List<RunReport> execute(boolean dryRun, Progress progress) throws InterruptedException {
@@ -121,12 +123,15 @@ final class ReconciliationRun {
         for (LocalDate day : period.days()) {
             checkInterrupt();
             var findings = new Findings(account.source(), day);
-            new FundCheck(store, stores.funds(), account, day, tracker, findings, code -> count(day, code)).run();
+            new FundCheck(stores, account, day, tracker, findings, code -> count(day, code)).run();
             pool(day);
         }
         days.addAll(store.removeMatchedFromPool(account.source()));
         reportMisses();
-        new Payouts(store, stores.reports(), account).check(period, tracker);
+        new Payouts(stores, account).check(period, tracker);
+        new Balances(stores, account, period).check(account.source(), tracker);
+        new OrderCheck(stores, account, tracker).run(period, opening::precedes);
+        tracker.reopenChanged();
         days.addAll(tracker.changedDays());
         days.removeIf(day -> store.certificates(day).stream()
                 .noneMatch(certificate -> certificate.source().equals(account.source())));
@@ -166,6 +171,7 @@ final class ReconciliationRun {
                 .collect(Collectors.groupingBy(StoredFile::day, TreeMap::new, Collectors.toList()))
                 .entrySet()) {
             long before = done;
+            BalanceColumn balances = new BalanceColumn();
             Page page = new Page(ofDay.getKey(), 0, 0);
             for (List<StoredStatementRow> rows = read(page); !rows.isEmpty(); rows = read(page)) {
                 checkInterrupt();
@@ -174,6 +180,7 @@ final class ReconciliationRun {
                         .filter(row -> imported.contains(row.file()))
                         .toList();
                 matchPage(page, complete, dryRun);
+                complete.forEach(stored -> balances.add(stored.row()));
                 done += rows.size();
                 page = new Page(
                         page.day(), rows.getLast().file(), rows.getLast().row().line());
@@ -182,6 +189,14 @@ final class ReconciliationRun {
             if (ofDay.getValue().stream().allMatch(StoredFile::isImported)
                     && (done > before || ofDay.getValue().stream().allMatch(file -> file.rowsNew() == 0))) {
                 fullyRead.add(ofDay.getKey());
+                if (!dryRun && account.format().fund().isEmpty()) {
+                    boolean isCovered = ofDay.getValue().stream().anyMatch(StoredFile::isStatementOfDay);
+                    stores.reports()
+                            .saveColumnBalances(
+                                    account.source(),
+                                    ofDay.getKey(),
+                                    isCovered ? balances.of(ofDay.getKey()) : List.of());
+                }
             }
         }
     }
@@ -192,7 +207,8 @@ final class ReconciliationRun {
 
     private void matchPage(Page page, List<StoredStatementRow> rows, boolean dryRun) {
         List<RowResult> results = new ArrayList<>(rows.size());
-        for (BatchMatcher.Match match : matcher.match(rows)) {
+        for (BatchMatcher.Match found : matcher.match(rows)) {
+            BatchMatcher.Match match = opening.apply(found);
             idsAgree |=
                     match.row().ids().effects().stream().anyMatch(match.known().byEffect()::containsKey);
             if (dryRun) {
@@ -203,17 +219,20 @@ final class ReconciliationRun {
                         match.stored().file(),
                         match.row().line(),
                         UNDECIDED,
-                        match.listed().map(LocalPayment::id),
-                        Optional.empty()));
+                        match.listed().map(LocalPayment::id)));
             } else {
-                count(page.day(), match.result().code());
                 results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
+                count(page.day(), results.getLast().result());
             }
         }
         store.saveResults(results);
     }
 
     private boolean needsRecovery(BatchMatcher.Match match) {
+        // An accepted movement may have been booked by hand.
+        if (tracker.isAccepted(match.result().code(), Findings.reference(match.row()))) {
+            return false;
+        }
         return match.result().action() == MatchResult.Action.ASK
                 || (match.result() instanceof MatchResult.DisputeUnknown && tracker.isDeliveryApproved(match.row()));
     }
@@ -229,12 +248,11 @@ final class ReconciliationRun {
             for (BatchMatcher.Match match : matcher.match(read(page).stream()
                     .filter(row -> row.result().equals(UNDECIDED) && imported.contains(row.file()))
                     .toList())) {
-                RowRecovery.Outcome outcome = recovery.tryRecover(
-                        match.row(),
-                        match.result(),
-                        match.known(),
-                        this::unlistedAmounts,
-                        tracker.isDeliveryApproved(match.row()));
+                boolean isApproved = tracker.isDeliveryApproved(match.row());
+                RowRecovery.Outcome outcome = !isApproved && opening.forbidsRecovery(match.row())
+                        ? new RowRecovery.Outcome(match.result(), RecoveryPolicy.refusal("before-opening"))
+                        : recovery.tryRecover(
+                                match.row(), match.result(), match.known(), this::unlistedAmounts, isApproved);
                 if (outcome.isInconclusive()) {
                     listener.scheduleInquiry(recovery.inquiry(match.row(), Findings.reference(match.row())));
                 }
@@ -271,17 +289,18 @@ final class ReconciliationRun {
         tracker.settle(row, result, day);
         Optional<LocalPayment> listed = match.listed();
         listed.ifPresent(task -> tracker.settle(task.effect(), kind -> kind.endsWith("-miss"), result.code(), day));
-        if (Category.of(row.kind()) != Category.DISPUTED
-                && listed.filter(task -> task.is(EffectKind.CHARGED_BACK)).isPresent()) {
-            store.markChargeback(match.stored());
+        if (match.isCorrected()) {
+            store.correct(match.stored());
         }
+        boolean isAccepted = tracker.isAccepted(result.code(), Findings.reference(row));
         // A task that a row lists leaves the pool, whatever the result.
         return new RowResult(
                 match.stored().file(),
                 row.line(),
-                result.code(),
+                isAccepted ? MatchResult.ACCEPTED : result.code(),
                 MatchResults.task(result).or(() -> listed.map(LocalPayment::id)),
-                listed.flatMap(LocalPayment::delivered));
+                listed.filter(_ -> !isAccepted).flatMap(LocalPayment::delivered),
+                listed.flatMap(LocalPayment::occurredAt).map(account::dayOf).filter(booked -> !booked.equals(day)));
     }
 
     /** Ends the wait for the pooled bookings that the ledger has corrected, and returns their days. */
@@ -294,15 +313,17 @@ final class ReconciliationRun {
 
     /** Sums the day's bookings that no statement lists, and adds them to the pool if the day has a statement. */
     private void pool(LocalDate day) {
-        boolean hasStatement =
-                store.files(account.source(), day).stream().anyMatch(StoredFile::isImportedTradeStatement);
+        boolean hasStatement = store.files(account.source(), day).stream().anyMatch(StoredFile::isStatementOfDay);
         store.unlisted(account.source(), account.day(day), batch -> {
             for (int from = 0; from < batch.size(); from += CHUNK) {
                 List<LocalPayment> rest = batch.subList(from, Math.min(batch.size(), from + CHUNK));
                 if (hasStatement) {
                     rest = notListedElsewhere(rest);
-                    unlisted.merge(day, (long) rest.size(), Long::sum);
                     store.addToPool(account.source(), day, rest);
+                    rest = rest.stream()
+                            .filter(local -> !tracker.isAccepted(miss(local, 0).code(), local.effect()))
+                            .toList();
+                    unlisted.merge(day, (long) rest.size(), Long::sum);
                 }
                 sumUnlisted(day, rest.stream().filter(LocalPayment::collects), RowKind.PAY);
                 sumUnlisted(day, rest.stream().filter(local -> local.is(EffectKind.REFUNDED)), RowKind.REFUND);
@@ -352,6 +373,10 @@ final class ReconciliationRun {
         return tasks.stream().filter(task -> rest.contains(task.id())).toList();
     }
 
+    private static MatchResult miss(LocalPayment local, int statementCount) {
+        return local.collects() ? new MatchResult.BankMiss(statementCount) : new MatchResult.RefundMiss(statementCount);
+    }
+
     private void reportMisses() {
         for (UnlistedPayment one : store.pooled(account.source(), POOL_MAX)) {
             LocalDate reportDay = period.contains(one.day()) ? one.day() : period.last();
@@ -360,11 +385,12 @@ final class ReconciliationRun {
                 count(reportDay, new MatchResult.InPool().code());
                 continue;
             }
-            MatchResult miss = one.local().collects()
-                    ? new MatchResult.BankMiss(one.statementCount())
-                    : new MatchResult.RefundMiss(one.statementCount());
-            count(reportDay, miss.code());
+            MatchResult miss = miss(one.local(), one.statementCount());
             tracker.open(new Findings(account.source(), one.day()).unlisted(one, miss));
+            if (tracker.isAccepted(miss.code(), one.local().effect())) {
+                continue;
+            }
+            count(reportDay, miss.code());
             boolean hasEndpoint = !one.local().endpoint().isEmpty();
             if (hasEndpoint && (one.local().collects() || one.local().is(EffectKind.REFUNDED))) {
                 listener.scheduleInquiry(Inquiry.notBooked(account.source(), one.local()));

@@ -79,7 +79,14 @@ final class RowMatcher {
                 isOwnOrder(row) || original(row, known).isPresent()
                         ? new MatchResult.Noted()
                         : new MatchResult.Foreign();
-            case FEE, PAYOUT, OTHER -> new MatchResult.Noted();
+            case FEE, PAYOUT -> new MatchResult.Noted();
+            // A row of undecided kind that refers to a sale of ours may be its refund.
+            case OTHER ->
+                !row.ids().effects().isEmpty()
+                                && known.byEffect()
+                                        .containsKey("paid:" + row.ids().original())
+                        ? new MatchResult.NotUnderstood(row.status())
+                        : new MatchResult.Noted();
             case UNKNOWN, UNREAD_FILE -> new MatchResult.NotUnderstood(row.status());
             case REFUND_REVERSED ->
                 task(row, known)

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Adyen's settlement details report. It covers a payout batch rather than a day, in major units. */
@@ -26,6 +27,11 @@ final class AdyenSettlementParser extends FlatReportParser {
                 amountColumn);
     }
 
+    @Override
+    public Set<Contents> contents() {
+        return Set.of(Contents.PAYOUT_ROWS, Contents.PAYOUTS);
+    }
+
     private static String zoneColumn(Columns header) {
         return header.oneOf("TimeZone", "Booking Date TimeZone");
     }
@@ -46,6 +52,9 @@ final class AdyenSettlementParser extends FlatReportParser {
         }
         String netCurrency = cells.has("Net Currency") ? cells.currency("Net Currency") : "";
         Settlement settlement = settlement(cells, netCurrency);
+        if (kind == RowKind.PAYOUT) {
+            cells.notePayout(settlement.payout(), netCurrency, "", MODIFICATION);
+        }
         // Adyen's own sample has settled gross amounts in the debit column, so the net amount may show the direction
         // instead.
         int netSign = settlement.net().map(BigDecimal::signum).orElse(0);

@@ -14,6 +14,10 @@ public final class Amounts {
         return isoDecimals(currency).orElse(0);
     }
 
+    public static boolean isCurrency(String code) {
+        return isoDecimals(code).isPresent();
+    }
+
     public static BigDecimal major(long minor, String currency) {
         return BigDecimal.valueOf(minor, decimals(currency));
     }

@@ -171,4 +171,19 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         String text = text(column).replaceAll("\\p{Cntrl}", " ");
         return Sentence.of("file.value", column, text.length() <= 40 ? text : text.substring(0, 40) + "…", reason);
     }
+
+    /** Records the day and bank reference of the row's payout, as far as these columns have them. */
+    void notePayout(String payout, String currency, String dayColumn, String referenceColumn) throws BadRowException {
+        if (payout.isEmpty()) {
+            return;
+        }
+        ZoneId zone = context.zoneOf(dayColumn);
+        Optional<LocalDate> day = has(dayColumn)
+                ? Optional.of(parse(
+                        dayColumn,
+                        text -> LocalDate.ofInstant(
+                                context.times().parse(text, zone).toInstant(), context.zone())))
+                : Optional.empty();
+        context.emit(new PayoutRecord(payout, currency, day, text(referenceColumn), false));
+    }
 }

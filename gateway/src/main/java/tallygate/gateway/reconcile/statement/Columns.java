@@ -85,4 +85,30 @@ final class Columns {
         return row.fields().size() >= count()
                 && row.fields().subList(0, count()).equals(names);
     }
+
+    /** False for a row that starts with a date. */
+    boolean startsWithWord() {
+        return !names.isEmpty() && names.getFirst().chars().noneMatch(Character::isDigit);
+    }
+
+    boolean startsWith(String name) {
+        return find(name) == 0;
+    }
+
+    /** For a report that uses one name for two columns. */
+    Columns withFirstOfEachName() {
+        Columns first = new Columns(names);
+        for (int i = names.size() - 1; i >= 0; i--) {
+            first.indexes.replace(normalize(names.get(i)), i);
+        }
+        return first;
+    }
+
+    /** For a header in an unknown language. The names are those of the columns in their order; some may be empty. */
+    Columns readAs(List<String> known) {
+        Columns renamed = new Columns(names);
+        renamed.indexes.clear();
+        renamed.indexes.putAll(new Columns(known).indexes);
+        return renamed;
+    }
 }

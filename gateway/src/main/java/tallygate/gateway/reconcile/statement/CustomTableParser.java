@@ -44,6 +44,13 @@ final class CustomTableParser extends FlatReportParser {
     }
 
     @Override
+    public Set<Contents> contents() {
+        return kinds.containsValue(RowKind.PAYOUT)
+                ? Set.of(Contents.ACTIVITY, Contents.PAYOUTS)
+                : Set.of(Contents.ACTIVITY);
+    }
+
+    @Override
     StatementRow parse(Cells cells) throws BadRowException {
         if (mapping.columns().containsKey("merchant")) {
             cells.context().expected().requireMerchant(cells.id(mapping.column("merchant")));

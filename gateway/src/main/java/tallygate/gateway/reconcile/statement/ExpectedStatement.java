@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
@@ -29,6 +30,22 @@ public record ExpectedStatement(
 
     public ExpectedStatement with(Notation notation) {
         return new ExpectedStatement(period, merchants, sha1, options.with(notation), today);
+    }
+
+    /** For a file whose name gives the zone of its times. */
+    public ExpectedStatement in(ZoneId zone) {
+        return new ExpectedStatement(
+                period,
+                merchants,
+                sha1,
+                new ReadOptions(
+                        Optional.of(zone),
+                        options.notation(),
+                        options.orderFields(),
+                        options.capture(),
+                        options.nonPaymentKinds(),
+                        options.currency()),
+                today);
     }
 
     LocalDate lastDay() {

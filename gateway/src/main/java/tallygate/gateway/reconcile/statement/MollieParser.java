@@ -2,7 +2,10 @@ package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,24 +13,60 @@ import java.util.regex.Pattern;
 final class MollieParser extends FlatReportParser {
     private static final Pattern PAYMENT = Pattern.compile("tr_\\w+");
 
+    /** The Dutch names of the columns. */
+    private static final Map<String, String> DUTCH = Map.of(
+            "Date",
+            "Datum",
+            "Payment method",
+            "Betaalmethode",
+            "Currency",
+            "Valuta",
+            "Amount",
+            "Bedrag",
+            "Description",
+            "Omschrijving",
+            "Settlement currency",
+            "Uitbetalingsvaluta",
+            "Settlement amount",
+            "Uitbetalingsbedrag",
+            "Settlement reference",
+            "Uitbetalingsreferentie");
+
+    private final Columns header;
+    private final Set<String> settlements = new HashSet<>();
+
     MollieParser(Columns header, ReadContext context) throws BadStatementException {
-        super("Date", "Amount");
-        header.require(timeColumn, amountColumn, "Currency", "ID", "Status");
-        context.requireDayCovered(StripeParser.PAYOUT_DAYS_LATE);
+        super(header.oneOf("Date", "Datum"), header.oneOf("Amount", "Bedrag"));
+        this.header = header;
+        header.require(timeColumn, amountColumn, name("Currency"), "ID", "Status");
+        context.requireDayCovered(0);
+    }
+
+    private String name(String english) {
+        return header.oneOf(english, DUTCH.getOrDefault(english, english));
+    }
+
+    /** The export of a range of dates has the same columns, but several settlements or none. */
+    @Override
+    public Set<Contents> contents() {
+        return Set.of(settlements.size() == 1 && !settlements.contains("") ? Contents.PAYOUT_ROWS : Contents.ACTIVITY);
     }
 
     @Override
     StatementRow parse(Cells cells) throws BadRowException {
-        String currency = cells.currency("Currency");
-        String settled = cells.has("Settlement currency") ? cells.currency("Settlement currency") : currency;
+        String currency = cells.currency(name("Currency"));
+        String settled =
+                cells.has(name("Settlement currency")) ? cells.currency(name("Settlement currency")) : currency;
         long amount = cells.minor(amountColumn, currency);
         String id = cells.key("ID");
-        String payout = cells.text("Settlement reference");
+        String payout = cells.text(name("Settlement reference"));
+        settlements.add(payout);
+        cells.notePayout(payout, settled, "", name("Settlement reference"));
         RowKind kind = kind(cells, id, amount);
         Instant time = id.isEmpty() && !cells.has(timeColumn)
                 ? cells.context().undated()
                 : cells.time(timeColumn, cells.context().zone());
-        Matcher payment = PAYMENT.matcher(id + " " + cells.text("Description"));
+        Matcher payment = PAYMENT.matcher(id + " " + cells.text(name("Description")));
         String original = payment.find() ? payment.group() : "";
         RowIds ids;
         if (kind == RowKind.PAY) {
@@ -44,7 +83,7 @@ final class MollieParser extends FlatReportParser {
             ids = RowIds.of(derivedId(cells, payout + ":" + id + ":" + amount), original, "");
         }
         // Other providers, such as PayPal, settle their methods themselves.
-        BigDecimal net = cells.decimalOrZero("Settlement amount", settled);
+        BigDecimal net = cells.decimalOrZero(name("Settlement amount"), settled);
         BigDecimal deducted = Amounts.major(amount, currency).subtract(net);
         Fee fee = kind.sign() != 0 && currency.equals(settled) && net.signum() != 0
                 ? Fee.charged(deducted, settled)
@@ -56,14 +95,17 @@ final class MollieParser extends FlatReportParser {
                 Math.abs(amount),
                 currency,
                 fee,
-                cells.text(id.isEmpty() ? "Description" : "Status"),
+                cells.text(id.isEmpty() ? name("Description") : "Status"),
                 time,
                 new Settlement(Optional.of(net), settled, payout));
     }
 
-    private static RowKind kind(Cells cells, String id, long amount) throws BadRowException {
+    private RowKind kind(Cells cells, String id, long amount) throws BadRowException {
         if (id.isEmpty()) {
-            return amount < 0 ? RowKind.FEE : RowKind.UNKNOWN;
+            // A rolling reserve is withheld like a fee, but paid back later.
+            boolean isReserve =
+                    (cells.keyword(name("Payment method")) + cells.keyword(name("Description"))).contains("reserve");
+            return isReserve ? RowKind.OTHER : amount < 0 ? RowKind.FEE : RowKind.UNKNOWN;
         }
         if (id.startsWith("re_")) {
             return amount > 0 ? RowKind.REFUND_REVERSED : RowKind.REFUND;

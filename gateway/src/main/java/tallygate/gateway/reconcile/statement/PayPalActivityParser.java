@@ -3,6 +3,7 @@ package tallygate.gateway.reconcile.statement;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,12 +17,21 @@ final class PayPalActivityParser extends FlatReportParser {
     private static final Set<String> MEMO = Set.of("memo", "mémo", "promemoria", "nota");
 
     private final Map<Column, String> names = new EnumMap<>(Column.class);
+    private final Map<String, Long> balances = new HashMap<>();
+    private final Columns header;
     private final String typeColumn;
     private final boolean hasStatus;
     private final List<String> orderColumns;
+    private Instant previous = Instant.MIN;
+    private boolean isOldestFirst = true;
 
-    PayPalActivityParser(Columns header, ReadContext context) throws BadStatementException {
+    static PayPalActivityParser of(Columns header, ReadContext context) throws BadStatementException {
+        return new PayPalActivityParser(byPosition(header).orElseGet(header::withFirstOfEachName), context);
+    }
+
+    private PayPalActivityParser(Columns header, ReadContext context) throws BadStatementException {
         super(Column.DATE.in(header), Column.GROSS.in(header));
+        this.header = header;
         for (Column column : Column.values()) {
             names.put(column, column.in(header));
         }
@@ -33,8 +43,13 @@ final class PayPalActivityParser extends FlatReportParser {
         context.requireDayCovered(0);
     }
 
-    /** Empty if the header is not one of these reports. */
-    static Optional<String> reportName(Columns header) {
+    /**
+     * Empty if the header is not one of these reports.
+     *
+     * @param isExpected the account is PayPal's, so that the width of the header is evidence enough
+     */
+    static Optional<String> reportName(Columns written, boolean isExpected) {
+        Columns header = byPosition(written).filter(_ -> isExpected).orElse(written);
         if (!header.has(Column.DATE.in(header), Column.ZONE.in(header))) {
             return Optional.empty();
         }
@@ -43,6 +58,26 @@ final class PayPalActivityParser extends FlatReportParser {
         }
         return Optional.of("PayPal monthly statement")
                 .filter(_ -> header.has(Column.DESCRIPTION.in(header), Column.ID.in(header)));
+    }
+
+    /** A header in an unknown language, if it has the width of a default layout. */
+    private static Optional<Columns> byPosition(Columns header) {
+        return header.has(Column.ZONE.in(header), Column.ID.in(header)) || !header.startsWithWord()
+                ? Optional.empty()
+                : PayPalVocabulary.LAYOUTS.stream()
+                        .filter(layout -> layout.size() == header.count())
+                        .findFirst()
+                        .map(header::readAs);
+    }
+
+    @Override
+    public Columns columns(Columns written) {
+        return header;
+    }
+
+    @Override
+    public Set<Contents> contents() {
+        return Set.of(Contents.ACTIVITY, Contents.PAYOUTS);
     }
 
     private String name(Column column) {
@@ -55,35 +90,70 @@ final class PayPalActivityParser extends FlatReportParser {
         BigDecimal gross = cells.decimal(amountColumn, currency);
         String byName = PayPalVocabulary.eventCode(cells.keyword(typeColumn));
         String code = cells.has(name(Column.CODE)) ? cells.text(name(Column.CODE)) : byName;
-        // Cart items repeat their payment's id and code.
-        boolean isMemo = byName.equals("T1300") || MEMO.contains(cells.keyword(name(Column.IMPACT)));
-        RowKind byType = isMemo ? RowKind.OTHER : PayPalRows.kind(code, gross.signum() >= 0);
-        RowKind kind =
-                byType.isNonPayment() || !hasStatus ? byType : byStatus(byType, cells.keyword(name(Column.STATUS)));
-        // A payment's reference may be a billing agreement, which many payments share.
-        String reference = cells.key(name(Column.REFERENCE));
-        boolean hasAgreement = kind == RowKind.PAY && reference.contains("-");
-        String id = cells.requiredKey(name(Column.ID));
         Fee fee = fee(cells, gross, currency);
-        boolean movesBalance = !isMemo && (kind == byType || cells.has(name(Column.IMPACT)));
+        boolean hasFee = fee.amount().filter(amount -> amount.signum() > 0).isPresent();
         OptionalLong balance = cells.has(name(Column.BALANCE))
                 ? OptionalLong.of(cells.minor(name(Column.BALANCE), currency))
                 : OptionalLong.empty();
+        Instant time = time(cells);
+        boolean isUnchanged = isUnchanged(currency, balance, time);
+        // Cart items repeat their payment's id and code.
+        boolean isMemo = byName.equals("T1300")
+                || MEMO.contains(cells.keyword(name(Column.IMPACT)))
+                || (code.isEmpty() && !hasFee && isUnchanged);
+        String reference = cells.key(name(Column.REFERENCE));
+        String order = cells.firstId(orderColumns);
+        boolean isCredit = gross.signum() >= 0;
+        RowKind byType = isMemo
+                ? RowKind.OTHER
+                : code.isEmpty()
+                        ? unnamed(isCredit, hasFee, reference.isEmpty() && !order.isEmpty())
+                        : PayPalRows.kind(code, isCredit);
+        RowKind kind =
+                byType.isNonPayment() || !hasStatus ? byType : byStatus(byType, cells.keyword(name(Column.STATUS)));
+        // A payment's reference may be a billing agreement, which many payments share.
+        boolean hasAgreement = kind == RowKind.PAY && reference.contains("-");
+        String id = cells.requiredKey(name(Column.ID));
+        // Where the words leave the kind open, the ledger decides it by the row's id.
+        boolean isUndecided = kind == RowKind.UNKNOWN || (code.isEmpty() && !isMemo && byType == RowKind.OTHER);
+        boolean movesBalance = !isMemo
+                && (kind == byType || cells.has(name(Column.IMPACT)) || (kind == RowKind.UNKNOWN && !isUnchanged));
+        if (kind == RowKind.PAYOUT && !isCredit) {
+            cells.notePayout(id, currency, "", "Bank Reference ID");
+        }
         return new StatementRow(
                 cells.line(),
                 kind,
-                PayPalRows.ids(kind, id, hasAgreement ? "" : reference, cells.firstId(orderColumns)),
+                isUndecided
+                        ? PayPalRows.candidateIds(isCredit, id, reference, order)
+                        : PayPalRows.ids(kind, id, hasAgreement ? "" : reference, order),
                 Math.abs(cells.toMinor(amountColumn, gross, currency)),
                 currency,
                 fee,
                 cells.text(
                         hasStatus && (kind != byType || kind.isPaymentOrRefund()) ? name(Column.STATUS) : typeColumn),
-                time(cells),
+                time,
                 movesBalance
                         ? PayPalRows.settlement(
                                 kind, id, gross.subtract(fee.amount().orElse(BigDecimal.ZERO)), currency, balance)
                         : Settlement.NOT_STATED,
                 StatementRow.Details.of("", hasAgreement || PayPalRows.isRecurring(code)));
+    }
+
+    /** PayPal charges a fee for a sale. A credit without one that names only an order may be a sale too. */
+    private static RowKind unnamed(boolean isCredit, boolean hasFee, boolean namesOnlyAnOrder) {
+        if (isCredit && hasFee) {
+            return RowKind.PAY;
+        }
+        return isCredit && namesOnlyAnOrder ? RowKind.UNKNOWN : RowKind.OTHER;
+    }
+
+    /** Whether the row's balance is that of the row before it in time. */
+    private boolean isUnchanged(String currency, OptionalLong balance, Instant time) {
+        isOldestFirst &= !time.isBefore(previous);
+        previous = time;
+        Long before = balance.isPresent() ? balances.put(currency, balance.getAsLong()) : null;
+        return isOldestFirst && before != null && before == balance.getAsLong();
     }
 
     private static RowKind byStatus(RowKind byType, String status) {

@@ -35,6 +35,13 @@ final class PayPalRows {
         };
     }
 
+    /** For a row of unknown kind: the effects that its webhook may have. */
+    static RowIds candidateIds(boolean isCredit, String id, String original, String order) {
+        return isCredit
+                ? RowIds.of(id, original, order, "paid:" + id)
+                : RowIds.of(id, original, order, "refunded:" + id, "charged-back:" + id);
+    }
+
     /** The columns that correspond to the callbacks' order fields. */
     static List<String> orderColumns(ReadContext context, String custom, String invoice) {
         return context.expected().options().orderKeys("custom", "invoice").stream()
@@ -47,7 +54,7 @@ final class PayPalRows {
         return code.equals("T0002") || code.equals("T0003");
     }
 
-    /** Only a withdrawal names its payout. The other rows get theirs from the order of the balance's movements. */
+    /** A withdrawal takes any part of the balance, so it is a payout without rows. */
     static Settlement settlement(RowKind kind, String id, BigDecimal net, String currency, OptionalLong balanceMinor) {
         return new Settlement(
                 Optional.of(net), currency, kind == RowKind.PAYOUT && net.signum() < 0 ? id : "", balanceMinor);

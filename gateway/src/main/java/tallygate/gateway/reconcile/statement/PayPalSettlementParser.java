@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
 /**
@@ -34,6 +35,11 @@ final class PayPalSettlementParser implements ReportParser {
         this.context = context;
         this.columns = checked(header);
         this.orderColumns = PayPalRows.orderColumns(context, "Custom Field", "Invoice ID");
+    }
+
+    @Override
+    public Set<Contents> contents() {
+        return Set.of(Contents.ACTIVITY, Contents.PAYOUTS);
     }
 
     private static Columns checked(Columns header) throws BadStatementException {

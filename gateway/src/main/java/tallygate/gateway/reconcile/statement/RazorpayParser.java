@@ -3,6 +3,7 @@ package tallygate.gateway.reconcile.statement;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Razorpay's settlement reconciliation and combined reports, in major units. */
@@ -17,7 +18,13 @@ final class RazorpayParser extends FlatReportParser {
         orderColumns = context.expected().options().orderKeys("order_id").stream()
                 .map(key -> key.equals("receipt") ? "order_receipt" : key)
                 .toList();
-        context.requireDayCovered(StripeParser.PAYOUT_DAYS_LATE);
+        context.requireDayCovered(0);
+    }
+
+    /** The combined report is of a range of time, the reconciliation report of settlements. */
+    @Override
+    public Set<Contents> contents() {
+        return typeColumn.equals("type") ? Set.of(Contents.ACTIVITY, Contents.PAYOUTS) : Set.of(Contents.PAYOUT_ROWS);
     }
 
     @Override
@@ -46,6 +53,8 @@ final class RazorpayParser extends FlatReportParser {
         BigDecimal fee = cells.has("fee (exclusive tax)")
                 ? cells.decimal("fee (exclusive tax)", currency).add(cells.decimalOrZero("tax", currency))
                 : cells.decimalOrZero("fee", currency);
+        String payout = kind == RowKind.PAYOUT ? id : cells.id("settlement_id");
+        cells.notePayout(payout, currency, "settled_at", "settlement_utr");
         return new StatementRow(
                 cells.line(),
                 kind,
@@ -57,7 +66,7 @@ final class RazorpayParser extends FlatReportParser {
                 cells.time(
                         cells.has("payment_captured_at") && kind == RowKind.PAY ? "payment_captured_at" : timeColumn,
                         cells.context().zone()),
-                new Settlement(Optional.of(net), currency, kind == RowKind.PAYOUT ? id : cells.id("settlement_id")));
+                new Settlement(Optional.of(net), currency, payout));
     }
 
     private static RowKind kind(String type, boolean isDisputed, int sign) {

@@ -4,14 +4,21 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** The state of reading one upload: its notation, the days it covers and the problems found so far. */
 final class ReadContext {
+    /** A payout settles movements of up to this many days before it. */
+    private static final int PAYOUT_REACH_DAYS = 90;
+
     private final ExpectedStatement expected;
     private final ZoneId zone;
     private final int maxProblems;
@@ -19,6 +26,7 @@ final class ReadContext {
     private final NumberParser numbers;
     private final TimeParser times;
     private final List<Sentence> problems = new ArrayList<>();
+    private final Set<Contents> contents = EnumSet.noneOf(Contents.class);
     private String location = "";
     private int fileIndex = -1;
     private long rows;
@@ -70,12 +78,37 @@ final class ReadContext {
 
     void emit(StatementRow row) throws IOException {
         rows++;
+        if (row.kind() == RowKind.PAYOUT) {
+            contents.add(Contents.PAYOUTS);
+        }
         if (latest.isEmpty() || row.occurredAt().isAfter(latest.get())) {
             latest = Optional.of(row.occurredAt());
         }
         if (problems.isEmpty()) {
             sink.row(row);
         }
+    }
+
+    void emit(PayoutRecord payout) {
+        sink.payout(payout);
+    }
+
+    void emit(StatedBalance balance) {
+        sink.balance(balance);
+    }
+
+    void emit(OrderRow order) {
+        rows++;
+        sink.order(order);
+    }
+
+    void declare(Set<Contents> ofReport) {
+        contents.addAll(ofReport);
+    }
+
+    /** The zone of a column's times. */
+    ZoneId zoneOf(String column) {
+        return column.toLowerCase(Locale.ROOT).contains("utc") ? ZoneOffset.UTC : zone;
     }
 
     /** Records that the file covers this time's day, both as written and in the account's zone. */
@@ -124,6 +157,9 @@ final class ReadContext {
         }
         Optional<Period> observed = days().rows();
         Optional<Period> period = expected.period();
+        if (contents.contains(Contents.PAYOUT_ROWS)) {
+            requireDayCovered(PAYOUT_REACH_DAYS);
+        }
         // A longer period may start or end with days without sales, but it needs a row of its own.
         if (observed.isPresent()
                 && period.isPresent()
@@ -141,18 +177,13 @@ final class ReadContext {
 
     FileDays days() {
         return new FileDays(
-                stated, firstDay.isAfter(lastDay) ? Optional.empty() : Optional.of(new Period(firstDay, lastDay)));
+                stated,
+                firstDay.isAfter(lastDay) ? Optional.empty() : Optional.of(new Period(firstDay, lastDay)),
+                Set.copyOf(contents));
     }
 
     /** The time of a row that has none: that of the latest row so far, or the start of the period's last day. */
     Instant undated() {
         return latest.orElseGet(() -> expected.lastDay().atStartOfDay(zone).toInstant());
-    }
-
-    /** A report of payouts is the statement of their day. */
-    void paidOutOn(LocalDate day) {
-        lastDay = expected.period().filter(period -> period.contains(day)).isPresent() && day.isAfter(lastDay)
-                ? day
-                : lastDay;
     }
 }

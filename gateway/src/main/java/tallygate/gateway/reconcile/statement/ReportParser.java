@@ -1,6 +1,7 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.io.IOException;
+import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Turns the rows of one table into statement rows and checks its control totals. */
@@ -17,6 +18,16 @@ interface ReportParser {
     }
 
     void row(Cells cells) throws BadRowException, IOException;
+
+    /** Called after the last row. */
+    default Set<Contents> contents() {
+        return Set.of(Contents.ACTIVITY);
+    }
+
+    /** The header by which this parser reads its rows. */
+    default Columns columns(Columns header) {
+        return header;
+    }
 
     default void finish() throws BadStatementException {}
 

@@ -16,7 +16,7 @@ final class Reports {
     /** @param parser null if the report cannot be reconciled */
     record Report(String format, String name, @Nullable ParserFactory parser, List<String> signature) {}
 
-    /** The first match wins. */
+    /** The first match wins, among those of the account's format and then among the others. */
     private static final List<Report> KNOWN = List.of(
             report("wechat", "WeChat Pay trade bill", (header, _) -> new WechatTradeParser(header), "微信订单号", "交易状态"),
             report(
@@ -30,14 +30,29 @@ final class Reports {
             report("alipay", "Alipay trade bill", (header, _) -> new AlipayTradeParser(header), "支付宝交易号", "业务类型"),
             unsupported("alipay", "Alipay personal transaction history", "交易对方", "收/支"),
             unsupported("stripe", "Stripe summary report", "reporting_category", "count"),
-            unsupported("stripe", "Stripe balance summary", "category", "net_amount"),
-            unsupported("stripe", "Stripe payouts report", "payout_id", "payout_status"),
+            report(
+                    "stripe",
+                    "Stripe balance summary",
+                    (header, _) -> new StripeSummaryParser(header),
+                    "category",
+                    "net_amount"),
+            report(
+                    "stripe",
+                    "Stripe payouts report",
+                    (header, _) -> new StripePayoutListParser(header),
+                    "payout_id",
+                    "payout_status"),
+            report(
+                    "stripe",
+                    "Stripe payouts export",
+                    (header, _) -> new StripePayoutListParser(header),
+                    "id",
+                    "Arrival Date (UTC)"),
             report("stripe", "Stripe itemized report", StripeBalanceParser::new, "reporting_category"),
             report("stripe", "Stripe balance export", StripeBalanceParser::new, "id", "Type", "Source", "Amount"),
             report("stripe", "Stripe payout export", StripePayoutParser::new, "Type", "ID", "Fees", "Net", "Amount"),
             report("stripe", "Stripe payments export", StripePaymentsParser::new, "id", "Amount Refunded"),
             report("stripe", "Stripe payments export", StripePaymentsParser::new, "id", "Created date (UTC)", "Status"),
-            unsupported("stripe", "Stripe payouts export", "id", "Arrival Date (UTC)"),
             unsupported("stripe", "Stripe invoices export", "id", "Amount Due"),
             report(
                     "paypal",
@@ -61,6 +76,12 @@ final class Reports {
                     MollieParser::new,
                     "Settlement reference",
                     "Settlement amount"),
+            report(
+                    "mollie",
+                    "Mollie settlement export",
+                    MollieParser::new,
+                    "Uitbetalingsreferentie",
+                    "Uitbetalingsbedrag"),
             report(
                     "razorpay",
                     "Razorpay settlement reconciliation report",
@@ -96,11 +117,17 @@ final class Reports {
             return Optional.of(report(
                     "csv", "custom table", (columns, context) -> new CustomTableParser(mapping, columns, context)));
         }
-        return KNOWN.stream()
+        List<Report> matches = KNOWN.stream()
                 .filter(report -> report.signature().stream().allMatch(header::has))
+                .toList();
+        return matches.stream()
+                .filter(report -> report.format().equals(format.code()))
                 .findFirst()
-                .or(() -> PayPalActivityParser.reportName(header)
-                        .map(name -> report("paypal", name, PayPalActivityParser::new)));
+                .or(() -> matches.stream().findFirst())
+                .or(() -> PayPalActivityParser.reportName(header, format instanceof StatementFormat.PayPal)
+                        .map(name -> report("paypal", name, PayPalActivityParser::of)))
+                .or(() -> Optional.of(report(format.code(), "order list", (columns, _) -> new OrderListParser(columns)))
+                        .filter(_ -> !format.isFund() && OrderListParser.recognizes(header)));
     }
 
     /** What to upload instead. */

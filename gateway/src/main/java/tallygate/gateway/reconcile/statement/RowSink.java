@@ -15,6 +15,12 @@ public interface RowSink {
      */
     default void startFile(String name, String report) {}
 
+    default void payout(PayoutRecord payout) {}
+
+    default void balance(StatedBalance balance) {}
+
+    default void order(OrderRow order) {}
+
     /** Reports the upload's days after its last row. */
     default void finish(FileDays days) {}
 }

@@ -14,10 +14,15 @@ public final class SameMovement {
      * @param hasOwnIds the format gives each refund and dispute an id of its own, instead of its payment's
      */
     public static boolean test(StatementRow one, StatementRow other, boolean inSameTable, boolean hasOwnIds) {
-        if (one.kind() != other.kind()
+        // An earlier import may not have understood the row.
+        boolean isReread = hasOwnIds
+                && !inSameTable
+                && one.kind() == RowKind.UNKNOWN
+                && one.occurredAt().equals(other.occurredAt());
+        if ((one.kind() != other.kind() && !isReread)
                 || one.grossMinor() != other.grossMinor()
                 || !one.currency().equals(other.currency())
-                || (one.kind() == RowKind.UNKNOWN && !one.status().equals(other.status()))
+                || (other.kind() == RowKind.UNKNOWN && !one.status().equals(other.status()))
                 || differ(one.details().movement(), other.details().movement())
                 || (one.kind() != RowKind.PAY
                         && differ(one.ids().refund(), other.ids().refund()))

@@ -59,6 +59,7 @@ final class SquareParser extends FlatReportParser {
                         derivedId(cells, cells.key("Transaction ID") + ":" + time + ":" + amount),
                         kind.isNonPayment() ? "" : payment,
                         order);
+        cells.notePayout(cells.id("Deposit ID"), currency, "Deposit Date", "");
         // Cash and other tenders never reach the balance.
         BigDecimal net = cells.decimal("Net Total", currency);
         for (String tender : List.of("Cash", "Square Gift Card", "Other Tender")) {

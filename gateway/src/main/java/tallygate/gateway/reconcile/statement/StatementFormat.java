@@ -107,6 +107,11 @@ public sealed interface StatementFormat {
         };
     }
 
+    /** Whether the statement of a day may be that of the day's payouts. */
+    default boolean isDatedByPayout() {
+        return this instanceof Adyen || this instanceof Mollie || this instanceof Razorpay;
+    }
+
     default boolean isFund() {
         return this instanceof WechatFund || this instanceof AlipayFund;
     }

@@ -101,6 +101,7 @@ public final class StatementReader {
                 found = true;
                 context.startFile(name, "UnionPay ZM file");
                 UnionPayParser.read(new TextLines(content, StandardCharsets.ISO_8859_1, maxChars), context);
+                context.declare(Set.of(Contents.ACTIVITY));
                 return true;
             }
             Charset charset =
@@ -153,7 +154,8 @@ public final class StatementReader {
                     return true;
                 }
                 context.startFile(name, report.name());
-                parse(factory.create(header, context), preamble, header, table);
+                ReportParser parser = factory.create(header, context);
+                parse(parser, preamble, parser.columns(header), table);
                 return true;
             }
             // A short sheet of notes with at most two cells per row cannot hold ids, times and amounts.
@@ -186,6 +188,7 @@ public final class StatementReader {
                 context.attempt(row.line(), () -> parser.row(cells));
             }
             parser.finish();
+            context.declare(parser.contents());
         }
 
         private static Sentence subject(String name) {

@@ -102,6 +102,12 @@ public record StatementRow(
         return new StatementRow(otherLine, kind, ids, grossMinor, currency, fee, status, time, settlement, details);
     }
 
+    /** As the ledger knows the movement. */
+    public StatementRow as(RowKind otherKind, long minor, String otherCurrency) {
+        return new StatementRow(
+                line, otherKind, ids, minor, otherCurrency, fee, status, occurredAt, settlement, details);
+    }
+
     public StatementRow withGross(long minor) {
         return new StatementRow(line, kind, ids, minor, currency, fee, status, occurredAt, settlement, details);
     }

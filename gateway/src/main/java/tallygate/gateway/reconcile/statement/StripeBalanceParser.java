@@ -1,9 +1,8 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
 
@@ -18,6 +17,7 @@ final class StripeBalanceParser extends StripeParser {
     private final String idColumn;
     private final String typeColumn;
     private final String sourceColumn;
+    private final Set<Contents> contents;
 
     StripeBalanceParser(Columns header, ReadContext context) throws BadStatementException {
         super(header, context);
@@ -27,6 +27,15 @@ final class StripeBalanceParser extends StripeParser {
         if (!header.has(sourceColumn)) {
             header.require(sourceColumn, "payment_intent_id");
         }
+        // The payout reconciliation report differs from the activity report only in starting with the payout.
+        contents = header.startsWith("automatic_payout_id")
+                ? Set.of(Contents.PAYOUT_ROWS)
+                : typeColumn.equals("Type") ? Set.of(Contents.ACTIVITY, Contents.PAYOUTS) : Set.of(Contents.ACTIVITY);
+    }
+
+    @Override
+    public Set<Contents> contents() {
+        return contents;
     }
 
     @Override
@@ -50,7 +59,7 @@ final class StripeBalanceParser extends StripeParser {
         if (kind == RowKind.PAY && currency.equals(settled) && amount != cells.minor(amountColumn, settled)) {
             throw cells.invalid(FACING_AMOUNT, Sentence.of("file.facing-amount", amountColumn, gross));
         }
-        Settlement settlement = new Settlement(Optional.of(net), settled, payout(cells));
+        Settlement settlement = new Settlement(Optional.of(net), settled, payout(cells, settled));
         return new StatementRow(
                 cells.line(),
                 kind,
@@ -66,26 +75,24 @@ final class StripeBalanceParser extends StripeParser {
     }
 
     /** A payout that has failed returns to the balance and is part of a later one. */
-    private String payout(Cells cells) throws BadRowException {
+    private String payout(Cells cells, String currency) throws BadRowException {
         String source = cells.id(sourceColumn);
         if (cells.keyword(typeColumn).equals("payout") && !source.isEmpty()) {
+            cells.notePayout(source, currency, "Available On (UTC)", "trace_id");
             return source;
         }
-        String effective = cells.columns().oneOf("automatic_payout_effective_at_utc", "automatic_payout_effective_at");
-        if (cells.has(effective)
-                && cells.context().expected().period().filter(Period::isOneDay).isPresent()) {
-            // The report of one day's payouts lists the transactions of earlier days.
-            Instant paidOut = cells.parse(
-                    effective,
-                    text -> cells.context()
-                            .times()
-                            .parse(text, cells.context().zone())
-                            .toInstant());
-            cells.context()
-                    .paidOutOn(LocalDate.ofInstant(paidOut, cells.context().zone()));
+        Columns header = cells.columns();
+        String payout = cells.id(header.oneOf("automatic_payout_id", "Transfer"));
+        if (payout.equals(source)) {
+            return "";
         }
-        String payout = cells.id(cells.columns().oneOf("automatic_payout_id", "Transfer"));
-        return payout.equals(source) ? "" : payout;
+        cells.notePayout(
+                payout,
+                currency,
+                header.oneOf(
+                        "automatic_payout_effective_at_utc", "automatic_payout_effective_at", "Transfer Date (UTC)"),
+                "trace_id");
+        return payout;
     }
 
     static RowKind kind(String type, String source, int sign) {

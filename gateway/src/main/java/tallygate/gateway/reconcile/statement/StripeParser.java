@@ -2,14 +2,11 @@ package tallygate.gateway.reconcile.statement;
 
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** What Stripe's reports and dashboard exports share. Their amounts are major units. */
 abstract class StripeParser extends FlatReportParser {
-    static final int PAYOUT_DAYS_LATE = 90;
 
     private final List<String> orderColumns;
 
@@ -20,14 +17,14 @@ abstract class StripeParser extends FlatReportParser {
                 header.oneOf("created_utc", "Created (UTC)", "Created date (UTC)", "created", "Created date"),
                 header.oneOf("gross", "Amount"));
         header.require(timeColumn, amountColumn, "currency");
-        zone = timeColumn.toLowerCase(Locale.ROOT).contains("utc") ? ZoneOffset.UTC : context.zone();
+        zone = context.zoneOf(timeColumn);
         orderColumns = context.expected().options().orderKeys("order_id", "client_reference_id", "orderId").stream()
                 .flatMap(key -> Stream.of(
                         "payment_metadata[" + key + "]", key + " (metadata)", "refund_metadata[" + key + "]", key))
                 .filter(header::has)
                 .toList();
-        // A payout report lists the earlier transactions that the payout settles. Others may book a day late.
-        context.requireDayCovered(header.has("automatic_payout_id") ? PAYOUT_DAYS_LATE : 1);
+        // Stripe may book a movement on the day after its creation.
+        context.requireDayCovered(1);
     }
 
     /** Subscriptions bill through invoices, whose payments may all carry the same order number. */

@@ -13,8 +13,11 @@ final class StripePaymentsParser extends StripeParser {
     StatementRow parse(Cells cells) throws BadRowException {
         String currency = cells.currency("Currency");
         long amount = cells.minor(amountColumn, currency);
-        RowKind kind = kind(cells).withSign(Long.signum(amount));
         String charge = cells.key("id");
+        // A payment without a charge was made outside Stripe, as an invoice that is marked paid.
+        RowKind kind = charge.isEmpty() && !cells.has("Fee")
+                ? RowKind.OTHER
+                : kind(cells).withSign(Long.signum(amount));
         String payment = payment(cells, kind == RowKind.PAY ? cells.requiredKey("id") : charge);
         RowIds ids = kind == RowKind.PAY
                 ? RowIds.of(payment, "", order(cells), "paid:" + payment, "paid:" + charge)

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** The export on a payout's page in Stripe's dashboard. It names neither the payout nor its amount. */
@@ -12,7 +13,11 @@ final class StripePayoutParser extends StripeParser {
 
     StripePayoutParser(Columns header, ReadContext context) throws BadStatementException {
         super(header, context);
-        context.requireDayCovered(PAYOUT_DAYS_LATE);
+    }
+
+    @Override
+    public Set<Contents> contents() {
+        return Set.of(Contents.PAYOUT_ROWS);
     }
 
     @Override
@@ -25,6 +30,10 @@ final class StripePayoutParser extends StripeParser {
         BigDecimal net = cells.decimal("Net", settled);
         if (gross.subtract(fee).compareTo(net) != 0) {
             throw new BadRowException(Sentence.of("file.net", gross, fee, net));
+        }
+        // Amount is the authorised one, which a partial capture does not reach.
+        if (currency.equals(settled)) {
+            amount = cells.toMinor(amountColumn, gross, currency);
         }
         String id = cells.key("ID");
         RowKind kind = StripeBalanceParser.kind(

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -100,7 +101,13 @@ class StatementFolderJobTest {
         put("stripe_2026-05-01.csv", STRIPE.replace("19.15", "19.16"), now.minusSeconds(60));
         put("stripe_2026-05-03.csv", "still written", now.minusSeconds(1));
         put("nameless.csv", STRIPE, now.minusSeconds(60));
-        try (MySqlStores stores = TestDatabases.embedded().open()) {
+        var database = TestDatabases.embedded();
+        try (Connection sql = database.connect();
+                var statement = sql.createStatement()) {
+            statement.execute("REPLACE INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('shop',"
+                    + " '1970-01-01', '2026-01-01')");
+        }
+        try (MySqlStores stores = database.open()) {
             round(stores);
 
             assertThat(folder.resolve("taken/stripe_2026-05-02.csv")).exists();

@@ -19,9 +19,12 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.audit.Actor;
@@ -44,7 +47,9 @@ import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.run.Reconciliation;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.TaskId;
 
@@ -71,6 +76,8 @@ class MonthEndTest extends ReconcileRig {
     @BeforeEach
     void useTheLedger() {
         ledgerIsComplete(true);
+        rig().execute("INSERT INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('shop',"
+                + " '1970-01-01', '2026-01-01')");
     }
 
     private static String charge(int payment) {
@@ -210,11 +217,22 @@ class MonthEndTest extends ReconcileRig {
         rig().stores()
                 .reconciliation()
                 .reports()
-                .enterBankAmount("shop", "po_1", "EUR", 1500, new Actor("test", "test"));
-        PeriodReport report = close(reconciliation(), STRIPE, content);
+                .enterBankAmount(
+                        "shop",
+                        new PayoutRecord("po_1", "EUR", Optional.empty(), "", false),
+                        1500,
+                        new Actor("test", "test"));
+        assertThat(close(reconciliation(), STRIPE, content).payouts())
+                .as("it may have rows of earlier days")
+                .extracting(Payout::status)
+                .containsExactly(Payout.Status.UNCHECKED);
+
+        book(recovery("earlier"), "paid", "pi_0", 0, 1000, "2026-05-01T09:00:00Z");
+        PeriodReport report =
+                close(reconciliation(), STRIPE, content + charge(0).replace("po_1", "po_0"));
 
         assertThat(report.isComplete()).isFalse();
-        assertThat(report.payouts().getFirst().sentence().english())
+        assertThat(report.payouts().getLast().sentence().english())
                 .isEqualTo("Payout po_1: 15.00 EUR was paid out, but its rows add up to 45.00 EUR. 30.00 EUR is not"
                         + " explained.");
     }
@@ -232,9 +250,16 @@ class MonthEndTest extends ReconcileRig {
         assertThat(close(reconciliation(), payPal, content.formatted("4.00")).payouts())
                 .extracting(Payout::status)
                 .containsExactly(Payout.Status.EXPLAINED);
-        assertThat(close(reconciliation(), payPal, content.formatted("34.00")).payouts())
-                .extracting(Payout::status)
-                .containsExactly(Payout.Status.DIFFERS);
+        assertThat(report(payPal).payouts().getFirst().sentence().english())
+                .contains("50.00 EUR was taken from the balance");
+
+        assertThat(close(reconciliation(), payPal, content.formatted("34.00"))
+                        .settled()
+                        .getFirst()
+                        .balance()
+                        .difference())
+                .contains(new BigDecimal("30.00"));
+        assertThat(discrepancies()).contains("balance-gap balance:2026-05-04:opening:column:EUR");
     }
 
     @Test
@@ -265,6 +290,101 @@ class MonthEndTest extends ReconcileRig {
 
         assertThat(discrepancies()).containsExactly("callback-missing paid:pi_1");
         assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(1200);
+    }
+
+    /** One row of every kind, with the balance after it. */
+    private static List<String> everyKindOfRow(boolean isPayPal) {
+        return new ArrayList<>(
+                isPayPal
+                        ? Stream.of(
+                                        "02,Express Checkout Payment,11.00,-1.00,10.00,110.00,pi_1,",
+                                        "03,Express Checkout Payment,12.00,-1.00,11.00,121.00,pi_2,",
+                                        "04,Partner Fee,-2.00,0.00,-2.00,119.00,F1,",
+                                        "04,General PayPal Debit Card Transaction,-9.00,0.00,-9.00,110.00,C1,",
+                                        "05,Payment Refund,-3.00,0.00,-3.00,107.00,re_1,pi_1",
+                                        "06,Debit Card Cash Back Bonus,4.00,0.00,4.00,111.00,B1,",
+                                        "07,General Withdrawal,-50.00,0.00,-50.00,61.00,W1,")
+                                .map(row -> "2026-05-%s,10:00:00,GMT,EUR%s\n"
+                                        .formatted(row.substring(0, 2), row.substring(2)))
+                                .toList()
+                        : List.of(
+                                charge(1),
+                                charge(2),
+                                "txn_3,2026-05-05 10:00:00,eur,-3.00,0.00,-3.00,refund,re_1,pi_1,A-1,\n",
+                                "txn_4,2026-05-06 11:00:00,eur,3.00,0.00,3.00,refund_failure,re_1,pi_1,A-1,\n",
+                                "txn_5,2026-05-06 10:00:00,eur,-12.00,15.00,-27.00,dispute,du_2,pi_2,A-2,\n",
+                                "txn_6,2026-05-07 10:00:00,eur,12.00,0.00,12.00,dispute_reversal,du_2,pi_2,A-2,\n",
+                                "txn_7,2026-05-04 10:00:00,eur,-2.00,0.00,-2.00,fee,,,,\n",
+                                "txn_8,2026-05-04 11:00:00,eur,-4.00,0.00,-4.00,risk_reserved_funds,,,,\n",
+                                "txn_9,2026-05-07 12:00:00,eur,-39.00,0.00,-39.00,payout,po_9,,,\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMonthWithKnownBalancesNeverClosesWithARowOfAnyKindDroppedRepeatedOrAltered(boolean isPayPal)
+            throws Exception {
+        Recovery recovery = recovery("webhooks");
+        book(recovery, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
+        book(recovery, "paid", "pi_2", 2, 1200, "2026-05-03T09:00:00Z");
+        book(recovery, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
+        if (!isPayPal) {
+            book(recovery, "evt_failed", "refund-reversed", "re_1", 1, 300, "2026-05-06T11:00:00Z");
+            book(recovery, "charged-back", "du_2", 2, 1200, "2026-05-06T10:00:00Z");
+            book(recovery, "evt_won", "chargeback-reversed", "du_2", 2, 1200, "2026-05-07T10:00:00Z");
+        }
+        Account account = account(
+                isPayPal ? new StatementFormat.PayPal() : new StatementFormat.Stripe(), Account.RecoveryMode.NEVER);
+        String header = isPayPal
+                ? "Date,Time,Time Zone,Currency,Description,Gross,Fee,Net,Balance,Transaction ID,Reference Txn ID\n"
+                : HEADER;
+        rig().stores()
+                .reconciliation()
+                .reports()
+                .saveBalances(
+                        "shop",
+                        List.of(
+                                new StatedBalance(MONTH.first(), false, StatedBalance.Origin.ENTERED, "EUR", 10000),
+                                new StatedBalance(MONTH.last(), true, StatedBalance.Origin.ENTERED, "EUR", 6100)));
+        Reconciliation reconciliation = reconciliation();
+        SplittableRandom random = new SplittableRandom(41);
+        int kinds = everyKindOfRow(isPayPal).size();
+
+        for (int round = 0; round < kinds * 4; round++) {
+            List<String> rows = everyKindOfRow(isPayPal);
+            String victim = rows.remove(round / 4);
+            String[] cells = victim.split(",", -1);
+            BigDecimal error = BigDecimal.valueOf(random.nextInt(1, 200) * (random.nextBoolean() ? 1L : -1L), 2);
+            for (int column : isPayPal ? List.of(5, 7) : List.of(3, 5)) {
+                cells[column] = new BigDecimal(cells[column]).add(error).toPlainString();
+            }
+            String underAnotherId = isPayPal
+                    ? victim.replaceFirst("(,\\w+)(,\\w*\n)", "$1X$2").replace("10:00:00", "09:00:00")
+                    : victim.replace("txn_", "txn_x").replace(":00:00", ":30:00");
+            rows.addAll(List.of(
+                            List.of(victim, victim),
+                            List.<String>of(),
+                            List.of(String.join(",", cells)),
+                            List.of(victim, underAnotherId))
+                    .get(round % 4));
+            Collections.shuffle(rows, random);
+
+            PeriodReport report = close(reconciliation, account, header + String.join("", rows));
+
+            // An exact repetition counts once. Whatever closes has the true totals.
+            assertThat(report.isComplete() || round % 4 != 0)
+                    .as("%s %s", rows, report.days())
+                    .isTrue();
+            if (report.isComplete()) {
+                assertThat(report.settled().getFirst().lines().values())
+                        .as("%s", rows)
+                        .map(amount -> amount.orElseThrow().intValueExact())
+                        .containsExactlyElementsOf(
+                                isPayPal
+                                        ? List.of(100, 23, -3, 0, -4, -5, 11, -50, 61)
+                                        : List.of(100, 23, 0, 0, -19, -4, 0, -39, 61));
+                assertThat(round % 4).as("%s", rows).isIn(0, 3);
+            }
+        }
     }
 
     private PeriodReport closeMonth() throws Exception {

@@ -92,7 +92,8 @@ abstract class ReconcileRig {
     }
 
     StatementImport importer() {
-        return new StatementImport(rig().stores().statements(), SampleAccounts.statementReader(), Clock.systemUTC());
+        return new StatementImport(
+                rig().stores().reconciliation(), SampleAccounts.statementReader(), Clock.systemUTC());
     }
 
     StatementImport.Imported importStatement(LocalDate day, List<String> rows, String... sums) throws IOException {

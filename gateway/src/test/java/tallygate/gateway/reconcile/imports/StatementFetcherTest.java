@@ -66,9 +66,15 @@ class StatementFetcherTest {
                 "discrepancy",
                 "completeness_certificate",
                 "async_task",
-                "statement_pool")) {
+                "statement_pool",
+                "statement_total",
+                "statement_balance",
+                "statement_payout",
+                "event_gap_mark")) {
             change("DELETE FROM " + table);
         }
+        change("INSERT INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('shop', '1970-01-01',"
+                + " '2026-01-01')");
     }
 
     @AfterEach
@@ -182,8 +188,8 @@ class StatementFetcherTest {
                 .extracting(count -> count.kind())
                 .containsExactly("callback-missing");
         assertThat(folder.resolve("statements/shop/2026-05-02")).content().isEqualTo(CSV);
-        due();
-        assertThat(round()).isFalse();
+        assertThat(stores.fetches().find(new FetchStore.Item("shop", DAY, "payouts")))
+                .isPresent();
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.config.text.Language;
 
 /** The exports of Square, Mollie and Razorpay, Stripe's payout export and PayPal's translated downloads. */
@@ -37,18 +38,65 @@ class SettlementExportsTest {
                         "refund -10.00 USD -9.71 D1 []");
     }
 
-    @Test
-    void readsMollieWithItsWithheldFees() {
-        assertThat(read(new StatementFormat.Mollie(), """
-            Date,Currency,Amount,Status,ID,Description,Settlement amount,Settlement reference
-            2026-05-02 10:00:00,EUR,25.00,paidout,tr_1,Ticket,25.00,77.2605.01
-            2026-05-02 11:00:00,EUR,-5.00,refunded,re_1,Ticket,-5.00,77.2605.01
-            ,EUR,-0.35,,,Withheld fees,-0.35,77.2605.01
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Date,Payment method,Currency,Amount,Status,ID,Description,Consumer name,Consumer bank"
+                        + " account,Consumer BIC,Settlement currency,Settlement amount,Settlement reference,Amount"
+                        + " refunded",
+                "Datum,Betaalmethode,Valuta,Bedrag,Status,ID,Omschrijving,Naam consument,Rekening consument,BIC"
+                        + " consument,Uitbetalingsvaluta,Uitbetalingsbedrag,Uitbetalingsreferentie,Teruggestort bedrag"
+            })
+    void readsMollieWithItsWithheldFeesAndReserve(String header) {
+        assertThat(read(new StatementFormat.Mollie(), header + "\n" + """
+            2026-05-02 10:00:00,ideal,EUR,25.00,paidout,tr_1,Ticket,,,,EUR,25.00,77.2605.01,5.00
+            2026-05-02 11:00:00,refund,EUR,-5.00,refunded,re_1,Ticket,,,,EUR,-5.00,77.2605.01,
+            2026-05-02 23:59:59,rollingreserve,EUR,-2.00,,,Withheld,,,,EUR,-2.00,77.2605.01,
+            ,,EUR,-0.35,,,Withheld fees,,,,EUR,-0.35,77.2605.01,
             """))
                 .containsExactly(
                         "pay 25.00 EUR 25.00 77.2605.01 [paid:tr_1]",
                         "refund -5.00 EUR -5.00 77.2605.01 [refunded:re_1]",
+                        "other -2.00 EUR -2.00 77.2605.01 []",
                         "fee -0.35 EUR -0.35 77.2605.01 []");
+    }
+
+    @Test
+    void readsStripePayoutsFromTheDashboard() {
+        assertThat(read(new StatementFormat.Stripe(), """
+            id,Amount,Created (UTC),Currency,Livemode,Arrival Date (UTC),Source Type,Destination,Status,Type,Method,Description,\
+            Balance Transaction,Failure Balance Transaction,Failure Message,Failure Code,Statement Descriptor,Trace ID,Trace ID Status
+            po_1,43.21,2026-04-30 00:18,eur,true,2026-05-02 00:00,card,ba_1,paid,bank_account,standard,STRIPE PAYOUT,txn_1,,,,Shop,T1,supported
+            """)).containsExactly("payout -43.21 EUR -43.21 po_1 []");
+    }
+
+    @Test
+    void aPartialCaptureOfAStripePayoutCountsWithWhatWasCaptured() {
+        assertThat(read(new StatementFormat.Stripe(), """
+            Type,ID,Created,Description,Amount,Currency,Converted Amount,Fees,Net,Converted Currency,Details,Customer ID,Customer Email
+            Charge,ch_1,2026-05-02 10:00,,50.00,eur,30.00,0.50,29.50,eur,,,
+            """))
+                .containsExactly("pay 30.00 EUR 29.50 with-ch_1 [paid:ch_1]");
+    }
+
+    @Test
+    void readsAPayPalStatementInAnUnknownLanguageByPositionAndSign() {
+        assertThat(read(new StatementFormat.PayPal(), """
+            Data,Godzina,Strefa czasowa,Opis,Waluta,Brutto,Opłata,Netto,Saldo,Numer transakcji,Z adresu e-mail,Nazwa,Nazwa banku,\
+            Rachunek bankowy,Koszt wysyłki,Podatek,Numer faktury,Numer pomocniczy transakcji
+            2026-05-02,10:00:00,Europe/Warsaw,Płatność,PLN,"49,00","-1,86","47,14","47,14",S1,,,,,,,A-1,
+            2026-05-02,11:00:00,Europe/Warsaw,Zwrot,PLN,"-9,00","0,00","-9,00","38,14",R1,,,,,,,A-1,S1
+            """))
+                .containsExactly(
+                        "pay 49.00 PLN 47.14  [paid:S1]", "other -9.00 PLN -9.00  [refunded:R1, charged-back:R1]");
+    }
+
+    @Test
+    void readsAPayPalDownloadThatUsesOneColumnNameTwice() {
+        assertThat(read(new StatementFormat.PayPal(), """
+            Data,Orario,Fuso orario,Nome,Tipo,Stato,Valuta,Lordo,Tariffa,Netto,Codice transazione,Saldo,Città,Stato,CAP
+            2026-05-02,10:00:00,CEST,,Pagamento Express Checkout,Completata,EUR,"49,00","-1,86","47,14",S1,"47,14",Roma,RM,00100
+            """)).containsExactly("pay 49.00 EUR 47.14  [paid:S1]");
     }
 
     @Test

@@ -26,6 +26,8 @@ public final class DiscrepancyKinds {
             "dispute-unknown",
             "contradiction",
             "not-understood",
+            "balance-gap",
+            "order-unpaid",
             "payout-gap",
             "bank-miss",
             "outcome-unknown",

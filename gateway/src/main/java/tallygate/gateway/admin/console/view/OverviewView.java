@@ -1,7 +1,6 @@
 package tallygate.gateway.admin.console.view;
 
 import java.time.Duration;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.web.LocalUrls;
@@ -20,7 +18,7 @@ import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.TaskStatusCounts;
-import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.task.TaskCounts;
 import tallygate.gateway.task.TaskStatus;
 
@@ -36,13 +34,11 @@ public record OverviewView(
         List<EndpointService.EndpointUse> endpoints,
         List<LaneView> routes,
         Map<String, Long> rejections,
-        Optional<ReconciledDay> reconciled,
+        List<Coverage> coverage,
         List<AlertsApi.AlertView> alerts) {
     private static final Duration LATE = Duration.ofMinutes(1);
     private static final double FAILED_SHARE_MAX = 0.01;
     private static final Duration KEY_ENDS_SOON = Duration.ofDays(30);
-
-    public record ReconciledDay(LocalDate day, int daysAgo, List<StoredCertificate> certificates) {}
 
     /** Counters of this node since its start. */
     public record Intake(
@@ -347,30 +343,7 @@ public record OverviewView(
                     context.text("todo.discrepancies-hint"),
                     "/discrepancies");
         }
-        if (reconciled.isEmpty()) {
-            return verdict(
-                    context,
-                    "",
-                    context.text("overview.not-reconciled"),
-                    context.text("overview.not-reconciled-hint"),
-                    "/books");
-        }
-        ReconciledDay last = reconciled.get();
-        Set<String> complete = last.certificates().stream()
-                .filter(StoredCertificate::isComplete)
-                .map(StoredCertificate::endpoint)
-                .collect(Collectors.toSet());
-        long covered = endpoints.stream()
-                .filter(use -> complete.contains(use.endpoint().name()))
-                .count();
-        // Providers publish a day's statement during the following day.
-        boolean needsAttention =
-                last.daysAgo() > 2 || complete.size() < last.certificates().size();
-        return verdict(
-                context,
-                needsAttention ? "wait" : covered == endpoints.size() ? "good" : "",
-                context.text("overview.reconciled", last.day()),
-                context.text("overview.reconciled-hint", covered, endpoints.size()),
-                "/books");
+        CoverageSummary summary = CoverageSummary.of(context, coverage);
+        return verdict(context, summary.tone(), summary.title(), summary.text(), "/books");
     }
 }

@@ -1,0 +1,38 @@
+package tallygate.gateway.reconcile.books;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * How far an account is reconciled, and whether a lost webhook would be found without anybody acting.
+ *
+ * @param hasStatements it has statement settings
+ */
+public record Coverage(
+        String account, boolean hasStatements, Detection detection, Optional<LocalDate> lastCompleteDay) {
+
+    /** What finds a lost webhook by itself. */
+    public enum Detection {
+        /** The provider's event list, within minutes. */
+        EVENT_LIST,
+        /** Statements that are downloaded or put into a folder, on the next day. */
+        STATEMENTS,
+        NONE;
+
+        public String code() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Providers publish a day's statement during the following day. */
+    public boolean isCurrent(LocalDate today) {
+        return lastCompleteDay.filter(day -> !day.isBefore(today.minusDays(2))).isPresent();
+    }
+
+    /** How long a payment may stay unreconciled: until the month's end has passed if lost webhooks are found anyway. */
+    public Duration allowance() {
+        return Duration.ofDays(detection == Detection.NONE ? 3 : 40);
+    }
+}

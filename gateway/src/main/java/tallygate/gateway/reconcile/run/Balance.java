@@ -1,0 +1,78 @@
+package tallygate.gateway.reconcile.run;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Locale;
+import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.StatedBalance;
+
+/**
+ * Opening balance + net + payouts = closing balance, for one currency and any days. Amounts are signed major units.
+ *
+ * @param payouts negative if money went to the bank
+ * @param isCovered statements show all days between the two balances
+ */
+public record Balance(
+        String currency,
+        Optional<StatedBalance> opening,
+        BigDecimal net,
+        BigDecimal payouts,
+        Optional<StatedBalance> closing,
+        boolean isCovered) {
+
+    /** The kind of the discrepancy about a balance that differs. */
+    public static final String GAP = "balance-gap";
+
+    public enum Status {
+        AGREES,
+        DIFFERS,
+        UNCHECKED;
+
+        public String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The closing balance that the rows lead to. Providers round the total of fees with extra decimals. */
+    public Optional<BigDecimal> expected() {
+        return opening.map(start ->
+                start.amount().add(net).add(payouts).setScale(Amounts.decimals(currency), RoundingMode.HALF_UP));
+    }
+
+    /** Positive if the provider has more than the rows explain. */
+    public Optional<BigDecimal> difference() {
+        return expected()
+                .filter(_ -> isCovered)
+                .flatMap(expected -> closing.map(end -> end.amount().subtract(expected)));
+    }
+
+    public Status status() {
+        return difference()
+                .map(gap -> gap.signum() == 0 ? Status.AGREES : Status.DIFFERS)
+                .orElse(Status.UNCHECKED);
+    }
+
+    public Sentence sentence() {
+        return switch (status()) {
+            case AGREES -> Sentence.of("balance.agrees");
+            case UNCHECKED ->
+                Sentence.of(opening.isPresent() && closing.isPresent() ? "balance.not-covered" : "balance.unknown");
+            case DIFFERS ->
+                Sentence.of(
+                        "balance.differs",
+                        describe(opening.orElseThrow()),
+                        Amounts.text(expected().orElseThrow(), currency),
+                        describe(closing.orElseThrow()),
+                        Amounts.text(difference().orElseThrow().abs(), currency));
+        };
+    }
+
+    private static Sentence describe(StatedBalance balance) {
+        return Sentence.of(
+                balance.isClosing() ? "balance.closing" : "balance.opening",
+                Amounts.text(balance.minor(), balance.currency()),
+                balance.day());
+    }
+}

@@ -1,0 +1,237 @@
+package tallygate.gateway.reconcile.run;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.ReportStore;
+import tallygate.gateway.reconcile.RowGroup;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.statement.Amounts;
+import tallygate.gateway.reconcile.statement.PayoutRecord;
+import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.StatedBalance;
+
+/** An account's stated balances around a period, and what its statements say moved between them. */
+public final class Balances {
+    /** How long before it leaves the balance a payout's row can be dated. */
+    private static final int PAYOUT_LEAD_DAYS = 7;
+
+    private static final Comparator<StatedBalance> IN_TIME = Comparator.comparing(StatedBalance::start)
+            .thenComparing(StatedBalance::day)
+            .thenComparing(StatedBalance::origin);
+
+    /** @param effectiveDay when a balance summary counts it */
+    private record Flow(String currency, LocalDate day, LocalDate effectiveDay, boolean isPayout, BigDecimal amount) {}
+
+    private final Period period;
+    private final Map<String, List<StatedBalance>> stated = new TreeMap<>();
+    private final Map<String, List<Flow>> flows = new TreeMap<>();
+    private final Set<LocalDate> covered;
+    private final boolean isOfFunds;
+
+    public Balances(Reconciliation.Stores stores, Account account, Period period) {
+        this.period = period;
+        stores.reports().balances(account.source(), period.widened(Period.DAYS_MAX, Period.DAYS_MAX)).stream()
+                .sorted(IN_TIME)
+                .collect(Collectors.groupingBy(StatedBalance::currency))
+                .forEach((currency, all) -> stated.put(currency, around(all)));
+        Period reach = stated.values().stream()
+                .flatMap(List::stream)
+                .map(balance -> Period.of(balance.day()))
+                .reduce(period, Period::span);
+        List<StatementStore.StoredFile> files = stores.statements().files(account.source(), reach);
+        // Trade bills lack withdrawals and transfers, which only the fund statement has.
+        isOfFunds = files.stream().anyMatch(StatementStore.StoredFile::isFund);
+        covered = files.stream()
+                .filter(file -> file.isImported() && file.coversDay() && file.isFund() == isOfFunds)
+                .map(StatementStore.StoredFile::day)
+                .collect(Collectors.toSet());
+        if (isOfFunds) {
+            covered.forEach(day -> stores.funds()
+                    .sums(account.source(), day)
+                    .forEach((kind, minor) ->
+                            add(new Flow("CNY", day, day, kind == RowKind.PAYOUT, Amounts.major(minor, "CNY")))));
+        } else {
+            addRows(stores.reports(), account.source(), reach);
+        }
+    }
+
+    /** The period's balances and the nearest one on each side. */
+    private List<StatedBalance> around(List<StatedBalance> all) {
+        int before = (int) all.stream()
+                .filter(balance -> balance.day().isBefore(period.first()))
+                .count();
+        int through = (int) all.stream()
+                .filter(balance -> !balance.day().isAfter(period.last()))
+                .count();
+        return all.subList(Math.max(0, before - 1), Math.min(all.size(), through + 1));
+    }
+
+    private void addRows(ReportStore store, String source, Period reach) {
+        List<ReportStore.PayoutFacts> dated =
+                store.payoutFacts(source, reach.widened(PAYOUT_LEAD_DAYS, PAYOUT_LEAD_DAYS));
+        Map<String, LocalDate> payoutDays = dated.stream()
+                .map(ReportStore.PayoutFacts::record)
+                .collect(Collectors.toMap(
+                        PayoutRecord::id, payout -> payout.day().orElseThrow(), (one, _) -> one));
+        Set<String> withRow = new HashSet<>();
+        for (RowGroup group : store.groups(source, reach.widened(PAYOUT_LEAD_DAYS, PAYOUT_LEAD_DAYS))) {
+            String currency = group.settledCurrency();
+            if (group.kind() == RowKind.PAYOUT) {
+                String payout = group.settlement().payout();
+                withRow.add(payout);
+                add(new Flow(
+                        currency,
+                        group.day(),
+                        group.net().signum() < 0 ? payoutDays.getOrDefault(payout, group.day()) : group.day(),
+                        true,
+                        group.settled()));
+            }
+            add(new Flow(
+                    currency,
+                    group.day(),
+                    group.day(),
+                    false,
+                    group.kind() == RowKind.PAYOUT ? group.fees().negate() : group.net()));
+        }
+        for (ReportStore.PayoutFacts facts : dated) {
+            PayoutRecord payout = facts.record();
+            if (facts.bankMinor().isPresent() && !withRow.contains(payout.id())) {
+                LocalDate day = payout.day().orElseThrow();
+                add(new Flow(
+                        payout.currency(),
+                        day,
+                        day,
+                        true,
+                        Amounts.major(-facts.bankMinor().getAsLong(), payout.currency())));
+            }
+        }
+    }
+
+    private void add(Flow flow) {
+        if (flow.amount().signum() != 0) {
+            flows.computeIfAbsent(flow.currency(), _ -> new ArrayList<>()).add(flow);
+        }
+    }
+
+    /** The currencies that have a balance or a movement in the period. */
+    public Set<String> currencies() {
+        return Stream.concat(
+                        stated.values().stream()
+                                .flatMap(List::stream)
+                                .filter(balance -> period.contains(balance.day()))
+                                .map(StatedBalance::currency),
+                        flows.values().stream()
+                                .flatMap(List::stream)
+                                .filter(flow -> period.contains(flow.day()))
+                                .map(Flow::currency))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether the figures come from fund statements, which list every withdrawal. */
+    public boolean isOfFunds() {
+        return isOfFunds;
+    }
+
+    /** Of the whole period. */
+    public Balance of(String currency) {
+        LocalDate end = period.last().plusDays(1);
+        return balance(currency, at(currency, period.first()), at(currency, end), period.first(), end);
+    }
+
+    /** The balance at the start of a day: one that is stated for then, or across days on which nothing moved. */
+    private Optional<StatedBalance> at(String currency, LocalDate day) {
+        return stated.getOrDefault(currency, List.of()).stream()
+                .filter(balance -> {
+                    Balance between = day.isBefore(balance.start())
+                            ? balance(currency, Optional.empty(), Optional.empty(), day, balance.start())
+                            : balance(currency, Optional.empty(), Optional.empty(), balance.start(), day);
+                    return between.isCovered()
+                            && between.net().signum() == 0
+                            && between.payouts().signum() == 0;
+                })
+                .min(Comparator.comparing((StatedBalance balance) -> !period.contains(balance.day()))
+                        .thenComparingLong(balance -> Math.abs(ChronoUnit.DAYS.between(day, balance.start())))
+                        .thenComparing(StatedBalance::origin, Comparator.reverseOrder()));
+    }
+
+    /** From each stated balance to the next. */
+    List<Balance> steps() {
+        List<Balance> steps = new ArrayList<>();
+        stated.forEach((currency, all) -> {
+            for (int i = 1; i < all.size(); i++) {
+                StatedBalance from = all.get(i - 1);
+                StatedBalance to = all.get(i);
+                steps.add(balance(currency, Optional.of(from), Optional.of(to), from.start(), to.start()));
+            }
+        });
+        return steps;
+    }
+
+    private Balance balance(
+            String currency,
+            Optional<StatedBalance> opening,
+            Optional<StatedBalance> closing,
+            LocalDate from,
+            LocalDate until) {
+        boolean isOfSummary = Stream.concat(opening.stream(), closing.stream())
+                .anyMatch(balance -> balance.origin() == StatedBalance.Origin.SUMMARY);
+        BigDecimal net = BigDecimal.ZERO;
+        BigDecimal payouts = BigDecimal.ZERO;
+        for (Flow flow : flows.getOrDefault(currency, List.of())) {
+            LocalDate day = isOfSummary ? flow.effectiveDay() : flow.day();
+            if (!day.isBefore(from) && day.isBefore(until)) {
+                net = flow.isPayout() ? net : net.add(flow.amount());
+                payouts = flow.isPayout() ? payouts.add(flow.amount()) : payouts;
+            }
+        }
+        return new Balance(
+                currency,
+                opening,
+                Amounts.scaled(net, currency),
+                Amounts.scaled(payouts, currency),
+                closing,
+                from.datesUntil(until).allMatch(covered::contains));
+    }
+
+    /** Whether the day lies between two balances that agree. */
+    boolean proves(String currency, LocalDate day) {
+        return steps().stream()
+                .anyMatch(step -> step.currency().equals(currency)
+                        && step.status() == Balance.Status.AGREES
+                        && !day.isBefore(step.opening().orElseThrow().start())
+                        && day.isBefore(step.closing().orElseThrow().start()));
+    }
+
+    /** Opens a discrepancy for each step that differs, on the day of its later balance, and resolves those that agree now. */
+    void check(String source, DiscrepancyTracker tracker) {
+        Set<String> checked = new HashSet<>();
+        Set<String> found = new HashSet<>();
+        for (Balance step : steps()) {
+            StatedBalance end = step.closing().orElseThrow();
+            String reference = Findings.reference(end);
+            checked.add(reference);
+            // The fund check follows the column of a fund statement row by row.
+            boolean isCheckedElsewhere = isOfFunds
+                    && end.origin() == StatedBalance.Origin.COLUMN
+                    && step.opening().orElseThrow().origin() == StatedBalance.Origin.COLUMN;
+            if (step.status() == Balance.Status.DIFFERS && !isCheckedElsewhere) {
+                found.add(reference);
+                tracker.open(new Findings(source, end.day()).balanceGap(step));
+            }
+        }
+        tracker.settleGone(Balance.GAP, period, checked::contains, found);
+    }
+}

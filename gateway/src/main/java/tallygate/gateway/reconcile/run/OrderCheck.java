@@ -1,0 +1,79 @@
+package tallygate.gateway.reconcile.run;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.OrderStore;
+import tallygate.gateway.reconcile.ShopOrder;
+import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.RowKind;
+
+/** Finds the orders that the shop calls paid and no payment covers. */
+record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTracker tracker) {
+    private static final int PAGE = 256;
+
+    /** @param isBeforeOpening whether an order of this time was paid before the gateway took over */
+    void run(Period period, Predicate<Instant> isBeforeOpening) {
+        OrderStore orders = stores.orders();
+        Set<String> found = new HashSet<>();
+        List<OrderStore.Unverified> page = orders.unverified(account.source(), "", PAGE);
+        while (!page.isEmpty()) {
+            List<String> numbers =
+                    page.stream().map(OrderStore.Unverified::order).toList();
+            Map<String, ShopOrder> reported = orders.find(numbers);
+            // A payment that only the statement has is reported by its row.
+            Set<String> listed = stores
+                    .statements()
+                    .rowsNaming(
+                            account.source(),
+                            page.stream()
+                                    .filter(order -> order.collected().isEmpty())
+                                    .map(OrderStore.Unverified::order)
+                                    .toList())
+                    .stream()
+                    .map(StoredStatementRow::row)
+                    .filter(row -> row.kind() == RowKind.PAY)
+                    .map(row -> row.ids().order())
+                    .collect(Collectors.toSet());
+            List<String> verified = new ArrayList<>();
+            for (OrderStore.Unverified order : page) {
+                Optional<ShopOrder.Due> due =
+                        Optional.ofNullable(reported.get(order.order())).flatMap(ShopOrder::due);
+                if (isCovered(order, due) || listed.contains(order.order())) {
+                    verified.add(order.order());
+                } else if (isOwn(order) && !isBeforeOpening.test(order.paidAt())) {
+                    DiscrepancyFinding finding =
+                            new Findings(account.source(), account.dayOf(order.paidAt())).unpaid(order, due);
+                    found.add(finding.reference());
+                    tracker.open(finding);
+                }
+            }
+            orders.markVerified(verified);
+            page = orders.unverified(account.source(), numbers.getLast(), PAGE);
+        }
+        tracker.settleGone(Findings.ORDER_UNPAID, period, _ -> true, found);
+    }
+
+    /** Another currency, and instalments with a deadline, are judged with the payment's row. */
+    private static boolean isCovered(OrderStore.Unverified order, Optional<ShopOrder.Due> due) {
+        return !order.collected().isEmpty()
+                && due.filter(total -> total.until().isEmpty()
+                                && order.collected().getOrDefault(total.currency(), Long.MAX_VALUE)
+                                        < total.amountMinor())
+                        .isEmpty();
+    }
+
+    private boolean isOwn(OrderStore.Unverified order) {
+        return order.order().startsWith(account.rules().orderPrefix())
+                && (order.namesAccount() || stores.orders().claim(order.order(), account.source()));
+    }
+}

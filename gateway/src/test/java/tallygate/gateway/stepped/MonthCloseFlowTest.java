@@ -1,0 +1,369 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.json.PlainJson;
+
+/** A month from its webhooks and files to its closing, through the API. */
+@Tag("ci")
+@Tag("mysql")
+class MonthCloseFlowTest {
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders %s }]
+        routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" } } }
+        statements: { shop: { format: stripe, journal: { sales: "4400" }, %s } }
+        """;
+    private static final String ACTIVITY =
+            "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,"
+                    + "customer_facing_amount,customer_facing_currency,payment_intent_id,payment_metadata[order_id],"
+                    + "automatic_payout_id,automatic_payout_effective_at_utc\n";
+    private static final String PAYOUTS =
+            "payout_id,effective_at_utc,currency,gross,fee,net,reporting_category,balance_transaction_id,"
+                    + "description,payout_expected_arrival_date,payout_status,trace_id\n";
+
+    private SteppedGateway gateway;
+    private LocalDate first;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG.formatted("", "recover: never"));
+        gateway.runUntilIdle();
+        first = LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC).plusDays(5);
+        gateway.advance(
+                Duration.between(gateway.now(), first.plusDays(4).atTime(1, 0).toInstant(ZoneOffset.UTC)));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    private LocalDate day(int offset) {
+        return first.plusDays(offset);
+    }
+
+    private String books(String page) {
+        return "/api/v1/books/shop" + page + "?from=" + first + "&through=" + day(3);
+    }
+
+    private static JsonNode json(SteppedGateway.Response response) throws IOException {
+        assertThat(response.status()).as(response.body()).isBetween(200, 204);
+        return PlainJson.MAPPER.readTree(response.body());
+    }
+
+    private JsonNode month() throws IOException {
+        return json(gateway.get(books("")));
+    }
+
+    private void pay(String order, int minor, String currency, int day) throws Exception {
+        assertThat(gateway.stripe("shop", """
+            {"id":"evt_%1$s","type":"payment_intent.succeeded","livemode":true,"created":%4$d,"data":{"object":{"id":"pi_%1$s",\
+            "object":"payment_intent","amount_received":%2$d,"currency":"%3$s","status":"succeeded","metadata":{"order_id":"%1$s"}}}}\
+            """.formatted(
+                                order, minor, currency, day(day).atTime(10, 0).toEpochSecond(ZoneOffset.UTC))))
+                .isEqualTo(200);
+        gateway.runUntilIdle();
+    }
+
+    /** A charge with a fee of 1.00, of the payout on the last day. */
+    private String charge(String order, int euros, String paid, int day) {
+        return "txn_%1$s,%2$s 10:00:00,eur,%3$d.00,1.00,%4$d.00,charge,ch_%1$s,%5$s,pi_%1$s,%1$s,po_1,%6$s 00:00:00\n"
+                .formatted(order, day(day), euros, euros - 1, paid, day(3));
+    }
+
+    private String payout(int euros) {
+        return PAYOUTS
+                + "po_1,%1$s 00:00:00,eur,%2$d.00,0.00,%2$d.00,payout,txn_po,STRIPE PAYOUT,%1$s 00:00:00,paid,TRACE7\n"
+                        .formatted(day(3), euros);
+    }
+
+    private static String summary(LocalDate from, int opening, LocalDate through, int closing) {
+        return """
+            "category","description","net_amount","currency"
+            "starting_balance","Starting balance (%s)","%d.00","eur"
+            "ending_balance","Ending balance (%s)","%d.00","eur"
+            """.formatted(from, opening, through, closing);
+    }
+
+    private void upload(String report, String content) throws IOException {
+        uploadAs("%s_EUR_%s_to_%s_UTC.csv".formatted(report, first, day(3)), content);
+    }
+
+    private void uploadAs(String name, String content) throws IOException {
+        json(gateway.post("/api/v1/statements/shop?name=" + name, content));
+        run();
+    }
+
+    private void run() throws IOException {
+        json(gateway.post("/api/v1/statements/shop/" + first + "/run?through=" + day(3), "{}"));
+        gateway.runUntilIdle();
+    }
+
+    private List<JsonNode> open() throws IOException {
+        return json(gateway.get("/api/v1/discrepancies?status=open"))
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private List<String> openKinds() throws IOException {
+        return open().stream().map(one -> one.path("kind").asText()).toList();
+    }
+
+    private void acceptAll() throws IOException {
+        for (JsonNode one : open()) {
+            json(gateway.post(
+                    "/api/v1/discrepancies/" + one.path("id").asText() + "/resolve",
+                    "{\"version\":" + one.path("version") + ",\"reason\":\"booked by hand\"}"));
+        }
+    }
+
+    private List<String> sheet(String code) {
+        return gateway.get(books("/export") + "&format=csv&sheet=" + code)
+                .body()
+                .lines()
+                .skip(1)
+                .toList();
+    }
+
+    @Test
+    void closesATwoCurrencyMonthWithAnAcceptedDifferenceAndListsWhatCameLater() throws Exception {
+        pay("A", 4500, "eur", 0);
+        pay("B", 2000, "usd", 1);
+        upload(
+                "activity",
+                ACTIVITY
+                        + charge("A", 45, "45.00,eur", 0)
+                        + charge("B", 18, "20.00,usd", 1)
+                        + charge("C", 7, "7.00,eur", 2));
+        assertThat(month().at("/currencies/0/statement").has("payouts"))
+                .as("unknown is not zero")
+                .isFalse();
+        assertThat(gateway.post(books("/close"), "{}").status()).isEqualTo(409);
+
+        acceptAll();
+        assertThat(month().path("complete").asBoolean())
+                .as("without running the day again")
+                .isTrue();
+        upload("payouts", payout(67));
+        upload("summary", summary(first, 10, day(3), 10));
+
+        JsonNode month = json(gateway.post(books("/close"), "{}"));
+        assertThat(month.at("/settled/0/figures").toString().replace("\"", ""))
+                .isEqualTo(
+                        "{opening:10.00,collected:70.00,refunded:0.00,disputed:0.00,fees:-3.00,other:0.00,net:67.00,payouts:-67.00,closing:10.00}");
+        assertThat(month.at("/payouts/0/bankReference").asText()).isEqualTo("TRACE7");
+        assertThat(sheet("accepted")).singleElement().asString().contains(",C,,7.00,EUR,", "booked by hand");
+        assertThat(sheet("in-transit")).singleElement().asString().contains(",C,Collected,7.00,EUR,");
+        assertThat(sheet("sources")).hasSize(3);
+        assertThat(sheet("journal"))
+                .map(line -> String.join(",", List.of(line.split(",", -1)).subList(1, 4)))
+                .containsExactly(
+                        "Balance at shop,67.00,",
+                        "4400,,70.00",
+                        "Payment fees,3.00,",
+                        "Bank,67.00,",
+                        "Balance at shop,,67.00");
+
+        pay("D", 500, "eur", 1);
+        assertThat(month().at("/closing/totals").path("EUR ledger.collected").asText())
+                .isEqualTo("45.00");
+        assertThat(month().at("/closing/laterEntries/0/order").asText()).isEqualTo("D");
+        assertThat(sheet("later").getFirst()).contains("EUR,45.00,50.00");
+    }
+
+    @Test
+    void anAcceptedPaymentIsNeverRecoveredAndAChangedAmountIsOpenAgain() throws Exception {
+        upload("activity", ACTIVITY + charge("C", 7, "7.00,eur", 2));
+        acceptAll();
+        gateway.reload(CONFIG.formatted("", "recover: statement"));
+        run();
+        assertThat(gateway.receiver().orders("/orders")).isEmpty();
+        assertThat(openKinds()).isEmpty();
+
+        json(gateway.post(
+                "/api/v1/statements/shop/" + first + "?replace=true&through=" + day(3),
+                ACTIVITY + charge("C", 700, "700.00,eur", 2)));
+        run();
+
+        assertThat(openKinds()).containsExactly("callback-missing");
+        assertThat(month().path("complete").asBoolean()).isFalse();
+    }
+
+    @Test
+    void anAcceptedEntryThatNoStatementListsClosesItsDay() throws Exception {
+        pay("A", 4500, "eur", 0);
+        upload("activity", ACTIVITY);
+        assertThat(openKinds()).containsExactly("bank-miss");
+
+        acceptAll();
+
+        assertThat(month().path("complete").asBoolean()).isTrue();
+        assertThat(month().at("/inTransit/0/amount").asText()).isEqualTo("-45.00");
+    }
+
+    @Test
+    void aMovementThatIsListedAfterTheMonthIsInTransit() throws Exception {
+        pay("A", 4500, "eur", 3);
+        upload("activity", ACTIVITY);
+        json(gateway.post("/api/v1/statements/shop/" + day(4), ACTIVITY + charge("A", 45, "45.00,eur", 4)));
+        run();
+
+        assertThat(sheet("in-transit"))
+                .singleElement()
+                .asString()
+                .contains(",A,Collected,-45.00,", "lists it on " + day(4));
+    }
+
+    @Test
+    void typedBalancesRevealAMissingPayoutUntilItsAmountIsEntered() throws Exception {
+        pay("A", 4500, "eur", 0);
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        assertThat(gateway.post(books("/balances"), "{\"currency\":\"EUR\",\"opening\":\"1,5\"}")
+                        .status())
+                .isEqualTo(400);
+
+        json(gateway.post(books("/balances"), "{\"currency\":\"EUR\",\"opening\":\"5\",\"closing\":\"5.00\"}"));
+        assertThat(open()).singleElement().asString().contains("balance-gap", "44.00 EUR is not explained");
+
+        json(gateway.post("/api/v1/books/shop/payouts/po_1", "{\"amount\":\"44.00\"}"));
+        assertThat(openKinds()).isEmpty();
+        assertThat(month().at("/settled/0/status").asText()).isEqualTo("agrees");
+    }
+
+    @Test
+    void theRowsOfAPayoutCoverNoDayButCheckItsAmount() throws Exception {
+        pay("A", 4500, "eur", 0);
+        pay("B", 3000, "eur", 1);
+        upload("Itemized_payout_reconciliation", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        upload("payouts", payout(50));
+
+        assertThat(month().path("days").findValuesAsText("status")).doesNotContain("complete");
+        assertThat(openKinds()).containsExactly("payout-gap");
+    }
+
+    @Test
+    void aReportInAnotherZoneLeavesItsFirstDayOpen() throws Exception {
+        gateway.reload(CONFIG.formatted("", "zone: Asia/Karachi"));
+        upload("activity", ACTIVITY);
+
+        assertThat(month().path("days").findValuesAsText("status"))
+                .containsExactly("incomplete", "complete", "complete", "complete");
+        assertThat(gateway.post(
+                                "/api/v1/statements/shop?name=s_" + first + "_to_" + day(3) + "_UTC.csv",
+                                summary(first, 1, day(3), 1))
+                        .body())
+                .contains("download the summary for that zone");
+    }
+
+    @Test
+    void aPaidOrderWithoutAPaymentIsADiscrepancyUntilThePaymentComes() throws Exception {
+        pay("A", 4500, "eur", 0);
+        pay("B", 1000, "eur", 0);
+        json(gateway.post("/api/v1/orders", "{\"orderId\":\"C\",\"status\":\"paid\"}"));
+        uploadAs("orders.csv", """
+            Order Number,Order Status,Order Date,Order Total,Currency
+            A,completed,%1$s 10:00,45.00,EUR
+            B,processing,%1$s 10:00,30.00,EUR
+            D,pending,%1$s 10:00,9.00,EUR
+            E,completed,%1$s 10:00,0.00,EUR
+            """.formatted(first));
+        assertThat(open())
+                .map(one -> one.path("kind").asText() + " " + one.path("bizId").asText())
+                .containsExactlyInAnyOrder("order-unpaid B", "order-unpaid C");
+
+        pay("C", 100, "eur", 2);
+        run();
+
+        assertThat(open())
+                .singleElement()
+                .asString()
+                .contains("calls its 30.00 EUR paid, but payments cover 10.00 EUR");
+    }
+
+    @Test
+    void theFirstMonthRaisesAndDeliversNothingFromBeforeTheOpening() throws Exception {
+        gateway.reload(CONFIG.formatted("", "recover: statement"));
+        pay("A", 4500, "eur", 0);
+        json(gateway.post(
+                "/api/v1/statements/shop?name=all.csv",
+                ACTIVITY
+                        + charge("OLD", 9, "9.00,eur", -8)
+                        + charge("LOST", 8, "8.00,eur", -2)
+                        + charge("A", 45, "45.00,eur", 0)));
+        json(gateway.post("/api/v1/statements/shop/" + day(-8) + "/run?through=" + first, "{}"));
+        gateway.runUntilIdle();
+
+        assertThat(openKinds()).isEmpty();
+        assertThat(gateway.receiver().orders("/orders")).containsOnlyKeys("A", "LOST");
+    }
+
+    @Test
+    void alertsUntilThePaymentsOfAnAccountWithoutAutomaticChecksAreReconciled() throws Exception {
+        pay("A", 4500, "eur", 0);
+        gateway.advance(Duration.ofMinutes(2));
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("not-reconciled");
+        assertThat(json(gateway.get("/api/v1/books")).at("/items/0/detection").asText())
+                .isEqualTo("none");
+
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        gateway.advance(Duration.ofMinutes(2));
+
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("not-reconciled");
+        assertThat(json(gateway.get("/api/v1/books"))
+                        .at("/items/0/lastCompleteDay")
+                        .asText())
+                .isEqualTo(day(3).toString());
+    }
+
+    @Test
+    void aFetchedStripeDayNeedsNoUploadAndNoTyping() throws Exception {
+        pay("A", 4500, "eur", 3);
+        String row = "txn_A,%s 10:00:00,eur,45.00,1.00,44.00,charge,ch_A,pi_A\n".formatted(day(3));
+        String header =
+                "balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id\n";
+        Map<String, String> reports = Map.of(
+                "balance_change_from_activity",
+                header + row,
+                "payouts",
+                payout(44),
+                "balance",
+                summary(day(3), 2, day(4), 2),
+                "payout_reconciliation",
+                "automatic_payout_id," + header + "po_1," + row);
+        StubReceiver stripe = gateway.receiver();
+        stripe.respond(
+                "/v1/events", _ -> StubReceiver.Reply.json("{\"object\":\"list\",\"data\":[],\"has_more\":false}"));
+        stripe.respond(
+                "/v1/reporting/report_runs",
+                request -> StubReceiver.Reply.json(
+                        "{\"id\":\"frr_1\",\"status\":\"succeeded\",\"result\":{\"url\":\"%s/v1/files/%s\"}}"
+                                .formatted(stripe.url(), request.body().split("[=.]", -1)[1])));
+        stripe.respond(
+                "/v1/files/",
+                request -> new StubReceiver.Reply(
+                        200, Map.of(), reports.getOrDefault(request.target().substring("/v1/files/".length()), "")));
+        gateway.advance(Duration.ofHours(12));
+
+        gateway.reload(CONFIG.formatted(", api-key: rk_live_1, api-url: \"RECEIVER\"", "fetch: \"on\", fetch-days: 1"));
+        gateway.advance(Duration.ofMinutes(5));
+
+        JsonNode day = json(gateway.get("/api/v1/books/shop?from=" + day(3)));
+        assertThat(day.path("complete").asBoolean()).as("%s", day).isTrue();
+        assertThat(day.at("/settled/0/status").asText()).isEqualTo("agrees");
+        assertThat(day.at("/payouts/0/status").asText()).isEqualTo("explained");
+    }
+}
