@@ -1,5 +1,6 @@
 package tallygate.gateway.alert;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -33,6 +34,12 @@ public record Alert(String kind, String subject, Severity severity, String summa
     /** The facts sorted by name. */
     public Map<String, String> orderedFacts() {
         return new TreeMap<>(facts);
+    }
+
+    public Alert withFact(String name, String value) {
+        Map<String, String> more = new HashMap<>(facts);
+        more.put(name, value);
+        return new Alert(kind, subject, severity, summary, more);
     }
 
     String key() {

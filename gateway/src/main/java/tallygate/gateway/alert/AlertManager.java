@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
 
 /**
@@ -28,7 +30,9 @@ public final class AlertManager implements Alerts {
     private final LongSupplier nanos;
     private final MeterRegistry meters;
     private final Map<String, ActiveAlert> open = new LinkedHashMap<>();
-    private volatile List<ChannelNotifier> notifiers = List.of();
+    private final Incidents incidents = new Incidents();
+    private final AtomicReference<@Nullable List<ChannelNotifier>> nextNotifiers = new AtomicReference<>();
+    private List<ChannelNotifier> notifiers = List.of();
     private volatile Optional<ClusterAlertCoordinator> shared = Optional.empty();
 
     /** @param log also receives every alert, immediately */
@@ -44,11 +48,11 @@ public final class AlertManager implements Alerts {
                 .register(meters);
     }
 
-    /** Replaces the channels. New channels receive the active alerts. */
+    /** Replaces the channels. New channels receive the active alerts; one that keeps its name does not get them again. */
     public void channels(List<AlertChannel> channels, AlertIntervals intervals) {
-        notifiers = channels.stream()
+        nextNotifiers.set(channels.stream()
                 .map(channel -> new ChannelNotifier(channel, intervals, meters))
-                .toList();
+                .toList());
     }
 
     /** Starts coordinating notifications with the other nodes. */
@@ -110,7 +114,16 @@ public final class AlertManager implements Alerts {
     public void round() throws InterruptedException {
         Map<String, ActiveAlert> own;
         synchronized (open) {
-            own = new LinkedHashMap<>(open);
+            own = incidents.mark(open, nanos.getAsLong());
+        }
+        List<ChannelNotifier> next = nextNotifiers.getAndSet(null);
+        if (next != null) {
+            for (ChannelNotifier notifier : next) {
+                notifiers.stream()
+                        .filter(before -> before.channel().name().equals(notifier.channel().name()))
+                        .forEach(before -> notifier.sentAlerts(before.sent()));
+            }
+            notifiers = next;
         }
         Optional<ClusterAlertCoordinator> coordinator = shared;
         if (coordinator.isPresent()) {

@@ -14,7 +14,6 @@ import tallygate.config.text.Messages;
  *
  * @param node the sending node
  * @param console where the console is, for links
- * @param language of the headings; alert summaries are English
  */
 public record AlertText(String node, Optional<URI> console, Language language) {
     private static final int FACT_CHARS_MAX = 300;
@@ -56,7 +55,7 @@ public record AlertText(String node, Optional<URI> console, Language language) {
                 .append(' ')
                 .append(escape.apply(alert.subject()))
                 .append('\n')
-                .append(escape.apply(alert.summary().replaceAll("\\s+", " ")))
+                .append(escape.apply(new AlertWording(language).describe(alert.kind(), alert.subject(), alert.summary(), alert.facts()).replaceAll("\\s+", " ")))
                 .append('\n');
         if (!alert.facts().isEmpty()) {
             text.append(alert.orderedFacts().entrySet().stream()
@@ -65,7 +64,13 @@ public record AlertText(String node, Optional<URI> console, Language language) {
                     .append('\n');
         }
         link(alert).ifPresent(url -> text.append(url).append('\n'));
-        text.append(translate("runbook", Runbooks.link(alert.kind()))).append('\n');
+        text.append(translate("runbook", runbook(alert))).append('\n');
+    }
+
+    /** The console's copy of the runbook, or else its file in the distribution. */
+    String runbook(Alert alert) {
+        return console.map(base -> base.toString().replaceAll("/+$", "") + "/alerts/runbooks/" + alert.kind())
+                .orElseGet(() -> "docs/" + language.locale().getLanguage() + "/runbooks/" + Runbooks.link(alert.kind()));
     }
 
     private String severity(Alert.Severity severity) {

@@ -117,7 +117,9 @@ public final class HttpAlertChannel implements AlertChannel {
                 .put("kind", alert.kind())
                 .put("subject", alert.subject())
                 .put("severity", AlertText.word(alert.severity()))
-                .put("summary", alert.summary());
+                .put("summary", alert.summary())
+.put("text", new AlertWording(text.language()).describe(alert.kind(), alert.subject(), alert.summary(), alert.facts()))
+.put("runbook", text.runbook(alert));
         ObjectNode facts = each.putObject("facts");
         alert.orderedFacts().forEach(facts::put);
         text.link(alert).ifPresent(url -> each.put("link", url.toString()));

@@ -3,6 +3,8 @@ package tallygate.gateway.bootstrap;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import tallygate.callback.outbound.Outbound;
 import tallygate.config.AlertChannelConfig;
 import tallygate.config.AlertsConfig;
@@ -21,8 +23,10 @@ import tallygate.gateway.alert.OutageRules;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.node.DatabaseHealth;
 import tallygate.gateway.node.ProcessInfo;
+import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.worker.TaskAlerts;
 
 /** Builds the alert manager, the metric rules and the notification channels. */
@@ -71,7 +75,17 @@ final class AlertModule implements AutoCloseable {
         jobs.schedule(
                 "task-alerts",
                 TaskAlerts.INTERVAL,
-                new TaskAlerts(stores.taskHealth(), stores.admin(), alertManager)::update);
+                new TaskAlerts(stores.taskHealth(), stores.admin(), alertManager, route -> amounts(stores.backoff().waiting(route)))::update);
+    }
+
+    /** Incoming and outgoing money apart, as on the route's page. */
+    private static String amounts(BackoffStore.Waiting waiting) {
+        String amounts = waiting.amounts().stream()
+                .flatMap(amount -> LongStream.of(amount.incomingMinor(), -amount.outgoingMinor())
+                        .filter(minor -> minor != 0)
+                        .mapToObj(minor -> Amounts.text(minor, amount.currency())))
+                .collect(Collectors.joining(", "));
+        return waiting.isCapped() && !amounts.isEmpty() ? "≥ " + amounts : amounts;
     }
 
     void configure(AlertsConfig config) {

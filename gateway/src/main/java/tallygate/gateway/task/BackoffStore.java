@@ -33,7 +33,7 @@ public interface BackoffStore {
     }
 
     /**
-     * Makes the tasks that wait for a retry or for the circuit breaker due now. Audited.
+     * Makes the tasks that wait for a retry or for the circuit breaker due now, and has open breakers probe at once. Audited.
      *
      * @return how many
      */

@@ -15,8 +15,13 @@ public interface LaneStore {
      * @param pause empty while nodes take its tasks
      * @param isOrdered its tasks of one business key run one after the other
      * @param versions paused handler versions; nodes with another version continue
+     * @param retryRequests how often an operator has asked to retry its tasks now
      */
-    record LaneRow(int lane, String route, Optional<Pause> pause, boolean isOrdered, Map<String, Pause> versions) {
+    record LaneRow(int lane, String route, Optional<Pause> pause, boolean isOrdered, Map<String, Pause> versions, int retryRequests) {
+        public LaneRow(int lane, String route, Optional<Pause> pause, boolean isOrdered, Map<String, Pause> versions) {
+            this(lane, route, pause, isOrdered, versions, 0);
+        }
+
         public LaneRow {
             versions = Map.copyOf(versions);
         }

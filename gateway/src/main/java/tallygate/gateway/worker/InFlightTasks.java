@@ -94,6 +94,10 @@ final class InFlightTasks {
                 .ifPresent(queue -> queue.isPaused |= queue.route.version().equals(version));
     }
 
+    synchronized void probeNow(String route) {
+        routeQueues.of(route).ifPresent(queue -> queue.limiter.probeNow());
+    }
+
     /** Records that more tasks of the route are due than this node has claimed. */
     synchronized void markBacklog(String route) {
         routeQueues.of(route).ifPresent(queue -> queue.hasBacklog = true);

@@ -33,6 +33,7 @@ final class PausedLaneMonitor {
     private final BadHandlerDetector badHandlerDetector;
     private final RuntimeContext runtime;
     private final WorkerMetrics metrics;
+    private final Map<String, Integer> retryRequests = new HashMap<>();
     private Set<String> paused = Set.of();
     private Set<String> unordered = Set.of();
 
@@ -72,6 +73,10 @@ final class PausedLaneMonitor {
         Map<String, LaneStore.Pause> pauses = new HashMap<>();
         Set<String> orderMismatches = new HashSet<>();
         for (LaneStore.LaneRow lane : lanes) {
+            Integer requests = retryRequests.put(lane.route(), lane.retryRequests());
+            if (requests != null && requests != lane.retryRequests()) {
+                inFlightTasks.probeNow(lane.route());
+            }
             String version = inFlightTasks.inspect(lane.route(), routeQueue -> routeQueue.route.version(), "");
             lane.pauseOf(version).ifPresent(pause -> pauses.put(lane.route(), pause));
             boolean isKnown = inFlightTasks.inspect(lane.route(), routeQueue -> !routeQueue.isRemoved, false);

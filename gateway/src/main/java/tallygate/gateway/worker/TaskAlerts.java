@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertManager;
+import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskHealthStore;
@@ -28,11 +30,14 @@ public final class TaskAlerts {
     private final TaskHealthStore health;
     private final AdminStore tasks;
     private final AlertManager alerts;
+    private final UnaryOperator<String> undelivered;
 
     /** By route, the task that last showed it to be failing. */
     private final Map<String, TaskRow> failingRoutes = new HashMap<>();
 
-    public TaskAlerts(TaskHealthStore health, AdminStore tasks, AlertManager alerts) {
+    /** @param undelivered the amounts that wait on a route, as text */
+    public TaskAlerts(TaskHealthStore health, AdminStore tasks, AlertManager alerts, UnaryOperator<String> undelivered) {
+        this.undelivered = undelivered;
         this.health = health;
         this.tasks = tasks;
         this.alerts = alerts;
@@ -83,7 +88,7 @@ public final class TaskAlerts {
                                 Alert.Severity.CRITICAL,
                                 "For over a minute no attempt on this route has succeeded. Check the receiver or the"
                                         + " queue's consumer.",
-                                facts(task)))
+                                facts(task)).withFact(AlertWording.WAITING, undelivered.apply(task.route())))
                         .toList());
     }
 

@@ -24,7 +24,7 @@ class TaskAlertsTest {
     private final AlertManager alertManager =
             new AlertManager(new LoggedAlerts(), System::nanoTime, new SimpleMeterRegistry());
     private final TaskAlerts taskAlerts =
-            new TaskAlerts(RIG.stores().taskHealth(), RIG.stores().admin(), alertManager);
+            new TaskAlerts(RIG.stores().taskHealth(), RIG.stores().admin(), alertManager, _ -> "");
 
     @BeforeEach
     void empty() {

@@ -12,6 +12,7 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertLedger;
+import tallygate.gateway.alert.Incidents;
 import tallygate.gateway.alert.Runbooks;
 import tallygate.gateway.identity.Permission;
 
@@ -49,6 +50,11 @@ public final class AlertsApi {
                         .reversed())
                 .map(aged -> view(aged.alert(), now.minus(aged.age()).truncatedTo(ChronoUnit.SECONDS)))
                 .toList();
+    }
+
+    /** The alerts that are not symptoms of another. */
+    public List<AlertView> incidents() {
+        return list().stream().filter(alert -> !Incidents.isSymptom(alert.facts())).toList();
     }
 
     private static AlertView view(Alert alert, Instant since) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
@@ -13,10 +14,14 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.alert.Alerts;
+import tallygate.gateway.alert.Incidents;
+import tallygate.gateway.alert.RunbookText;
 import tallygate.gateway.identity.Permission;
 
-/** The open alerts, each linked to the page where it can be dealt with. */
+/** The open incidents, each linked to the page where it can be dealt with and to its runbook. */
 public final class AlertsPage {
     private final Views views;
     private final AlertsApi alerts;
@@ -27,36 +32,61 @@ public final class AlertsPage {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/alerts", Permission.READ, this::list));
+        return List.of(AdminRoute.get("/alerts", Permission.READ, this::list), AdminRoute.get("/alerts/runbooks/{kind}", Permission.READ, this::runbook));
     }
 
     private AdminResponse list(AdminRequest call) {
         PageContext context = views.context(call);
+        List<AlertsApi.AlertView> open = alerts.list();
         Listing list = new Listing(
                         context,
                         context.text("alerts.title"),
                         context.text("alerts.lead"),
-                        alerts.list().stream().map(alert -> row(context, alert)).toList())
+                        open.stream().filter(alert -> !Incidents.isSymptom(alert.facts())).map(alert -> row(context, alert, open)).toList())
                 .columns("alerts.alert", "alerts.severity", "common.details", "alerts.runbook")
                 .whenEmpty("alerts.none", "alerts.none-hint");
         return views.table(call, list);
     }
 
-    private static Listing.Row row(PageContext context, AlertsApi.AlertView alert) {
-        String facts = alert.facts().entrySet().stream()
-                .filter(fact -> !fact.getValue().isEmpty())
-                .map(fact -> fact.getKey() + "=" + fact.getValue())
+    private static Listing.Row row(PageContext context, AlertsApi.AlertView alert, List<AlertsApi.AlertView> open) {
+        var wording = new AlertWording(language(context));
+        Stream<String> facts = alert.facts().entrySet().stream()
+                .filter(fact -> !fact.getValue().isEmpty() && !fact.getKey().equals(AlertWording.WAITING))
+                .map(fact -> wording.fact(fact.getKey(), fact.getValue()));
+        String symptoms = open.stream()
+                .filter(other -> alert.kind().equals(other.facts().get(Incidents.CAUSE))
+                        && (other.subject().equals(alert.subject()) || alert.kind().equals(Alerts.DATABASE_DOWN)))
+                .map(other -> title(context, other.kind()))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        String details = Stream.concat(facts, symptoms.isEmpty() ? Stream.empty() : Stream.of(context.messages("alerts").get("symptoms", symptoms)))
                 .collect(Collectors.joining(" · "));
         return new Listing.Row(
                 alert.kind(),
                 target(alert),
-                Cell.of(context.label("alert-kind", alert.kind()), alert.subject()),
+                Cell.of(title(context, alert.kind()), alert.subject()),
                 Cell.withIcon(
                         alert.severity().equals("critical") ? "failed" : "warn",
                         context.label("severity", alert.severity()),
                         context.ago(alert.since())),
-                Cell.of(alert.summary(), facts),
-                Cell.of(alert.runbook()));
+                Cell.of(wording.describe(alert.kind(), alert.subject(), alert.summary(), alert.facts()), details),
+                Cell.link(context.text("alerts.runbook"), "/alerts/runbooks/" + LocalUrls.encode(alert.kind())));
+    }
+
+    private static Language language(PageContext context) {
+        return context.isChinese() ? Language.CHINESE : Language.ENGLISH;
+    }
+
+    private static String title(PageContext context, String kind) {
+        String label = context.label("alert-kind", kind);
+        return label.equals(kind) ? new AlertWording(language(context)).title(kind) : label;
+    }
+
+    private AdminResponse runbook(AdminRequest call) {
+        PageContext context = views.context(call);
+        String kind = call.path("kind");
+        String text = RunbookText.read(kind, language(context)).orElseThrow(() -> ProblemException.notFound("error.no-object", kind));
+        return views.page(call, "runbook", Map.of("title", title(context, kind), "text", text));
     }
 
     private static String target(AlertsApi.AlertView alert) {

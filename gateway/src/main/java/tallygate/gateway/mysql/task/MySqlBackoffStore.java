@@ -98,6 +98,8 @@ public final class MySqlBackoffStore implements BackoffStore {
          LIMIT %d
         """.formatted(LANE, SUMMED_MAX);
 
+    private static final String REQUEST_PROBE = "UPDATE lane SET retry_requests = retry_requests + 1 WHERE route = ?";
+
     private record Failure(Instant at, int retries) {}
 
     private final Transactor transactor;
@@ -125,6 +127,7 @@ public final class MySqlBackoffStore implements BackoffStore {
             });
             hasMore = ids.size() == CHUNK;
         }
+        transactor.transaction("request probe", session -> session.update(REQUEST_PROBE, route));
         return total;
     }
 

@@ -17,7 +17,7 @@ import tallygate.gateway.task.LaneStore;
 /** Stores lane state. Each change commits with its audit entry. */
 public final class MySqlLaneStore implements LaneStore {
     private static final String ALL = """
-        SELECT lane, route, paused_at, paused_by, paused_why, ordered
+        SELECT lane, route, paused_at, paused_by, paused_why, ordered, retry_requests
           FROM lane
          ORDER BY lane
         """;
@@ -88,7 +88,7 @@ public final class MySqlLaneStore implements LaneStore {
                         row.getString("route"),
                         pause,
                         row.getBoolean("ordered"),
-                        versions.getOrDefault(row.getInt("lane"), Map.of()));
+                        versions.getOrDefault(row.getInt("lane"), Map.of()), row.getInt("retry_requests"));
             });
         });
     }

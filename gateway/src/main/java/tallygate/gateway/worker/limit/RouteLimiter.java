@@ -75,6 +75,13 @@ public final class RouteLimiter {
         return isBlocked() ? Duration.ofNanos(openUntilNanos - nanos.getAsLong()) : Duration.ZERO;
     }
 
+    /** Ends an open breaker's wait. It closes or opens again by the results of its probes. */
+    public void probeNow() {
+        if (state() == State.OPEN) {
+            breaker.ifPresent(CircuitBreaker::transitionToHalfOpenState);
+        }
+    }
+
     public boolean isClosed() {
         return state() == State.CLOSED;
     }

@@ -32,7 +32,14 @@ public final class Listing {
     }
 
     /** A cell with optional secondary text, status icon and actions. */
-    public record Cell(String text, String more, String sign, List<Button> buttons) {
+    public record Cell(String text, String more, String sign, List<Button> buttons, String href) {
+        public Cell(String text, String more, String sign, List<Button> buttons) {
+            this(text, more, sign, buttons, "");
+        }
+
+        public static Cell link(String text, String href) {
+            return new Cell(text, "", "", List.of(), href);
+        }
 
         /** Numbers and amounts are right-aligned; IP addresses are not. */
         public boolean isNumber() {

@@ -1,0 +1,60 @@
+package tallygate.gateway.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tallygate.config.text.Language;
+import tallygate.gateway.alert.ChannelNotifier.ActiveAlert;
+import tallygate.project.Repository;
+
+class IncidentsTest {
+    private final Incidents incidents = new Incidents();
+
+    /** @param open each a kind and a subject */
+    private List<String> sentAtMinute(int minute, String... open) {
+        Map<String, ActiveAlert> active = new LinkedHashMap<>();
+        for (String alert : open) {
+            String[] parts = alert.split(" ", 2);
+            active.put(alert, new ActiveAlert(new Alert(parts[0], parts[1], Alert.Severity.WARNING, "", Map.of()), 0));
+        }
+        long now = Duration.ofMinutes(minute).toNanos();
+        return incidents.mark(active, now).entrySet().stream()
+                .filter(entry -> Incidents.isWorthSending(entry.getValue(), now))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Test
+    void aCauseExplainsOnlyItsOwnRouteAndNoFailedTask() {
+        assertThat(sentAtMinute(5, "route-failing a", "receiver-away a", "backlog-age a", "task-failed a", "backlog-age b"))
+                .containsExactly("route-failing a", "task-failed a", "backlog-age b");
+    }
+
+    @Test
+    void aBacklogThatOutlastsTheAftermathIsAnIncident() {
+        sentAtMinute(0, "route-failing a");
+        assertThat(sentAtMinute(14, "backlog-age a")).isEmpty();
+        assertThat(sentAtMinute(16, "backlog-age a")).containsExactly("backlog-age a");
+    }
+
+    @Test
+    void anOpenBreakerWithoutAnotherCauseIsSentAfterAWait() {
+        assertThat(sentAtMinute(1, "receiver-away a")).isEmpty();
+        assertThat(sentAtMinute(2, "receiver-away a")).containsExactly("receiver-away a");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Language.class)
+    void theConsoleFindsAnAlertsRunbook(Language language) {
+        Path manual = Repository.root().resolve("docs");
+        assertThat(RunbookText.read(manual, "route-failing", language).orElseThrow()).contains("tallygate routes list", "## route-failing").doesNotContain("## task-failed");
+        assertThat(RunbookText.read(manual, "../alerts", language)).isEmpty();
+    }
+}

@@ -1,0 +1,80 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator on call hears of an outage, and what the retry button does. */
+@Tag("integration")
+class IncidentFlowTest {
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+        routes:
+          orders:
+            handler: { kind: http, url: "RECEIVER/orders" }
+            breaker: { calls: 3, open: 30m, open-most: 30m }
+        alerts:
+          language: zh
+          console-url: https://console.example
+          channels: [{ name: ops, kind: webhook, url: "RECEIVER/alerts", severity: warning }]
+        """;
+
+    private SteppedGateway gateway;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    private void pay(String id) throws Exception {
+        gateway.stripe("shop", """
+            {"id":"evt_%1$s","type":"payment_intent.succeeded","created":%2$d,"data":{"object":{"id":"pi_%1$s","object":"payment_intent",\
+            "amount_received":4500,"currency":"eur","status":"succeeded","metadata":{"order_id":"%1$s"}}}}\
+            """.formatted(id, gateway.now().getEpochSecond()));
+        gateway.runUntilIdle();
+    }
+
+    private List<JsonNode> sent(String list) {
+        return gateway.receiver().requests("/alerts").stream()
+                .flatMap(message -> message.json().path(list).valueStream())
+                .filter(alert -> alert.path("subject").asText().equals("orders"))
+                .toList();
+    }
+
+    @Test
+    void anOutageIsOneIncidentWithItsMoneyAndRetryNowEndsIt() throws Exception {
+        gateway.receiver().respond("/orders", 500);
+        for (String order : List.of("A", "B", "C", "D")) {
+            pay(order);
+        }
+        gateway.advance(Duration.ofSeconds(100)).advance(Duration.ofMinutes(9));
+        gateway.reload(CONFIG.replace("language: zh", "language: zh\n  remind: 5h")).runUntilIdle();
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away", "\"cause\":\"route-failing\"");
+
+        gateway.receiver().respond("/orders", 204);
+        assertThat(gateway.post("/api/v1/lanes/orders/retry-now", "{}").status()).isEqualTo(200);
+        gateway.advance(Duration.ofSeconds(3));
+        assertThat(gateway.receiver().orders("/orders")).as("long before the breaker's own probe").hasSize(4);
+        gateway.advance(Duration.ofMinutes(2)).advance(Duration.ofMinutes(20));
+
+        assertThat(sent("alerts")).singleElement().satisfies(alert -> {
+            assertThat(alert.path("kind").asText()).isEqualTo("route-failing");
+            assertThat(alert.path("text").asText()).contains("持续失败", "180.00 EUR");
+            assertThat(alert.path("runbook").asText()).isEqualTo("https://console.example/alerts/runbooks/route-failing");
+        });
+        assertThat(sent("resolved")).hasSize(1);
+    }
+}
