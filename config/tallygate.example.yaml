@@ -113,16 +113,17 @@ routes:                                        # all examples
       # auth: { username: gateway, password: "${file:/run/secrets/orders}" }   # or { bearer: TOKEN }
       # tls: { ca: ca.pem, certificate: client.pem, key: client.key }
     concurrency: 64                            # concurrent calls per node
+    requests-per-second: 500                   # per node; default: no limit
     waiting: 192
     run-max: 1m
-    effects: every-event                       # default: once, which delivers only the first event of an effect
+    effects: once                              # every-event also delivers the other events of an effect
     priority: 5                                # 0 to 9
     concurrency-min: 2                         # lower bound of the adaptive limit
     scan: 200ms                                # polling interval
     poison: 100                                # consecutive permanent failures that pause the handler; 0: never
     version: "2026-12-01"                      # default: a digest of the handler's configuration
     breaker: { calls: 40, percent: 80, window: 30s, open: 5s, open-max: 1m, probes: 3, ramp: 30s }
-    order: { settle: 4s, when-failed: wait }   # default: unordered; when-failed can also be go-on
+    order: { by: order, settle: 4s, when-failed: wait }  # default: unordered; by can be payment, when-failed go-on
     probe:                                     # default: no outcome probes
       url: http://orders.internal/effects
       after: 10m

@@ -120,7 +120,9 @@ public final class AlertManager implements Alerts {
         if (next != null) {
             for (ChannelNotifier notifier : next) {
                 notifiers.stream()
-                        .filter(before -> before.channel().name().equals(notifier.channel().name()))
+                        .filter(before -> before.channel()
+                                .name()
+                                .equals(notifier.channel().name()))
                         .forEach(before -> notifier.sentAlerts(before.sent()));
             }
             notifiers = next;

@@ -55,7 +55,9 @@ public record AlertText(String node, Optional<URI> console, Language language) {
                 .append(' ')
                 .append(escape.apply(alert.subject()))
                 .append('\n')
-                .append(escape.apply(new AlertWording(language).describe(alert.kind(), alert.subject(), alert.summary(), alert.facts()).replaceAll("\\s+", " ")))
+                .append(escape.apply(new AlertWording(language)
+                        .describe(alert.kind(), alert.subject(), alert.summary(), alert.facts())
+                        .replaceAll("\\s+", " ")))
                 .append('\n');
         if (!alert.facts().isEmpty()) {
             text.append(alert.orderedFacts().entrySet().stream()
@@ -70,7 +72,8 @@ public record AlertText(String node, Optional<URI> console, Language language) {
     /** The console's copy of the runbook, or else its file in the distribution. */
     String runbook(Alert alert) {
         return console.map(base -> base.toString().replaceAll("/+$", "") + "/alerts/runbooks/" + alert.kind())
-                .orElseGet(() -> "docs/" + language.locale().getLanguage() + "/runbooks/" + Runbooks.link(alert.kind()));
+                .orElseGet(
+                        () -> "docs/" + language.locale().getLanguage() + "/runbooks/" + Runbooks.link(alert.kind()));
     }
 
     private String severity(Alert.Severity severity) {

@@ -35,6 +35,7 @@ public record AlertWording(Language language) {
 
     /** A fact with its name in words. */
     public String fact(String name, String value) {
-        return messages().get("fact", messages().has("fact." + name) ? messages().get("fact." + name) : name, value);
+        return messages()
+                .get("fact", messages().has("fact." + name) ? messages().get("fact." + name) : name, value);
     }
 }

@@ -154,7 +154,8 @@ final class ChannelNotifier {
         List<Map.Entry<String, ActiveAlert>> due = new ArrayList<>();
         boolean isGroupDue = false;
         for (Map.Entry<String, ActiveAlert> each : active.entrySet()) {
-            if (each.getValue().alert().severity().compareTo(channel.minSeverity()) < 0 || !Incidents.isWorthSending(each.getValue(), nowNanos)) {
+            if (each.getValue().alert().severity().compareTo(channel.minSeverity()) < 0
+                    || !Incidents.isWorthSending(each.getValue(), nowNanos)) {
                 continue;
             }
             SentAlert before = sentAlerts.get(each.getKey());

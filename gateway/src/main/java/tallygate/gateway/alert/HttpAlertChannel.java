@@ -118,8 +118,11 @@ public final class HttpAlertChannel implements AlertChannel {
                 .put("subject", alert.subject())
                 .put("severity", AlertText.word(alert.severity()))
                 .put("summary", alert.summary())
-.put("text", new AlertWording(text.language()).describe(alert.kind(), alert.subject(), alert.summary(), alert.facts()))
-.put("runbook", text.runbook(alert));
+                .put(
+                        "text",
+                        new AlertWording(text.language())
+                                .describe(alert.kind(), alert.subject(), alert.summary(), alert.facts()))
+                .put("runbook", text.runbook(alert));
         ObjectNode facts = each.putObject("facts");
         alert.orderedFacts().forEach(facts::put);
         text.link(alert).ifPresent(url -> each.put("link", url.toString()));

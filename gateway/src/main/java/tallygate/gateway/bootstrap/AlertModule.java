@@ -75,7 +75,11 @@ final class AlertModule implements AutoCloseable {
         jobs.schedule(
                 "task-alerts",
                 TaskAlerts.INTERVAL,
-                new TaskAlerts(stores.taskHealth(), stores.admin(), alertManager, route -> amounts(stores.backoff().waiting(route)))::update);
+                new TaskAlerts(
+                        stores.taskHealth(),
+                        stores.admin(),
+                        alertManager,
+                        route -> amounts(stores.backoff().waiting(route)))::update);
     }
 
     /** Incoming and outgoing money apart, as on the route's page. */

@@ -17,7 +17,13 @@ public interface LaneStore {
      * @param versions paused handler versions; nodes with another version continue
      * @param retryRequests how often an operator has asked to retry its tasks now
      */
-    record LaneRow(int lane, String route, Optional<Pause> pause, boolean isOrdered, Map<String, Pause> versions, int retryRequests) {
+    record LaneRow(
+            int lane,
+            String route,
+            Optional<Pause> pause,
+            boolean isOrdered,
+            Map<String, Pause> versions,
+            int retryRequests) {
         public LaneRow(int lane, String route, Optional<Pause> pause, boolean isOrdered, Map<String, Pause> versions) {
             this(lane, route, pause, isOrdered, versions, 0);
         }

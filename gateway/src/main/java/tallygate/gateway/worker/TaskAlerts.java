@@ -36,7 +36,8 @@ public final class TaskAlerts {
     private final Map<String, TaskRow> failingRoutes = new HashMap<>();
 
     /** @param undelivered the amounts that wait on a route, as text */
-    public TaskAlerts(TaskHealthStore health, AdminStore tasks, AlertManager alerts, UnaryOperator<String> undelivered) {
+    public TaskAlerts(
+            TaskHealthStore health, AdminStore tasks, AlertManager alerts, UnaryOperator<String> undelivered) {
         this.undelivered = undelivered;
         this.health = health;
         this.tasks = tasks;
@@ -83,12 +84,13 @@ public final class TaskAlerts {
                 ROUTE_FAILING,
                 failingRoutes.values().stream()
                         .map(task -> new Alert(
-                                ROUTE_FAILING,
-                                task.route(),
-                                Alert.Severity.CRITICAL,
-                                "For over a minute no attempt on this route has succeeded. Check the receiver or the"
-                                        + " queue's consumer.",
-                                facts(task)).withFact(AlertWording.WAITING, undelivered.apply(task.route())))
+                                        ROUTE_FAILING,
+                                        task.route(),
+                                        Alert.Severity.CRITICAL,
+                                        "For over a minute no attempt on this route has succeeded. Check the receiver"
+                                                + " or the queue's consumer.",
+                                        facts(task))
+                                .withFact(AlertWording.WAITING, undelivered.apply(task.route())))
                         .toList());
     }
 

@@ -17,10 +17,11 @@ import tallygate.gateway.admin.web.AdminRoute;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
 class ConsoleApiParityTest {
-    /** Pages about the browser's own session, or composed of other pages. */
+    /** Pages about the browser's own session, composed of other pages, or taken from the manual. */
     private static final Set<String> OF_THE_BROWSER = Set.of(
             "GET /",
             "GET /overview/live",
+            "GET /alerts/runbooks/{}",
             "GET /login",
             "POST /login",
             "POST /logout",

@@ -33,7 +33,8 @@ class IncidentsTest {
 
     @Test
     void aCauseExplainsOnlyItsOwnRouteAndNoFailedTask() {
-        assertThat(sentAtMinute(5, "route-failing a", "receiver-away a", "backlog-age a", "task-failed a", "backlog-age b"))
+        assertThat(sentAtMinute(
+                        5, "route-failing a", "receiver-away a", "backlog-age a", "task-failed a", "backlog-age b"))
                 .containsExactly("route-failing a", "task-failed a", "backlog-age b");
     }
 
@@ -54,7 +55,9 @@ class IncidentsTest {
     @EnumSource(Language.class)
     void theConsoleFindsAnAlertsRunbook(Language language) {
         Path manual = Repository.root().resolve("docs");
-        assertThat(RunbookText.read(manual, "route-failing", language).orElseThrow()).contains("tallygate routes list", "## route-failing").doesNotContain("## task-failed");
+        assertThat(RunbookText.read(manual, "route-failing", language).orElseThrow())
+                .contains("tallygate routes list", "## route-failing")
+                .doesNotContain("## task-failed");
         assertThat(RunbookText.read(manual, "../alerts", language)).isEmpty();
     }
 }

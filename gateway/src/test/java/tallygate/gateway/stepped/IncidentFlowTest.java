@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator on call hears of an outage, and what the retry button does. */
-@Tag("integration")
+@Tag("ci")
 class IncidentFlowTest {
     private static final String CONFIG = """
         endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
@@ -61,19 +61,27 @@ class IncidentFlowTest {
             pay(order);
         }
         gateway.advance(Duration.ofSeconds(100)).advance(Duration.ofMinutes(9));
-        gateway.reload(CONFIG.replace("language: zh", "language: zh\n  remind: 5h")).runUntilIdle();
+        gateway.reload(CONFIG.replace("language: zh", "language: zh\n  remind: 5h"))
+                .runUntilIdle();
         assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away", "\"cause\":\"route-failing\"");
+        assertThat(gateway.get("/alerts").body())
+                .contains("Undelivered: 180.00 EUR", "href=\"/alerts/runbooks/route-failing\"", "Its symptoms")
+                .doesNotContain("runbooks/receiver-away", "biz_id=");
 
         gateway.receiver().respond("/orders", 204);
-        assertThat(gateway.post("/api/v1/lanes/orders/retry-now", "{}").status()).isEqualTo(200);
+        assertThat(gateway.post("/api/v1/lanes/orders/retry-now", "{}").status())
+                .isEqualTo(200);
         gateway.advance(Duration.ofSeconds(3));
-        assertThat(gateway.receiver().orders("/orders")).as("long before the breaker's own probe").hasSize(4);
+        assertThat(gateway.receiver().orders("/orders"))
+                .as("long before the breaker's own probe")
+                .hasSize(4);
         gateway.advance(Duration.ofMinutes(2)).advance(Duration.ofMinutes(20));
 
         assertThat(sent("alerts")).singleElement().satisfies(alert -> {
             assertThat(alert.path("kind").asText()).isEqualTo("route-failing");
             assertThat(alert.path("text").asText()).contains("持续失败", "180.00 EUR");
-            assertThat(alert.path("runbook").asText()).isEqualTo("https://console.example/alerts/runbooks/route-failing");
+            assertThat(alert.path("runbook").asText())
+                    .isEqualTo("https://console.example/alerts/runbooks/route-failing");
         });
         assertThat(sent("resolved")).hasSize(1);
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Samples from {@code sign} never count as live money. */
-@Tag("integration")
+@Tag("ci")
 class SampleFlowTest {
     @ParameterizedTest
     @CsvSource({"'environment: live,', 0", "'environment: test,', 1099", "'', 1099"})

@@ -54,7 +54,9 @@ public final class AlertsApi {
 
     /** The alerts that are not symptoms of another. */
     public List<AlertView> incidents() {
-        return list().stream().filter(alert -> !Incidents.isSymptom(alert.facts())).toList();
+        return list().stream()
+                .filter(alert -> !Incidents.isSymptom(alert.facts()))
+                .toList();
     }
 
     private static AlertView view(Alert alert, Instant since) {

@@ -32,7 +32,9 @@ public final class AlertsPage {
     }
 
     public List<AdminRoute> routes() {
-        return List.of(AdminRoute.get("/alerts", Permission.READ, this::list), AdminRoute.get("/alerts/runbooks/{kind}", Permission.READ, this::runbook));
+        return List.of(
+                AdminRoute.get("/alerts", Permission.READ, this::list),
+                AdminRoute.get("/alerts/runbooks/{kind}", Permission.READ, this::runbook));
     }
 
     private AdminResponse list(AdminRequest call) {
@@ -42,7 +44,10 @@ public final class AlertsPage {
                         context,
                         context.text("alerts.title"),
                         context.text("alerts.lead"),
-                        open.stream().filter(alert -> !Incidents.isSymptom(alert.facts())).map(alert -> row(context, alert, open)).toList())
+                        open.stream()
+                                .filter(alert -> !Incidents.isSymptom(alert.facts()))
+                                .map(alert -> row(context, alert, open))
+                                .toList())
                 .columns("alerts.alert", "alerts.severity", "common.details", "alerts.runbook")
                 .whenEmpty("alerts.none", "alerts.none-hint");
         return views.table(call, list);
@@ -55,11 +60,16 @@ public final class AlertsPage {
                 .map(fact -> wording.fact(fact.getKey(), fact.getValue()));
         String symptoms = open.stream()
                 .filter(other -> alert.kind().equals(other.facts().get(Incidents.CAUSE))
-                        && (other.subject().equals(alert.subject()) || alert.kind().equals(Alerts.DATABASE_DOWN)))
+                        && (other.subject().equals(alert.subject())
+                                || alert.kind().equals(Alerts.DATABASE_DOWN)))
                 .map(other -> title(context, other.kind()))
                 .distinct()
                 .collect(Collectors.joining(", "));
-        String details = Stream.concat(facts, symptoms.isEmpty() ? Stream.empty() : Stream.of(context.messages("alerts").get("symptoms", symptoms)))
+        String details = Stream.concat(
+                        facts,
+                        symptoms.isEmpty()
+                                ? Stream.empty()
+                                : Stream.of(context.messages("alerts").get("symptoms", symptoms)))
                 .collect(Collectors.joining(" · "));
         return new Listing.Row(
                 alert.kind(),
@@ -85,7 +95,8 @@ public final class AlertsPage {
     private AdminResponse runbook(AdminRequest call) {
         PageContext context = views.context(call);
         String kind = call.path("kind");
-        String text = RunbookText.read(kind, language(context)).orElseThrow(() -> ProblemException.notFound("error.no-object", kind));
+        String text = RunbookText.read(kind, language(context))
+                .orElseThrow(() -> ProblemException.notFound("error.no-object", kind));
         return views.page(call, "runbook", Map.of("title", title(context, kind), "text", text));
     }
 

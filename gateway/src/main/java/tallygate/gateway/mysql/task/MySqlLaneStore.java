@@ -88,7 +88,8 @@ public final class MySqlLaneStore implements LaneStore {
                         row.getString("route"),
                         pause,
                         row.getBoolean("ordered"),
-                        versions.getOrDefault(row.getInt("lane"), Map.of()), row.getInt("retry_requests"));
+                        versions.getOrDefault(row.getInt("lane"), Map.of()),
+                        row.getInt("retry_requests"));
             });
         });
     }
