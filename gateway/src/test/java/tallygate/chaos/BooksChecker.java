@@ -39,6 +39,7 @@ final class BooksChecker {
         checker.nothingSecret();
         checker.countersAgree();
         evidence.traces().leaks().forEach(leak -> checker.flag("I10", leak));
+        evidence.traces().ledger().forEach(payment -> checker.flag("I3", payment));
         return checker.broken;
     }
 

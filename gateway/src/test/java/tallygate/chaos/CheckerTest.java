@@ -41,7 +41,8 @@ class CheckerTest {
             Duration.ofSeconds(60),
             "",
             List.of(),
-            Map.of("stored", new long[] {1, 1}));
+            Map.of("stored", new long[] {1, 1}),
+            List.of());
 
     private static final Evidence RIGHT = new Evidence(
             List.of(
@@ -128,8 +129,14 @@ class CheckerTest {
                 RIGHT.audited(),
                 RIGHT.operated(),
                 old -> new Traces(
-                        old.secrets(), texts, quiet, old.quietMax(), chain, leaks, Map.of("stored", new long[] {1, found
-                        })));
+                        old.secrets(),
+                        texts,
+                        quiet,
+                        old.quietMax(),
+                        chain,
+                        leaks,
+                        Map.of("stored", new long[] {1, found}),
+                        List.of()));
     }
 
     @Test
@@ -187,6 +194,20 @@ class CheckerTest {
                 Arguments.of("I9: stored", traces(QUIET.texts(), soon, "", List.of(), 2)),
                 Arguments.of("I9: Row", rows(new Row(1, "evt_1", 3, 1, 1, 100, false, 0, "x"), other)),
                 Arguments.of("I10: Row", rows(new Row(1, "evt_1", 2, 1, 1, 100, false, 7, ""), other)),
+                Arguments.of(
+                        "I3: shop:pi_1",
+                        people(
+                                RIGHT.audited(),
+                                RIGHT.operated(),
+                                old -> new Traces(
+                                        old.secrets(),
+                                        old.texts(),
+                                        soon,
+                                        old.quietMax(),
+                                        "",
+                                        List.of(),
+                                        old.sums(),
+                                        List.of("shop:pi_1: ledger_entry lacks a row")))),
                 Arguments.of("I10: threads", traces(QUIET.texts(), soon, "", List.of("threads"), 1)));
     }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 
 /** The database's clock, which decides due times and leases, jumps. */
 @Tag("full")
@@ -51,6 +52,7 @@ class DatabaseClockIT {
                     .map(Evidence.Delivery::event)
                     .toList();
             assertThat(applied).as("each effect once").doesNotHaveDuplicates().hasSize(30);
+            assertThat(LedgerDifferences.of(database.root())).isEmpty();
         }
     }
 

@@ -80,6 +80,7 @@ record Evidence(
      * @param chain what the audit verification said: empty when it holds
      * @param leaks what did not come back to where it was
      * @param sums counters that a table explains: name to counted and found
+     * @param ledger the payments that the ledger check finds to differ
      */
     record Traces(
             Set<String> secrets,
@@ -88,5 +89,6 @@ record Evidence(
             Duration quietMax,
             String chain,
             List<String> leaks,
-            Map<String, long[]> sums) {}
+            Map<String, long[]> sums,
+            List<String> ledger) {}
 }

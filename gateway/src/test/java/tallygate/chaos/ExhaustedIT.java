@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 
 /** A node runs out of heap or threads. Every acknowledged callback must still be delivered. */
 @Tag("full")
@@ -52,7 +53,11 @@ class ExhaustedIT {
     void end() throws Exception {
         if (business != null) {
             business.close();
-            database.close();
+            try {
+                assertThat(LedgerDifferences.of(database.root())).isEmpty();
+            } finally {
+                database.close();
+            }
         }
     }
 

@@ -24,6 +24,7 @@ import tallygate.blackbox.ProviderApi;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 import tallygate.blackbox.StripeCallback;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 
 /** The primary crashes with rows that its replica never received, and the replica is promoted. The missing events must be recovered. */
 @Tag("full")
@@ -117,6 +118,7 @@ class FailoverIT {
                 await().atMost(SOON)
                         .untilAsserted(() -> assertThat(stored(replica)).contains(early, again, silent));
                 assertThat(gateway.wholeLog()).contains("The database server changed");
+                assertThat(LedgerDifferences.of(replica.root())).isEmpty();
             }
         }
     }

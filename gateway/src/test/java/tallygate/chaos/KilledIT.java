@@ -19,6 +19,7 @@ import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
 import tallygate.gateway.mysql.FaultProxy;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 
 /** Kills a packaged gateway at chosen points: during a callback, and whenever one particular task is delivered. */
 @Tag("full")
@@ -60,7 +61,11 @@ class KilledIT {
         if (proxy != null) {
             business.close();
             proxy.close();
-            database.close();
+            try {
+                assertThat(LedgerDifferences.of(database.root())).isEmpty();
+            } finally {
+                database.close();
+            }
         }
     }
 

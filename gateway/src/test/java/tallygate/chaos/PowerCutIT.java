@@ -25,6 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 
 /** Simulates a power cut under the database while callbacks arrive, then starts a second server on the same disk. */
 @Tag("full")
@@ -83,6 +84,8 @@ class PowerCutIT {
                 Set<String> stored = stored(second);
                 List<String> missing = new ArrayList<>(sender.acknowledged());
                 missing.removeAll(stored);
+                assertThat(LedgerDifferences.of(second.root())).isEmpty();
+
                 log.warn(
                         "flush={} acknowledged={} missing={}",
                         flush,

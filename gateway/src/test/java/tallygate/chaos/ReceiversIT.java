@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.blackbox.DatabaseGate;
 import tallygate.blackbox.RunningGateway;
 import tallygate.blackbox.Sender;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 
 /** The receiver fails in every way that HTTP allows. The gateway retries with the same idempotency key, so each effect is applied once. */
 @Tag("full")
@@ -66,7 +67,11 @@ class ReceiversIT {
         if (business != null) {
             way.close();
             business.close();
-            database.close();
+            try {
+                assertThat(LedgerDifferences.of(database.root())).isEmpty();
+            } finally {
+                database.close();
+            }
         }
     }
 

@@ -22,6 +22,7 @@ import tallygate.gateway.admin.account.OidcLoginService;
 import tallygate.gateway.admin.account.PasswordLoginService;
 import tallygate.gateway.admin.account.SessionTimes;
 import tallygate.gateway.admin.api.AccountsApi;
+import tallygate.gateway.admin.api.AdjustmentsApi;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.api.ApprovalsApi;
 import tallygate.gateway.admin.api.AuditApi;
@@ -34,6 +35,7 @@ import tallygate.gateway.admin.api.JobsApi;
 import tallygate.gateway.admin.api.KeysApi;
 import tallygate.gateway.admin.api.LanesApi;
 import tallygate.gateway.admin.api.LedgerApi;
+import tallygate.gateway.admin.api.LedgerCheckApi;
 import tallygate.gateway.admin.api.Mentions;
 import tallygate.gateway.admin.api.OrdersApi;
 import tallygate.gateway.admin.api.PaymentsApi;
@@ -335,6 +337,8 @@ public final class AdminModule {
                 () -> PaymentModule.accountNames(config()),
                 runtime.clock());
         routes.addAll(ledger.routes());
+        routes.addAll(new AdjustmentsApi(stores.ledger(), approvals(), runtime.clock()).routes());
+        routes.addAll(new LedgerCheckApi(stores.ledgerCheck(), stores.ledger(), runtime.clock()).routes());
         routes.addAll(new PaymentPages(views, ledger).routes());
         routes.addAll(new OrdersApi(stores.orders(), statements::accounts).routes());
         routes.addAll(

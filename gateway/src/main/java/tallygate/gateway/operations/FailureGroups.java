@@ -22,7 +22,7 @@ public final class FailureGroups {
      * One cause.
      *
      * @param key short and stable, for URLs
-     * @param money the undelivered minor units by currency
+     * @param money the net of the undelivered ledger entries, in minor units by currency
      */
     public record Cause(
             String key,
@@ -70,7 +70,9 @@ public final class FailureGroups {
         Instant last = first;
         for (OperationsStore.Failure task : tasks) {
             ids.add(task.task());
-            task.amountMinor().ifPresent(amount -> money.merge(task.currency(), amount, Long::sum));
+            if (task.deltaMinor() != 0) {
+                money.merge(task.currency(), task.deltaMinor(), Long::sum);
+            }
             first = task.changedAt().isBefore(first) ? task.changedAt() : first;
             last = task.changedAt().isAfter(last) ? task.changedAt() : last;
         }

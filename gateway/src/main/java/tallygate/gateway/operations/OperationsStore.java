@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import tallygate.callback.FailedCall;
 import tallygate.gateway.audit.Actor;
@@ -29,9 +28,9 @@ public interface OperationsStore {
      * The fields of a failed task that grouping needs.
      *
      * @param error may be empty
+     * @param deltaMinor of the ledger entry that it carries; 0 if it carries none
      */
-    record Failure(
-            TaskId task, String route, String error, OptionalLong amountMinor, String currency, Instant changedAt) {}
+    record Failure(TaskId task, String route, String error, long deltaMinor, String currency, Instant changedAt) {}
 
     /** @param isCut there are more than the limit */
     record Failures(List<Failure> tasks, boolean isCut) {

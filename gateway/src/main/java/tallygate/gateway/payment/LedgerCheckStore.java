@@ -1,7 +1,6 @@
 package tallygate.gateway.payment;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,15 +33,6 @@ public interface LedgerCheckStore {
      * @param cursor where the next page starts
      */
     record Page(int checked, List<Difference> differences, String cursor, boolean isLast) {}
-
-    /** @param until exclusive */
-    record Period(Instant from, Instant until) {
-        public static final Period ALWAYS = new Period(Instant.EPOCH, Instant.parse("9999-01-01T00:00:00Z"));
-
-        public boolean contains(Instant time) {
-            return !time.isBefore(from) && time.isBefore(until);
-        }
-    }
 
     /**
      * Checks one page and stores nothing.

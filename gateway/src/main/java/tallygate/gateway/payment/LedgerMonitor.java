@@ -70,7 +70,7 @@ public final class LedgerMonitor {
     private Optional<Duration> step(Scan scan) {
         return store.claim(scan).map(cursor -> {
             long began = runtime.nanos().getAsLong();
-            LedgerCheckStore.Page page = store.check(scan, cursor, LedgerCheckStore.Period.ALWAYS);
+            LedgerCheckStore.Page page = store.check(scan, cursor, Period.ALWAYS);
             page.differences().forEach(difference -> discrepancies.open(LedgerFindings.differs(difference)));
             Duration rest =
                     Duration.ofNanos(Math.min((runtime.nanos().getAsLong() - began) * REST_FACTOR, REST_MAX.toNanos()));

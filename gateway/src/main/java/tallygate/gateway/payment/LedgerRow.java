@@ -25,7 +25,8 @@ public record LedgerRow(
         Optional<TaskId> task,
         Delivery delivery,
         boolean isTest,
-        boolean isUnverified) {
+        boolean isUnverified,
+        Instant enteredAt) {
     /** Worst first. */
     public enum Delivery {
         FAILED,

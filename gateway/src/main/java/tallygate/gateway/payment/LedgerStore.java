@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.task.TaskId;
 
 /** Reads the ledger. Every method may throw {@link tallygate.gateway.task.StoreException}. */
 public interface LedgerStore {
@@ -14,8 +15,13 @@ public interface LedgerStore {
      * @param until exclusive
      * @param accounts empty for all
      * @param currency empty for all
+     * @param entered when the entries were entered, which for a correction is long after its time
      */
-    record Filter(Instant from, Instant until, List<String> accounts, String currency, boolean isTest) {}
+    record Filter(Instant from, Instant until, List<String> accounts, String currency, boolean isTest, Period entered) {
+        public Filter(Instant from, Instant until, List<String> accounts, String currency, boolean isTest) {
+            this(from, until, accounts, currency, isTest, Period.ALWAYS);
+        }
+    }
 
     /** The last entry of the previous page. */
     record Cursor(Instant time, String effectKey) {
@@ -60,4 +66,11 @@ public interface LedgerStore {
      * @throws IllegalArgumentException if one of them is damaged
      */
     Map<String, Payment> payments(String account, Collection<String> keys);
+
+    /**
+     * What a correction of the task's payment would enter. Nothing is stored.
+     *
+     * @throws tallygate.gateway.task.StoreException REFUSED if it does not apply to the task
+     */
+    Correction.Preview preview(TaskId task, Correction correction);
 }

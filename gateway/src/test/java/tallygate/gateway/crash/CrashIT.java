@@ -23,6 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.blackbox.Kill;
 import tallygate.blackbox.RunningGateway;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 
 /**
  * In each round a provider sends 2,000 callbacks and sends again what is not acknowledged, while the gateway is killed twice
@@ -90,6 +91,8 @@ class CrashIT {
         for (int round = FIRST; round < FIRST + ROUNDS; round++) {
             round(round, new SplittableRandom(SEED + round));
         }
+        assertThat(LedgerDifferences.of(gateway.sql())).isEmpty();
+        assertThat(new StoredTasks(gateway).amountMissingFromLedger()).isZero();
         JsonNode sums = deliveries.sums();
         assertThat(sums.path("keyChanges").asInt())
                 .as("events under another key than before")

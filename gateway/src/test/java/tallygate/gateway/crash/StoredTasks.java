@@ -53,4 +53,16 @@ final class StoredTasks {
         }
         return unfinished;
     }
+
+    /** Every event of the crash run is a payment of its own, so their amounts must add up to the ledger's. */
+    long amountMissingFromLedger() throws IOException, SQLException {
+        try (Connection connection = gateway.sql();
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(
+                        "SELECT (SELECT SUM(amount_minor) FROM async_task) - (SELECT COALESCE(SUM(delta_minor), 0)"
+                                + " FROM ledger_entry)")) {
+            result.next();
+            return result.getLong(1);
+        }
+    }
 }

@@ -273,6 +273,8 @@ final class PaymentCluster {
             node.drain();
         }
         receiver.stop(0);
-        stores.close();
+        try (stores) {
+            assertThat(stores.ledgerCheck().checkAll()).isEmpty();
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
@@ -53,6 +54,7 @@ public final class LedgerApi {
      * One movement of money.
      *
      * @param corrects for a correction, the effect key of the effect's first entry
+     * @param enteredAt when the ledger got it; a correction has the {@code occurredAt} of what it corrects
      */
     public record LedgerEntry(
             Instant occurredAt,
@@ -66,7 +68,8 @@ public final class LedgerApi {
             String effectKey,
             Optional<String> corrects,
             String delivery,
-            Optional<String> taskId) {
+            Optional<String> taskId,
+            Instant enteredAt) {
         static LedgerEntry of(LedgerRow row) {
             return new LedgerEntry(
                     row.time(),
@@ -80,7 +83,8 @@ public final class LedgerApi {
                     row.effectKey(),
                     Optional.of(row.corrects()).filter(key -> !key.isEmpty()),
                     row.delivery().code(),
-                    row.task().map(TaskId::toString));
+                    row.task().map(TaskId::toString),
+                    row.enteredAt());
         }
     }
 
@@ -114,9 +118,10 @@ public final class LedgerApi {
         return List.of(
                 filtered(AdminRoute.get("/api/v1/ledger/totals", Permission.READ, "ledger.totals", this::totals))
                         .responseType(LedgerTotals.class),
-                filtered(AdminRoute.get("/api/v1/ledger/entries", Permission.READ, "ledger.entries", this::entries))
+                filteredByEntry(AdminRoute.get(
+                                "/api/v1/ledger/entries", Permission.READ, "ledger.entries", this::entries))
                         .lists(LedgerEntry.class),
-                filtered(AdminRoute.get(
+                filteredByEntry(AdminRoute.get(
                                 "/api/v1/ledger/export",
                                 Permission.READ,
                                 "ledger.export",
@@ -143,6 +148,14 @@ public final class LedgerApi {
                 .query("account", "one provider account, with its earlier names; default: all")
                 .query("currency", "one ISO 4217 code; default: all")
                 .query("test", "true for test entries instead of live ones");
+    }
+
+    private static AdminRoute filteredByEntry(AdminRoute route) {
+        return filtered(route)
+                .query(
+                        "enteredSince",
+                        "only what was entered at or after this time or day; from then defaults to three years back")
+                .query("enteredBefore", "only what was entered before this time or day");
     }
 
     public LedgerQuery query(AdminRequest call, ZoneId defaultZone) {
@@ -192,16 +205,17 @@ public final class LedgerApi {
         if (rows.size() <= limit) {
             return new Entries(rows, Optional.empty());
         }
-        LedgerRow last = rows.get(limit - 1);
-        return new Entries(rows.subList(0, limit), Optional.of(last.time().toEpochMilli() + "_" + last.effectKey()));
+        return new Entries(
+                rows.subList(0, limit),
+                Optional.of(LedgerStore.Cursor.after(rows.get(limit - 1)).text()));
     }
 
     private static LedgerStore.Cursor cursor(String text) {
-        String[] parts = text.split("_", 2);
-        if (parts.length != 2 || !parts[0].matches("\\d{1,14}")) {
+        try {
+            return LedgerStore.Cursor.parse(text);
+        } catch (IllegalArgumentException _) {
             throw ProblemException.badRequest("after", "ledger.invalid-cursor");
         }
-        return new LedgerStore.Cursor(Instant.ofEpochMilli(Long.parseLong(parts[0])), parts[1]);
     }
 
     private AdminResponse entries(AdminRequest call) {
@@ -227,11 +241,17 @@ public final class LedgerApi {
 
     /** Returns the approval's id. */
     public long requestAssignment(AdminRequest call, String given, String reason) {
-        String order = given.strip();
-        if (order.isEmpty() || order.length() > ORDER_MAX) {
-            throw ProblemException.badRequest("orderId", "error.length", ORDER_MAX, order.length());
+        return approvals.request(
+                new AssignOrder(new TaskId(call.id("id")), id("orderId", given)), call.actor(), reason);
+    }
+
+    /** An order number or another id that must be given. */
+    static String id(String field, @Nullable String given) {
+        String id = Objects.requireNonNullElse(given, "").strip();
+        if (id.isEmpty() || id.length() > ORDER_MAX) {
+            throw ProblemException.badRequest(field, "error.length", ORDER_MAX, id.length());
         }
-        return approvals.request(new AssignOrder(new TaskId(call.id("id")), order), call.actor(), reason);
+        return id;
     }
 
     /** Returns the approval's id. */

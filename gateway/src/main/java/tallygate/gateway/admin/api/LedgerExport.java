@@ -15,7 +15,7 @@ import tallygate.gateway.task.TaskId;
 final class LedgerExport {
     private static final int PAGE_SIZE = 2_000;
     private static final String HEADS =
-            "occurred_at,account,provider,order_id,payment_id,kind,amount,currency,effect_key,delivery,corrects,task_id";
+            "occurred_at,account,provider,order_id,payment_id,kind,amount,currency,effect_key,delivery,corrects,task_id,entered_at";
 
     private LedgerExport() {}
 
@@ -44,6 +44,7 @@ final class LedgerExport {
                 entry.effectKey(),
                 entry.delivery().code(),
                 entry.corrects(),
-                entry.task().map(TaskId::toString).orElse(""));
+                entry.task().map(TaskId::toString).orElse(""),
+                DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(entry.enteredAt().atZone(zone)));
     }
 }

@@ -1,6 +1,7 @@
 package tallygate.gateway.admin.api;
 
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -11,6 +12,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.Period;
 
 /**
  * The period and filters of a request for the ledger.
@@ -20,7 +22,13 @@ import tallygate.gateway.payment.LedgerStore;
  * @param currency empty for all
  */
 public record LedgerQuery(
-        LocalDate from, LocalDate through, ZoneId zone, String account, String currency, boolean isTest) {
+        LocalDate from,
+        LocalDate through,
+        ZoneId zone,
+        String account,
+        String currency,
+        boolean isTest,
+        Period entered) {
     static final int DAYS_MAX = 1_100;
 
     /** @param today in the given zone; the period defaults to the 30 days up to it */
@@ -28,7 +36,16 @@ public record LedgerQuery(
         ZoneId zone = call.query("zone").map(LedgerQuery::zone).orElse(defaultZone);
         LocalDate through =
                 call.query("through").map(text -> day("through", text)).orElse(today.apply(zone));
-        LocalDate from = call.query("from").map(text -> day("from", text)).orElse(through.minusDays(29));
+        var entered = new Period(
+                call.query("enteredSince")
+                        .map(text -> time("enteredSince", text, zone))
+                        .orElse(Period.ALWAYS.from()),
+                call.query("enteredBefore")
+                        .map(text -> time("enteredBefore", text, zone))
+                        .orElse(Period.ALWAYS.until()));
+        // A correction is dated back, so what was entered lately may be of any age.
+        int defaultDays = entered.equals(Period.ALWAYS) ? 30 : DAYS_MAX;
+        LocalDate from = call.query("from").map(text -> day("from", text)).orElse(through.minusDays(defaultDays - 1));
         long days = ChronoUnit.DAYS.between(from, through) + 1;
         if (days < 1 || days > DAYS_MAX) {
             throw ProblemException.badRequest("through", "ledger.invalid-period", from, through, DAYS_MAX);
@@ -39,10 +56,26 @@ public record LedgerQuery(
                 zone,
                 call.query("account").orElse(""),
                 call.query("currency").orElse("").toUpperCase(Locale.ROOT),
-                call.query("test").filter("true"::equals).isPresent());
+                call.query("test").filter("true"::equals).isPresent(),
+                entered);
     }
 
-    private static LocalDate day(String field, String text) {
+    /** A day stands for its start in the zone. */
+    static Instant time(String field, String text, ZoneId zone) {
+        try {
+            Instant time = text.contains("T")
+                    ? Instant.parse(text)
+                    : LocalDate.parse(text).atStartOfDay(zone).toInstant();
+            if (Period.ALWAYS.contains(time) || time.equals(Period.ALWAYS.until())) {
+                return time;
+            }
+        } catch (DateTimeException _) {
+            // Reported below.
+        }
+        throw ProblemException.badRequest(field, "ledger.invalid-time");
+    }
+
+    static LocalDate day(String field, String text) {
         try {
             LocalDate day = LocalDate.parse(text);
             if (day.getYear() >= 1970 && day.getYear() < 9999) {
@@ -54,7 +87,7 @@ public record LedgerQuery(
         throw ProblemException.badRequest(field, "ledger.invalid-day");
     }
 
-    private static ZoneId zone(String text) {
+    static ZoneId zone(String text) {
         try {
             return ZoneId.of(text);
         } catch (DateTimeException _) {
@@ -69,11 +102,12 @@ public record LedgerQuery(
                 through.plusDays(1).atStartOfDay(zone).toInstant(),
                 account.isEmpty() ? List.of() : names.apply(account),
                 currency,
-                isTest);
+                isTest,
+                entered);
     }
 
     public LedgerQuery narrowed(LocalDate day, String toAccount, String toCurrency) {
-        return new LedgerQuery(day, day, zone, toAccount, toCurrency, isTest);
+        return new LedgerQuery(day, day, zone, toAccount, toCurrency, isTest, entered);
     }
 
     /** A link to a page with these filters. */
@@ -81,6 +115,9 @@ public record LedgerQuery(
         return path + "?from=" + from + "&through=" + through + "&zone=" + LocalUrls.encode(zone.getId())
                 + (account.isEmpty() ? "" : "&account=" + LocalUrls.encode(account))
                 + (currency.isEmpty() ? "" : "&currency=" + LocalUrls.encode(currency))
-                + (isTest ? "&test=true" : "");
+                + (isTest ? "&test=true" : "")
+                + (entered.equals(Period.ALWAYS)
+                        ? ""
+                        : "&enteredSince=" + entered.from() + "&enteredBefore=" + entered.until());
     }
 }

@@ -16,7 +16,10 @@ import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Reads and corrects the ledger through the management API. */
-@Command(name = "ledger", mixinStandardHelpOptions = true)
+@Command(
+        name = "ledger",
+        mixinStandardHelpOptions = true,
+        subcommands = {LedgerAdjustCommand.class, LedgerVerifyCommand.class})
 public final class LedgerCommand {
     @Command(mixinStandardHelpOptions = true)
     int totals(@Mixin AdminApiMixin gateway, @Mixin Period period) {
@@ -38,30 +41,51 @@ public final class LedgerCommand {
     }
 
     @Command(mixinStandardHelpOptions = true)
-    int export(@Mixin AdminApiMixin gateway, @Mixin Period period) {
-        return gateway.download(period.path("/api/v1/ledger/export"), "-incomplete", message("ledger.incomplete"));
+    int export(
+            @Mixin AdminApiMixin gateway,
+            @Mixin Period period,
+            @Option(names = "--entered-since", paramLabel = "TIME", descriptionKey = "ledger-entered-since")
+                    Optional<String> since,
+            @Option(names = "--entered-before", paramLabel = "TIME", descriptionKey = "ledger-entered-before")
+                    Optional<String> before) {
+        String path = AdminApiMixin.path(
+                period.path("/api/v1/ledger/export"), Map.of("enteredSince", since, "enteredBefore", before));
+        return gateway.download(path, "-incomplete", message("ledger.incomplete"));
     }
 
     @Command(mixinStandardHelpOptions = true)
     int assign(
             @Mixin AdminApiMixin gateway,
-            @Mixin TasksCommand.ReasonOption why,
+            @Mixin CorrectionOptions correction,
             @Parameters(index = "0", paramLabel = "TASK", descriptionKey = "TASK") long task,
             @Parameters(index = "1", paramLabel = "ORDER", descriptionKey = "ORDER") String order) {
-        return gateway.run(
-                api -> api.post(
-                        "/api/v1/tasks/" + task + "/assign-order", Map.of("orderId", order, "reason", why.reason)),
-                AdminApiMixin::approvalOrAccepted);
+        return correction.run(gateway, task, "assign-order", Optional.of(order));
     }
 
     @Command(name = "void", mixinStandardHelpOptions = true)
     int voidEvent(
             @Mixin AdminApiMixin gateway,
-            @Mixin TasksCommand.ReasonOption why,
+            @Mixin CorrectionOptions correction,
             @Parameters(paramLabel = "TASK", descriptionKey = "TASK") long task) {
+        return correction.run(gateway, task, "void", Optional.empty());
+    }
+
+    @Command(mixinStandardHelpOptions = true)
+    int rebuild(
+            @Mixin AdminApiMixin gateway,
+            @Mixin TasksCommand.ReasonOption why,
+            @Parameters(paramLabel = "PAYMENT", descriptionKey = "ledger-rebuilt-payment") String payment,
+            @Option(names = "--order", paramLabel = "ORDER", descriptionKey = "ledger-rebuilt-order")
+                    Optional<String> order) {
         return gateway.run(
-                api -> api.post("/api/v1/tasks/" + task + "/void", Map.of("reason", why.reason)),
-                AdminApiMixin::approvalOrAccepted);
+                api -> api.post(
+                        "/api/v1/ledger/rebuild",
+                        Map.of("payment", payment, "orderId", order.orElse(""), "reason", why.reason)),
+                response -> response.path("differences").isEmpty()
+                        ? message("ledger.rebuilt")
+                        : LedgerVerifyCommand.describe(
+                                response.path("differences").get(0)),
+                response -> response.path("differences").isEmpty());
     }
 
     /** The days and filters of a report. */

@@ -7,6 +7,7 @@ import java.util.List;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.mysql.task.TaskEffects;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.task.TaskStatus;
 
@@ -16,10 +17,10 @@ import tallygate.gateway.task.TaskStatus;
  */
 final class FailedRows {
     private static final String OF_LANE = """
-        SELECT t.id, t.route, COALESCE(t.last_error, '') AS last_error, t.amount_minor, t.currency, t.updated_at
+        SELECT t.id, t.route, COALESCE(t.last_error, '') AS last_error, t.updated_at, %s
           FROM (SELECT id FROM async_task WHERE status = {task.failed} AND lane = ? ORDER BY next_retry_time DESC, id DESC LIMIT ?) f
           JOIN async_task t ON t.id = f.id
-        """;
+        """.formatted(TaskEffects.COLUMNS);
 
     private FailedRows() {}
 
@@ -35,7 +36,7 @@ final class FailedRows {
                     row.taskId("id"),
                     row.getString("route"),
                     row.getString("last_error"),
-                    row.optionalLong("amount_minor"),
+                    TaskEffects.deltaMinor(row),
                     row.getString("currency"),
                     row.instant("updated_at"))));
         }

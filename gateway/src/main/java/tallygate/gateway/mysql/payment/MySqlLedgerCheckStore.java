@@ -31,6 +31,7 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.Period;
 import tallygate.gateway.payment.StoredEntry;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;

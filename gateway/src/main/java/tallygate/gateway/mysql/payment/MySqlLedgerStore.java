@@ -16,6 +16,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LongIds;
+import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
@@ -30,7 +31,7 @@ import tallygate.gateway.task.WaitReason;
 public final class MySqlLedgerStore implements LedgerStore {
     private static final String SELECT = """
         SELECT e.occurred_at, e.effect_key, e.account, e.provider, e.kind, e.delta_minor, e.currency, e.order_id, e.payment_id,
-               e.corrects, e.task_id, e.is_test, e.is_unverified, e.overlong, t.status, t.wait_reason, t.payment_flags
+               e.corrects, e.task_id, e.is_test, e.is_unverified, e.entered_at, e.overlong, t.status, t.wait_reason, t.payment_flags
           FROM ledger_entry e FORCE INDEX (%s)
           LEFT JOIN async_task t ON t.id = e.task_id
         """;
@@ -41,6 +42,7 @@ public final class MySqlLedgerStore implements LedgerStore {
     private static final String PAGE = SELECT.formatted("PRIMARY") + """
          WHERE e.occurred_at >= ? AND e.occurred_at < ? AND (e.occurred_at > ? OR e.effect_key > ?) AND e.is_test = ?
            AND (? = '' OR FIND_IN_SET(e.account, CAST(? AS BINARY))) AND (? = '' OR e.currency = ?)
+           AND e.entered_at >= ? AND e.entered_at < ?
          ORDER BY e.occurred_at, e.effect_key
          LIMIT ?
         """;
@@ -93,6 +95,8 @@ public final class MySqlLedgerStore implements LedgerStore {
                 accounts,
                 filter.currency(),
                 filter.currency(),
+                filter.entered().from(),
+                filter.entered().until(),
                 limit);
     }
 
@@ -132,6 +136,11 @@ public final class MySqlLedgerStore implements LedgerStore {
         return database.run("read payments", Transactor.Mode.READ, session -> payments(session, account, keys));
     }
 
+    @Override
+    public Correction.Preview preview(TaskId task, Correction correction) {
+        return database.transaction("preview correction", session -> Corrections.preview(session, task, correction));
+    }
+
     /** As {@link #payments(String, Collection)}, on the caller's connection. */
     public static Map<String, Payment> payments(JdbcSession session, String account, Collection<String> keys)
             throws SQLException {
@@ -163,7 +172,8 @@ public final class MySqlLedgerStore implements LedgerStore {
                 task == 0 ? Optional.empty() : Optional.of(new TaskId(task)),
                 task == 0 ? LedgerRow.Delivery.NONE : delivery(row),
                 row.getBoolean("is_test"),
-                row.getBoolean("is_unverified"));
+                row.getBoolean("is_unverified"),
+                row.instant("entered_at"));
     }
 
     private static EffectKind kind(Row row) throws SQLException {

@@ -11,6 +11,7 @@ record MigrationStatement(String sql) {
     private static final Pattern DATA_CHANGE = Pattern.compile("(?:INSERT|UPDATE|DELETE|REPLACE)\\b");
     private static final Pattern CREATED = Pattern.compile("^CREATE (?:TABLE|VIEW) (?:IF NOT EXISTS )?`?(\\w+)");
     private static final Pattern ALTERED = Pattern.compile("^ALTER TABLE `?(\\w+)");
+    private static final Pattern DROPPED = Pattern.compile("^DROP TABLE (?:IF EXISTS )?`?(\\w+)");
     private static final Pattern ADDED = Pattern.compile("\\bADD (?:COLUMN|(?:UNIQUE )?(?:KEY|INDEX)) `?(\\w+)");
 
     /** Relies on the style of our migrations: names in lower case, types in upper case. */
@@ -37,6 +38,10 @@ record MigrationStatement(String sql) {
 
     Optional<String> alteredTable() {
         return find(ALTERED).stream().findFirst();
+    }
+
+    Optional<String> droppedTable() {
+        return find(DROPPED).stream().findFirst();
     }
 
     List<String> addedColumnsAndIndexes() {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.SqlErrorClassifier;
@@ -32,10 +32,7 @@ public final class PlanChecks {
          WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE' AND engine <> 'InnoDB'
         """;
 
-    private static final Map<String, String> REQUIRED_INDEXES = Map.of(
-            "PRIMARY", "unique id",
-            "uk_event", "unique source,event_id",
-            "uk_effect", "unique effect_key");
+    private static final String TASKS = "async_task";
 
     /** MySQL caches table sizes for a day by default. MariaDB ignores the versioned comment. */
     private static final String FRESH_SIZES =
@@ -92,22 +89,35 @@ public final class PlanChecks {
                 "ALTER TABLE … ENGINE=InnoDB for each of them: other engines have no transactions.");
     }
 
+    /** One finding for the tasks, and one for each other table that lacks an index of the migrations. */
     private void indexes(List<Finding> findings) throws SQLException {
-        Map<String, String> found = new TreeMap<>();
-        String table = "async_task.";
-        SchemaState.indexes(session).forEach((name, columns) -> {
-            if (name.startsWith(table)) {
-                found.put(name.substring(table.length()), columns);
+        Map<String, String> live = SchemaState.indexes(session);
+        ExpectedIndexes.byTable().forEach((table, expected) -> {
+            List<ExpectedIndexes.Index> missing = expected.stream()
+                    .filter(index -> !index.columns().equals(live.get(table + "." + index.name())))
+                    .toList();
+            if (!missing.isEmpty()) {
+                findings.add(missingIndexes(table, missing, live.keySet()));
+            } else if (table.equals(TASKS)) {
+                findings.add(Finding.ok("indexes of " + table, "as the migrations create them"));
             }
         });
-        boolean isWhole = REQUIRED_INDEXES.entrySet().stream()
-                .allMatch(wanted -> wanted.getValue().equals(found.get(wanted.getKey())));
-        findings.add(Finding.require(
-                isWhole,
-                "indexes of async_task",
-                found.isEmpty() ? "no table async_task" : found.toString(),
-                "Start a gateway, which brings the schema up to date, or restore the indexes of db/migration: without"
-                        + " the unique ones an event or an effect can be done twice."));
+    }
+
+    private static Finding missingIndexes(String table, List<ExpectedIndexes.Index> missing, Set<String> live) {
+        String what = "indexes of " + table;
+        if (live.stream().noneMatch(name -> name.startsWith(table + "."))) {
+            return Finding.unsafe(what, "no table " + table, "Restore the table from a backup.");
+        }
+        String value = "missing or changed: "
+                + missing.stream().map(ExpectedIndexes.Index::name).collect(Collectors.joining(", "));
+        String repair = missing.stream()
+                .map(index -> (live.contains(table + "." + index.name()) ? "DROP KEY `" + index.name() + "`, " : "")
+                        + "ADD " + index.definition())
+                .collect(Collectors.joining(", ", "Run ALTER TABLE " + table + " ", ";"));
+        return missing.stream().anyMatch(ExpectedIndexes.Index::isUnique)
+                ? Finding.unsafe(what, value, repair + " without a unique index, work can stall or be done twice.")
+                : Finding.degraded(what, value, repair + " statements that need the index fail or are slow.");
     }
 
     private Map<String, Long> sizes() throws SQLException {

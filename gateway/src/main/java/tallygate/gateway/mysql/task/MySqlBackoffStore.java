@@ -1,6 +1,5 @@
 package tallygate.gateway.mysql.task;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import tallygate.callback.EffectKind;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -19,7 +17,6 @@ import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.BackoffStore;
-import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.WaitReason;
 
 /**
@@ -92,11 +89,11 @@ public final class MySqlBackoffStore implements BackoffStore {
         """.formatted(LANE, NOT_DUE, MAY_FOLLOW);
 
     private static final String AMOUNTS = """
-        SELECT effect_key, effect_of, amount_minor, currency, wait_reason
+        SELECT %s, wait_reason
           FROM async_task FORCE INDEX (k_due)
          WHERE %s AND status IN ({task.pending}, {task.processing})
          LIMIT %d
-        """.formatted(LANE, SUMMED_MAX);
+        """.formatted(TaskEffects.COLUMNS, LANE, SUMMED_MAX);
 
     private static final String REQUEST_PROBE = "UPDATE lane SET retry_requests = retry_requests + 1 WHERE route = ?";
 
@@ -195,30 +192,19 @@ public final class MySqlBackoffStore implements BackoffStore {
             int tasks = 0;
             try (Row rows = session.prepare(AMOUNTS, route).rows()) {
                 for (; rows.next(); tasks++) {
-                    int sign = sign(rows);
-                    long minor = rows.getLong("amount_minor");
-                    if (sign != 0 && minor != 0) {
+                    long delta =
+                            rows.getInt("wait_reason") == WaitReason.HELD.code() ? 0 : TaskEffects.deltaMinor(rows);
+                    if (delta != 0) {
                         String currency = rows.getString("currency");
                         Amount sum = sums.getOrDefault(currency, new Amount(currency, 0, 0));
-                        long incoming = sum.incomingMinor() + (sign > 0 ? minor : 0);
-                        long outgoing = sum.outgoingMinor() + (sign < 0 ? minor : 0);
+                        long incoming = sum.incomingMinor() + Math.max(0, delta);
+                        long outgoing = sum.outgoingMinor() + Math.max(0, -delta);
                         sums.put(currency, new Amount(currency, incoming, outgoing));
                     }
                 }
             }
             return new Waiting(List.copyOf(sums.values()), tasks == SUMMED_MAX);
         });
-    }
-
-    /** Zero for siblings, held tasks and events that move no money. */
-    private static int sign(Row task) throws SQLException {
-        byte[] key = task.getBytes("effect_key");
-        if (key == null || task.has("effect_of") || task.getInt("wait_reason") == WaitReason.HELD.code()) {
-            return 0;
-        }
-        return EffectKeys.kind(new String(key, StandardCharsets.UTF_8))
-                .map(EffectKind::sign)
-                .orElse(0);
     }
 
     private static Optional<Instant> time(Params query) throws SQLException {

@@ -40,7 +40,7 @@ class ConsoleMessagesTest {
         Path main = Repository.root().resolve("gateway/src/main");
         try (Stream<Path> files = Files.walk(main)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (main.relativize(file).toString().matches("(.*/)?(jte|admin|operations)/.*")) {
+                if (main.relativize(file).toString().matches("(.*/)?(jte|admin|operations|approval)/.*")) {
                     text.append(Files.readString(file));
                 }
             }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.mysql.payment.SimulatedRoutes.Kind;
 
@@ -74,6 +75,22 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
                 Stream.generate(() -> new Step(acts.get(random.nextInt(acts.size())), random.nextInt(1 << 20)))
                         .limit(STEPS)
                         .toList());
+    }
+
+    /** @param steps as {@link #stepsText} prints them */
+    static MoneyHistory of(SimulatedPayment payment, Kind kind, boolean hasAdditional, String steps) {
+        return new MoneyHistory(
+                payment,
+                new SimulatedRoutes(kind, false, false, hasAdditional),
+                Stream.of(steps.split(", "))
+                        .map(step -> new Step(
+                                Act.valueOf(step.replaceFirst(" .*", "")),
+                                Integer.parseInt(step.replaceFirst("^\\S+ ?", "0"))))
+                        .toList());
+    }
+
+    String stepsText() {
+        return steps.stream().map(step -> step.act() + " " + step.choice()).collect(Collectors.joining(", "));
     }
 
     /** Drops steps for as long as the run still fails. */

@@ -1,50 +1,95 @@
 package tallygate.gateway.mysql.payment;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
 
 /**
- * Seeded histories of one payment on a real database: intake, booking, deliveries with every outcome, crashes, operators,
- * expiry, changed routes and rollbacks. {@code -Dmoney.seed=N} replays one, and {@code -Dmoney.seeds=N} runs that many.
+ * Histories of one payment on a real database: intake, booking, deliveries with every outcome, crashes, operators, expiry,
+ * changed routes and rollbacks. {@code -Dmoney.seed=N} replays one seed, and {@code -Dsim.histories} sets how many run.
  */
-@Tag("integration")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MoneySimulationTest {
     private static final long FIRST_SEED = Long.getLong("money.seed", 0);
+    /** A history here costs as much as many in memory. */
     private static final int SEEDS =
-            Integer.getInteger("money.seeds", System.getProperty("money.seed") == null ? 40 : 1);
+            System.getProperty("money.seed") != null ? 1 : Math.max(1, Integer.getInteger("sim.histories", 300) / 15);
+
+    private final RealRig rig = new RealRig(TestDatabases.embedded());
+
+    @AfterAll
+    void close() {
+        rig.close();
+    }
 
     @Test
+    @Tag("scales")
     void theLedgerAndEveryReceiverEndAtTheProvidersNet() throws SQLException {
-        try (var rig = new RealRig(TestDatabases.embedded());
-                Connection connection = rig.database().connect();
+        try (Connection connection = rig.database().connect();
                 Statement sql = connection.createStatement()) {
             for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
                 MoneyHistory history = MoneyHistory.of(seed);
-                Optional<String> failure = failure(rig, sql, history);
+                Optional<String> failure = failure(sql, history);
                 if (failure.isPresent()) {
                     MoneyHistory shortest =
-                            history.shortened(fewer -> failure(rig, sql, fewer).isPresent());
+                            history.shortened(fewer -> failure(sql, fewer).isPresent());
                     fail(
-                            "seed %d: %s, %s%n%s",
+                            "seed %d: %s, %s%nshortest history: %s%n%s",
                             seed,
                             history.payment(),
                             history.routes(),
-                            failure(rig, sql, shortest).orElse(failure.get()));
+                            shortest.stepsText(),
+                            failure(sql, shortest).orElse(failure.get()));
                 }
             }
         }
     }
 
+    /** Histories that few seeds reach. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a reversal whose task expires before its target comes | CHECKOUT | HTTP | false | SEND 11, SEND 26, DELIVER_ALL, EXPIRE
+        an assignment while the event is still queued | CHECKOUT | HTTP | false | SEND_UNBOOKED 11, ASSIGN
+        an untried payment is resolved, and reported again | CHECKOUT | HTTP | true | SEND 11, RESOLVE, BOOK_DUE
+        a failed payment is resolved | RUNNING_TOTALS | HTTP | false | SEND 1, CLAIM, RESPOND 2, RESOLVE, BOOK_DUE
+        a void after the carrier has expired | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, EXPIRE, SEND 1, VOID
+        a void after a crash and a refusal | RUNNING_TOTALS | HTTP | false | SEND 1, CLAIM, CRASH, RESPOND 1, VOID
+        a move that another event overtakes during an attempt | RUNNING_TOTALS | HTTP | false | SEND 1, CLAIM, ASSIGN, BOOK_DUE, SEND 1, RESPOND 1
+        a void is undone, and the payment moves | CHECKOUT | HTTP | false | SEND 11, SEND 1, DELIVER_ALL, VOID, UNDO_VOID 3, ASSIGN
+        a forged event is rejected after an unknown outcome | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, FORGE, BOOK_QUEUE 1, CLAIM, RESPOND 5, REVOKE_KEY, BOOK_DUE
+        an expired event comes again | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, EXPIRE, SEND 0, BOOK_DUE
+        running totals across a rollback | RUNNING_TOTALS | HTTP | false | SEND 1, SEND 1, DELIVER_ALL, ROLL_BACK 1
+        a rollback and no later event | PARTIAL_CAPTURE | HTTP | false | SEND 1, SEND 1, DELIVER_ALL, ROLL_BACK 1, ENTER_HISTORY
+        a void before history has the payment | RUNNING_TOTALS | HTTP | false | ROLL_BACK 1, VOID
+        a move after the route was renamed | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, RENAME_ROUTE, ASSIGN, BOOK_DUE
+        a partial capture after its saga | PARTIAL_CAPTURE | SAGA | false | SEND 1, DELIVER_ALL
+        a rebuild while running totals are held | RUNNING_TOTALS | HTTP | false | SEND 7, SEND 11, REVOKE_KEY, REBUILD
+        """)
+    void soDoTheseHistories(
+            String name, SimulatedPayment payment, SimulatedRoutes.Kind route, boolean hasAdditional, String steps)
+            throws SQLException {
+        try (Connection connection = rig.database().connect();
+                Statement sql = connection.createStatement()) {
+            assertThat(failure(sql, MoneyHistory.of(payment, route, hasAdditional, steps)))
+                    .as(name)
+                    .isEmpty();
+        }
+    }
+
     /** The steps as they were taken, and what went wrong. */
-    private static Optional<String> failure(RealRig rig, Statement sql, MoneyHistory history) {
+    private Optional<String> failure(Statement sql, MoneyHistory history) {
         var world = new MoneyWorld(rig, sql, history);
         try {
             world.play(history.steps());

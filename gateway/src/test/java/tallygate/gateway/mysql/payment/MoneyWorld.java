@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.payment.MoneyHistory.Act;
 import tallygate.gateway.mysql.payment.MoneyHistory.Step;
 import tallygate.gateway.mysql.payment.SimulatedNode.Response;
 import tallygate.gateway.mysql.task.LaneIds;
@@ -64,6 +66,9 @@ import tallygate.signature.RawRequest;
 final class MoneyWorld {
     private static final Actor OPERATOR = new Actor("operator", "simulation");
     private static final String PAYMENT = ACCOUNT + ":pay_1";
+    /** They only move a delivery along, so the check, which costs most of a run, waits for the next step. */
+    private static final Set<Act> CHANGE_NO_MONEY = EnumSet.of(Act.CLAIM, Act.RESPOND, Act.WAIT, Act.CRASH, Act.RETRY);
+
     private static final Pattern ENTRY_KEY = Pattern.compile("\\((" + ACCOUNT + ":[^)]+)\\)");
     private static final String OLDER_NODE = """
         INSERT INTO node (node, incarnation, name, version, config_digest, id_floor_millis, started_at, heartbeat_at, lease_until)
@@ -125,7 +130,9 @@ final class MoneyWorld {
         for (Step step : steps) {
             log.add(step.act().name());
             log.set(log.size() - 1, step.act() + " " + perform(step));
-            checkStep();
+            if (!CHANGE_NO_MONEY.contains(step.act())) {
+                checkStep();
+            }
         }
         log.add("the provider sends what is left, and operators clear up");
         clearUp();

@@ -11,13 +11,16 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.task.StoreException;
 
 /** Unsafe server settings are reported, and safe ones are not. */
@@ -153,6 +156,35 @@ class DatabaseChecksTest {
         assertThat(find("tables").value()).startsWith("none yet");
         assertThat(check(database, Clock.systemUTC()))
                 .allSatisfy(finding -> assertThat(finding.level()).isNotEqualTo(Finding.Level.UNSAFE));
+    }
+
+    @Test
+    void expectsExactlyTheIndexesOfAMigratedDatabase() throws SQLException {
+        Map<String, String> expected = new TreeMap<>();
+        ExpectedIndexes.byTable()
+                .forEach((table, indexes) ->
+                        indexes.forEach(index -> expected.put(table + "." + index.name(), index.columns())));
+        try (var session = new JdbcSession(database.connect())) {
+            Map<String, String> live = SchemaState.indexes(session);
+            live.keySet().removeIf(name -> name.startsWith("tallygate_"));
+            assertThat(expected).containsExactlyInAnyOrderEntriesOf(live);
+        }
+    }
+
+    @Test
+    void namesAMissingIndexOfAnyTableAndHowToRestoreIt() throws SQLException {
+        asRoot("ALTER TABLE payment DROP KEY uk_key");
+        asRoot("ALTER TABLE ledger_entry DROP KEY k_order, ADD KEY k_order (payment_id)");
+        assertThat(find("indexes of payment").level()).isEqualTo(Finding.Level.UNSAFE);
+        assertThat(find("indexes of ledger_entry").level()).isEqualTo(Finding.Level.DEGRADED);
+
+        for (String table : List.of("payment", "ledger_entry")) {
+            asRoot(find("indexes of " + table).advice().replaceFirst("Run (.*);.*", "$1"));
+        }
+        assertThat(check(database, Clock.systemUTC()))
+                .filteredOn(finding -> finding.what().startsWith("indexes of"))
+                .extracting(Finding::level)
+                .containsExactly(Finding.Level.OK);
     }
 
     @Test

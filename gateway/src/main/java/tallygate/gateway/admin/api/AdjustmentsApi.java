@@ -1,0 +1,150 @@
+package tallygate.gateway.admin.api;
+
+import static tallygate.callback.provider.read.Amounts.isoDecimals;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.admin.web.AdminRequest;
+import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction;
+import tallygate.gateway.payment.Correction;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.task.TaskId;
+
+/** Enters movements by hand, undoes voids, and previews corrections. */
+public final class AdjustmentsApi {
+    /** Far beyond any payment, and low enough that no sum overflows. */
+    private static final long AMOUNT_MAX = 1_000_000_000_000_000L;
+
+    /**
+     * A movement of money that no event has booked.
+     *
+     * @param kind an effect kind, such as paid or refunded, which gives the sign
+     * @param amountMinor positive, in minor units
+     * @param occurredAt a time or a day in UTC; default: now
+     * @param paymentId the provider's id of the payment that it belongs to
+     * @param reference the provider's id of the movement; a webhook that reports it later is not booked again
+     * @param booked true if the receivers have it already, so that it is not delivered
+     */
+    public record LedgerAdjustment(
+            String endpoint,
+            String orderId,
+            String kind,
+            long amountMinor,
+            String currency,
+            Optional<String> occurredAt,
+            Optional<String> paymentId,
+            Optional<String> reference,
+            Optional<Boolean> booked,
+            String reason) {}
+
+    /** @param entries those that the correction would add, or whose empty order it would fill */
+    public record CorrectionPreview(List<PreviewedEntry> entries) {}
+
+    /** An entry that is not stored. */
+    public record PreviewedEntry(String orderId, String kind, long deltaMinor, String currency, String effectKey) {}
+
+    private final LedgerStore ledger;
+    private final ApprovalStore approvals;
+    private final InstantSource clock;
+
+    public AdjustmentsApi(LedgerStore ledger, ApprovalStore approvals, InstantSource clock) {
+        this.ledger = ledger;
+        this.approvals = approvals;
+        this.clock = clock;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.post("/api/v1/ledger/adjust", Permission.OPERATE, "ledger.adjust", this::adjust)
+                        .body(LedgerAdjustment.class)
+                        .responseType(TasksApi.Asked.class)
+                        .requiringConfirmation(),
+                AdminRoute.post("/api/v1/tasks/{id}/undo-void", Permission.OPERATE, "ledger.undo-void", this::undoVoid)
+                        .body(TasksApi.Why.class)
+                        .responseType(TasksApi.Asked.class)
+                        .requiringConfirmation(),
+                AdminRoute.get("/api/v1/tasks/{id}/correction", Permission.OPERATE, "ledger.preview", this::preview)
+                        .query("action", "void, undo-void or assign-order")
+                        .query("orderId", "for assign-order")
+                        .responseType(CorrectionPreview.class));
+    }
+
+    private AdminResponse adjust(AdminRequest call) {
+        LedgerAdjustment wanted = call.body(LedgerAdjustment.class);
+        EffectKind kind = EffectKind.of(LedgerApi.id("kind", wanted.kind()))
+                .filter(known -> known.sign() != 0)
+                .orElseThrow(() -> ProblemException.badRequest("kind", "ledger.invalid-choice", movingKinds()));
+        String currency = LedgerApi.id("currency", wanted.currency()).toUpperCase(Locale.ROOT);
+        if (isoDecimals(currency).isEmpty()) {
+            throw ProblemException.badRequest("currency", "ledger.invalid-currency");
+        }
+        if (wanted.amountMinor() < 1 || wanted.amountMinor() > AMOUNT_MAX) {
+            throw ProblemException.badRequest("amountMinor", "ledger.invalid-amount");
+        }
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        Instant time = wanted.occurredAt()
+                .map(text -> LedgerQuery.time("occurredAt", text, ZoneOffset.UTC))
+                .orElse(now);
+        if (time.isAfter(now.plus(Duration.ofDays(1)))) {
+            throw ProblemException.badRequest("occurredAt", "ledger.future-time");
+        }
+        var action = new OperatorAction.Adjust(
+                LedgerApi.id("endpoint", wanted.endpoint()),
+                LedgerApi.id("orderId", wanted.orderId()),
+                kind,
+                wanted.amountMinor(),
+                currency,
+                time,
+                wanted.paymentId().map(id -> LedgerApi.id("paymentId", id)).orElse(""),
+                wanted.reference().map(id -> LedgerApi.id("reference", id)).orElse(""),
+                wanted.booked().orElse(false));
+        return TasksApi.requested(approvals, approvals.request(action, call.actor(), TasksApi.reason(wanted.reason())));
+    }
+
+    private static String movingKinds() {
+        return Stream.of(EffectKind.values())
+                .filter(kind -> kind.sign() != 0)
+                .map(EffectKind::code)
+                .collect(Collectors.joining(", "));
+    }
+
+    private AdminResponse undoVoid(AdminRequest call) {
+        var action = new OperatorAction.UndoVoid(new TaskId(call.id("id")));
+        return TasksApi.requested(approvals, approvals.request(action, call.actor(), TasksApi.reason(call)));
+    }
+
+    private AdminResponse preview(AdminRequest call) {
+        Correction correction = switch (call.query("action").orElse("")) {
+            case "void" -> new Correction.VoidMovement();
+            case "undo-void" -> new Correction.UndoVoid();
+            case "assign-order" ->
+                new Correction.Assign(
+                        LedgerApi.id("orderId", call.query("orderId").orElse("")));
+            default ->
+                throw ProblemException.badRequest("action", "ledger.invalid-choice", "void, undo-void, assign-order");
+        };
+        return AdminResponse.ok(
+                new CorrectionPreview(ledger.preview(new TaskId(call.id("id")), correction).entries().stream()
+                        .map(entry -> new PreviewedEntry(
+                                entry.order(),
+                                entry.key().kindCode(),
+                                entry.amount().minor(),
+                                entry.amount().currency(),
+                                entry.publicKey()))
+                        .toList()));
+    }
+}

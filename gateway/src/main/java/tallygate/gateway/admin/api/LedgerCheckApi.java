@@ -1,0 +1,150 @@
+package tallygate.gateway.admin.api;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tallygate.gateway.admin.web.AdminRequest;
+import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.payment.LedgerCheckStore;
+import tallygate.gateway.payment.LedgerCheckStore.Difference;
+import tallygate.gateway.payment.LedgerCheckStore.Scan;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.Period;
+
+/** Verifies the ledger on request, and rebuilds a payment that does not add up. */
+public final class LedgerCheckApi {
+    /** One call ends after the page that passes one of these, and names where the next goes on. */
+    private static final Duration CALL_TIME = Duration.ofSeconds(3);
+
+    private static final int DIFFERENCES_MAX = 200;
+
+    /**
+     * A part of the check, which reads all payments and then all rows of ledger_entry.
+     *
+     * @param payments how many this call has checked
+     * @param entries how many rows of ledger_entry it has traced to their payments
+     * @param complete false while the tasks of an earlier version are still being entered into the ledger
+     * @param next pass it as after to go on; absent at the end
+     */
+    public record LedgerVerification(
+            long payments, long entries, boolean complete, List<DifferingPayment> differences, Optional<String> next) {}
+
+    /**
+     * A payment that does not add up.
+     *
+     * @param payment its key, account:id
+     */
+    public record DifferingPayment(String payment, String orderId, List<String> details) {
+        static DifferingPayment of(Difference difference) {
+            return new DifferingPayment(
+                    difference.payment(),
+                    difference.order(),
+                    difference.details().stream().map(Sentence::english).toList());
+        }
+    }
+
+    /**
+     * @param payment its key, as the check names it
+     * @param orderId the order that the check names with it
+     */
+    public record PaymentRebuild(String payment, Optional<String> orderId, String reason) {}
+
+    /** @param differences what rebuilding could not mend; empty if the payment adds up */
+    public record RebuiltPayment(List<DifferingPayment> differences) {}
+
+    private final LedgerCheckStore check;
+    private final LedgerStore ledger;
+    private final InstantSource clock;
+
+    public LedgerCheckApi(LedgerCheckStore check, LedgerStore ledger, InstantSource clock) {
+        this.check = check;
+        this.ledger = ledger;
+        this.clock = clock;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get("/api/v1/ledger/verify", Permission.READ, "ledger.verify", this::verify)
+                        .query("from", "only payments with an event on or after this day; default: all")
+                        .query("through", "only payments with an event up to this day; default: all")
+                        .query("zone", "the time zone of the days; default: UTC")
+                        .query("after", "next of the previous call")
+                        .responseType(LedgerVerification.class),
+                AdminRoute.post("/api/v1/ledger/rebuild", Permission.OPERATE, "ledger.rebuild", this::rebuild)
+                        .body(PaymentRebuild.class)
+                        .responseType(RebuiltPayment.class)
+                        .requiringConfirmation());
+    }
+
+    private AdminResponse verify(AdminRequest call) {
+        Period period = period(call);
+        String after = call.query("after").orElse(Scan.PAYMENTS + ":");
+        if (!after.matches("(?s)PAYMENTS:\\d{0,18}|ROWS:(\\d{1,14}_.*)?")) {
+            throw ProblemException.badRequest("after", "ledger.invalid-cursor");
+        }
+        Instant end = clock.instant().plus(CALL_TIME);
+        Map<Scan, Long> checked = new EnumMap<>(Scan.class);
+        Map<String, DifferingPayment> differences = new LinkedHashMap<>();
+        Optional<String> next = Optional.of(after);
+        while (next.isPresent()
+                && differences.size() < DIFFERENCES_MAX
+                && !clock.instant().isAfter(end)) {
+            String[] position = next.get().split(":", 2);
+            Scan scan = Scan.valueOf(position[0]);
+            LedgerCheckStore.Page page = check.check(scan, position[1], period);
+            checked.merge(scan, (long) page.checked(), Long::sum);
+            page.differences().forEach(found -> differences.put(found.payment(), DifferingPayment.of(found)));
+            next = page.isLast()
+                    ? Optional.of(Scan.ROWS + ":").filter(_ -> scan == Scan.PAYMENTS)
+                    : Optional.of(scan + ":" + page.cursor());
+        }
+        return AdminResponse.ok(new LedgerVerification(
+                checked.getOrDefault(Scan.PAYMENTS, 0L),
+                checked.getOrDefault(Scan.ROWS, 0L),
+                ledger.state() == LedgerState.COMPLETE,
+                List.copyOf(differences.values()),
+                next));
+    }
+
+    private static Period period(AdminRequest call) {
+        ZoneId zone = call.query("zone").map(LedgerQuery::zone).orElse(ZoneOffset.UTC);
+        var period = new Period(
+                call.query("from")
+                        .map(text ->
+                                LedgerQuery.day("from", text).atStartOfDay(zone).toInstant())
+                        .orElse(Period.ALWAYS.from()),
+                call.query("through")
+                        .map(text -> LedgerQuery.day("through", text)
+                                .plusDays(1)
+                                .atStartOfDay(zone)
+                                .toInstant())
+                        .orElse(Period.ALWAYS.until()));
+        if (!period.from().isBefore(period.until())) {
+            throw ProblemException.badRequest("through", "ledger.reversed-period");
+        }
+        return period;
+    }
+
+    private AdminResponse rebuild(AdminRequest call) {
+        PaymentRebuild wanted = call.body(PaymentRebuild.class);
+        Optional<Difference> left = check.rebuild(
+                LedgerApi.id("payment", wanted.payment()),
+                wanted.orderId().orElse(""),
+                call.actor(),
+                TasksApi.reason(wanted.reason()));
+        return AdminResponse.ok(
+                new RebuiltPayment(left.stream().map(DifferingPayment::of).toList()));
+    }
+}

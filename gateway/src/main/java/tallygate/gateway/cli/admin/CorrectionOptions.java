@@ -1,0 +1,59 @@
+package tallygate.gateway.cli.admin;
+
+import static tallygate.gateway.cli.support.Terminal.message;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.reconcile.statement.Amounts;
+
+/** Requests a correction of a task's payment, or shows the entries that it would add. */
+final class CorrectionOptions {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(names = "--reason", paramLabel = "TEXT", descriptionKey = "ledger-reason")
+    private Optional<String> reason = Optional.empty();
+
+    @Option(names = "--dry-run", descriptionKey = "ledger-dry-run")
+    boolean isDryRun;
+
+    /** @param action as the API's path names it */
+    int run(AdminApiMixin gateway, long task, String action, Optional<String> order) {
+        String path = "/api/v1/tasks/" + task;
+        if (isDryRun) {
+            String preview =
+                    AdminApiMixin.path(path + "/correction", Map.of("action", Optional.of(action), "orderId", order));
+            return gateway.run(api -> api.get(preview), CorrectionOptions::table);
+        }
+        Map<String, String> body = new HashMap<>(Map.of("reason", reason()));
+        order.ifPresent(named -> body.put("orderId", named));
+        return gateway.run(api -> api.post(path + "/" + action, body), AdminApiMixin::approvalOrAccepted);
+    }
+
+    String reason() {
+        return reason.orElseThrow(() -> new ParameterException(spec.commandLine(), message("ledger.reason-missing")));
+    }
+
+    private static String table(JsonNode preview) {
+        if (preview.path("entries").isEmpty()) {
+            return message("ledger.no-entries");
+        }
+        Table table = new Table()
+                .column("bizId", entry -> entry.path("orderId").asText())
+                .fields("kind");
+        table.column(
+                "amount",
+                entry -> Amounts.text(
+                        entry.path("deltaMinor").asLong(),
+                        entry.path("currency").asText()));
+        return table.rows(preview.path("entries"));
+    }
+}

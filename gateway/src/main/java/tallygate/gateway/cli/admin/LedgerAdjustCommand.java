@@ -1,0 +1,102 @@
+package tallygate.gateway.cli.admin;
+
+import static tallygate.gateway.cli.support.Terminal.message;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import tallygate.gateway.cli.support.AdminApiMixin;
+import tallygate.gateway.reconcile.statement.Amounts;
+
+/** Enters a movement by hand, or undoes a void. */
+@Command(name = "adjust", mixinStandardHelpOptions = true)
+final class LedgerAdjustCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private AdminApiMixin gateway;
+
+    @Mixin
+    private CorrectionOptions correction;
+
+    @Option(names = "--undo-void", paramLabel = "TASK", descriptionKey = "ledger-undo-void")
+    private Optional<Long> voidedTask = Optional.empty();
+
+    @ArgGroup(exclusive = false)
+    private @Nullable Movement movement;
+
+    static final class Movement {
+        @Option(names = "--endpoint", required = true, paramLabel = "ENDPOINT", descriptionKey = "ledger-endpoint")
+        String endpoint = "";
+
+        @Option(names = "--order", required = true, paramLabel = "ORDER", descriptionKey = "ORDER")
+        String order = "";
+
+        @Option(names = "--kind", required = true, paramLabel = "KIND", descriptionKey = "ledger-kind")
+        String kind = "";
+
+        @Option(names = "--amount", required = true, paramLabel = "AMOUNT", descriptionKey = "ledger-amount")
+        BigDecimal amount = BigDecimal.ZERO;
+
+        @Option(names = "--currency", required = true, paramLabel = "CODE", descriptionKey = "ledger-currency")
+        String currency = "";
+
+        @Option(names = "--at", paramLabel = "TIME", descriptionKey = "ledger-at")
+        Optional<String> time = Optional.empty();
+
+        @Option(names = "--payment", paramLabel = "ID", descriptionKey = "ledger-payment")
+        Optional<String> payment = Optional.empty();
+
+        @Option(names = "--reference", paramLabel = "ID", descriptionKey = "ledger-reference")
+        Optional<String> reference = Optional.empty();
+
+        @Option(names = "--booked", descriptionKey = "ledger-booked")
+        boolean isBooked;
+    }
+
+    @Override
+    public Integer call() {
+        if (movement == null && voidedTask.isPresent()) {
+            return correction.run(gateway, voidedTask.get(), "undo-void", Optional.empty());
+        }
+        if (movement == null || voidedTask.isPresent() || correction.isDryRun) {
+            throw new ParameterException(spec.commandLine(), message("ledger.adjust-usage"));
+        }
+        Map<String, Object> body = new HashMap<>(Map.of(
+                "endpoint", movement.endpoint,
+                "orderId", movement.order,
+                "kind", movement.kind,
+                "amountMinor", minor(movement),
+                "currency", movement.currency,
+                "booked", movement.isBooked,
+                "reason", correction.reason()));
+        movement.time.ifPresent(time -> body.put("occurredAt", time));
+        movement.payment.ifPresent(id -> body.put("paymentId", id));
+        movement.reference.ifPresent(id -> body.put("reference", id));
+        return gateway.run(api -> api.post("/api/v1/ledger/adjust", body), AdminApiMixin::approvalOrAccepted);
+    }
+
+    /** Never rounds. */
+    private long minor(Movement given) {
+        try {
+            return given.amount
+                    .scaleByPowerOfTen(Amounts.decimals(given.currency.toUpperCase(Locale.ROOT)))
+                    .longValueExact();
+        } catch (ArithmeticException e) {
+            throw new ParameterException(
+                    spec.commandLine(), message("ledger.invalid-amount", given.amount.toString(), given.currency), e);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package tallygate.gateway.mysql.task;
+
+import java.sql.SQLException;
+import java.util.OptionalLong;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.PaymentInfo;
+
+/** Reads what a task delivers of the ledger. Booking has copied the entry to its carrier, and the ledger check compares the two. */
+public final class TaskEffects {
+    public static final String COLUMNS = "effect_key, amount_minor, currency, payment_flags, payment_facts";
+
+    private TaskEffects() {}
+
+    /** Signed; 0 unless the task carries an entry. A damaged row carries none. */
+    public static long deltaMinor(Row task) throws SQLException {
+        try {
+            PaymentInfo info = PaymentColumns.read(task);
+            OptionalLong amount = task.optionalLong("amount_minor");
+            int sign = EffectKeys.kind(task.text("effect_key"))
+                    .map(EffectKind::sign)
+                    .orElse(0);
+            return info.isBooked(amount) ? sign * info.countedMinor(amount) : 0;
+        } catch (IllegalArgumentException _) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import tallygate.callback.PaymentFacts.Mode;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
+
+/** Runs the ledger check on a test's own connection, so that it works without a gateway too. */
+public final class LedgerDifferences {
+    private LedgerDifferences() {}
+
+    /** One line per payment that does not add up. Closes the connection. */
+    public static List<String> of(Connection connection) throws SQLException {
+        try (var session = new JdbcSession(connection)) {
+            Transactor database = new Transactor() {
+                @Override
+                public <T> T run(String what, Mode mode, Work<T> work) {
+                    try {
+                        return Transactor.inside(session, what, mode, work);
+                    } catch (SQLException e) {
+                        throw new IllegalStateException(what, e);
+                    }
+                }
+            };
+            var discrepancies = new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain);
+            return new MySqlLedgerCheckStore(database, discrepancies)
+                    .checkAll().stream()
+                            .map(found -> found.payment() + ": "
+                                    + Sentence.clauses(found.details()).english())
+                            .toList();
+        }
+    }
+}

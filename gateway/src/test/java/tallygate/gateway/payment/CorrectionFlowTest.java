@@ -1,0 +1,231 @@
+package tallygate.gateway.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.stepped.SteppedGateway;
+
+/** Operators' corrections, from the command to the receiver. */
+@Tag("ci")
+@Tag("mysql")
+class CorrectionFlowTest {
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: %1$s }]
+        routes:
+          %1$s: { handler: { kind: http, url: "RECEIVER/orders" }, %2$s }
+        """;
+
+    @TempDir
+    private Path folder;
+
+    private SteppedGateway gateway;
+    private StripeShop shop;
+
+    private void start(String settings) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG.formatted("orders", settings));
+        shop = new StripeShop(gateway);
+    }
+
+    @AfterEach
+    void stop() throws SQLException {
+        try (SteppedGateway running = gateway) {
+            assertThat(running.stores().ledgerCheck().checkAll()).isEmpty();
+        }
+    }
+
+    private Map<String, Long> received() {
+        return gateway.receiver().orders("/orders");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"once", "every-event"})
+    void oneVoidReversesAPaymentOfThreeEventsAndCanBeUndone(String effects) throws Exception {
+        start("effects: " + effects);
+        shop.checkout("A", 4500);
+        String task = shop.task("session_A");
+
+        var preview = gateway.command("ledger", "void", task, "--dry-run");
+        assertThat(preview.out()).as(preview.err()).contains("payment-reversed", "-45.00 EUR");
+        assertThat(gateway.number("SELECT COUNT(*) FROM approval")).isZero();
+        assertThat(shop.net("A")).isEqualTo(4500);
+
+        assertThat(shop.approved("ledger", "void", task)).contains("New entries: -45.00 EUR → A");
+        assertThat(shop.net("A")).isZero();
+        assertThat(received()).isEmpty();
+
+        shop.approved("ledger", "adjust", "--undo-void", shop.task("charge_A"));
+        assertThat(shop.net("A")).isEqualTo(4500);
+        assertThat(received()).isEqualTo(Map.of("A", 4500L));
+        assertThat(gateway.command("ledger", "adjust", "--undo-void", task, "--reason", "again")
+                        .err())
+                .contains("is not voided");
+    }
+
+    @Test
+    void failedDeliveriesShowTheLedgersAmount() throws Exception {
+        start("effects: every-event");
+        gateway.receiver().respond("/orders", 400);
+        shop.checkout("A", 4500);
+
+        assertThat(gateway.get("/api/v1/causes").body()).containsOnlyOnce("EUR").contains("{\"EUR\":4500}");
+        assertThat(gateway.number("SELECT COUNT(*) FROM async_task WHERE status = 3"))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void anAdjustmentIsDeliveredOnceAlthoughItsWebhookComesLater() throws Exception {
+        start("events: ['effect:*']");
+        shop.checkout("A", 4500);
+        String[] adjust =
+                "ledger adjust --endpoint shop --order A --kind refunded --amount 5.25 --currency EUR --payment pi_A --reference re_1"
+                        .split(" ");
+
+        assertThat(shop.approved(adjust)).contains("-5.25 EUR", "order A", "delivered to: orders");
+        assertThat(received()).isEqualTo(Map.of("A", 3975L));
+
+        shop.refund("A", "re_1", 525);
+        assertThat(shop.net("A")).isEqualTo(3975);
+        assertThat(received()).isEqualTo(Map.of("A", 3975L));
+    }
+
+    @Test
+    void anAdjustmentThatTheShopHasBookedIsOnlyEntered() throws Exception {
+        start("effects: once");
+        shop.approved(
+                "ledger adjust --endpoint shop --order B --kind paid --amount 700 --currency JPY --at 2026-01-31 --booked"
+                        .split(" "));
+
+        assertThat(gateway.receiver().requests("/orders")).isEmpty();
+        assertThat(gateway.command("ledger", "export", "--from", "2026-01-31", "--through", "2026-01-31")
+                        .out())
+                .contains(",paid,700,JPY,", ",resolved,");
+        assertThat(gateway.stores().auditChain().unexplained(10)).isEmpty();
+    }
+
+    @Test
+    void aWrongAdjustmentIsRefusedWithItsCause() throws Exception {
+        start("effects: once");
+        shop.checkout("A", 4500);
+        Map<String, String> causes = Map.of(
+                "--endpoint shop --order A --kind paid --amount 1.005 --currency EUR", "number of decimals",
+                "--endpoint shop --order A --kind paid --amount -1 --currency EUR", "must be positive",
+                "--endpoint shop --order A --kind authorised --amount 1 --currency EUR", "must be one of paid",
+                "--endpoint shop --order A --kind paid --amount 1 --currency EURO", "ISO 4217",
+                "--endpoint shop --order A --kind paid --amount 1 --currency EUR --at 2999-01-01", "future",
+                "--endpoint other --order A --kind paid --amount 1 --currency EUR", "no endpoint other",
+                "--endpoint shop --order A --kind paid --amount 45 --currency EUR --reference pi_A",
+                        "already has paid:pi_A",
+                "--endpoint shop --order B --kind refunded --amount 1 --currency EUR --payment pi_A",
+                        "booked on order A",
+                "--dry-run", "Give either");
+        for (Map.Entry<String, String> wrong : causes.entrySet()) {
+            var result = gateway.command(("ledger adjust --reason typo " + wrong.getKey()).split(" "));
+            assertThat(result.exit()).isNotZero();
+            assertThat(result.err()).as(wrong.getKey()).contains(wrong.getValue());
+        }
+        assertThat(gateway.number("SELECT COUNT(*) FROM approval")).isZero();
+    }
+
+    @Test
+    void theExportFindsALateCorrectionOfAnOldPayment() throws Exception {
+        start("effects: once");
+        shop.checkout("A", 4500);
+        gateway.advance(Duration.ofDays(60));
+        String since = gateway.now().toString();
+        shop.approved("ledger", "assign", shop.task("intent_A"), "B");
+
+        List<String> lines = gateway.command("ledger", "export", "--entered-since", since)
+                .out()
+                .lines()
+                .toList();
+        assertThat(lines.getFirst()).endsWith(",entered_at");
+        assertThat(lines.subList(1, lines.size())).hasSize(2).allMatch(line -> line.contains("-correction-"));
+        assertThat(gateway.get("/api/v1/ledger/entries?enteredBefore=" + since)
+                        .json()
+                        .path("items")
+                        .findValuesAsText("effectKey"))
+                .containsExactly("shop:paid:pi_A");
+    }
+
+    @Test
+    void aRouteThatLeavesOutReversalsGetsADiscrepancyInstead() throws Exception {
+        start("events: ['effect:paid']");
+        shop.checkout("A", 4500);
+        shop.approved("ledger", "assign", shop.task("intent_A"), "B");
+
+        assertThat(received()).isEqualTo(Map.of("A", 4500L));
+        assertThat(shop.open("correction-undelivered"))
+                .singleElement()
+                .asString()
+                .contains("route orders", "-45.00 EUR on order A", "45.00 EUR on order B");
+    }
+
+    @Test
+    void aVoidIsReportedForARouteThatForwardsOriginals() throws Exception {
+        gateway = new SteppedGateway(
+                folder,
+                CONFIG.formatted("orders", "effects: once").replace("kind: http", "kind: http, format: original"));
+        shop = new StripeShop(gateway);
+        shop.checkout("A", 4500);
+        shop.approved("ledger", "void", shop.task("intent_A"));
+
+        assertThat(gateway.receiver().requests("/orders")).hasSize(3);
+        assertThat(shop.open("correction-undelivered"))
+                .singleElement()
+                .asString()
+                .contains("-45.00 EUR on order A");
+    }
+
+    @Test
+    void aRouteThatGainsSelectStillGetsTheReversalOfWhatItHad() throws Exception {
+        start("effects: once");
+        shop.checkout("A", 4500);
+        gateway.reload(CONFIG.formatted("orders", "select: \"payload.data.object.metadata.site == 'games'\""));
+        shop.approved("ledger", "void", shop.task("intent_A"));
+
+        assertThat(received()).isEmpty();
+        assertThat(shop.open("not-selected")).isEmpty();
+    }
+
+    @Test
+    void aRenamedRouteKeepsWhatItHadSelectedAfterThePayloadsHaveExpired() throws Exception {
+        String select = "select: \"payload.data.object.metadata.site == 'books'\"";
+        start(select);
+        shop.checkout("A", 4500);
+        gateway.execute("DELETE FROM async_task");
+        gateway.reload(CONFIG.formatted("books", select));
+        shop.refund("A", "re_1", 500);
+
+        assertThat(received()).isEqualTo(Map.of("A", 4000L));
+    }
+
+    @Test
+    void theRefundOfARenamedAdditionalRouteIsReportedAndGoesToNoOtherRoute() throws Exception {
+        String config = """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: rest, additional-routes: [%1$s] }]
+            routes:
+              rest: { handler: { kind: http, url: "RECEIVER/rest" }, select: "payload.data.object.metadata.site != 'books'" }
+              %1$s: { handler: { kind: http, url: "RECEIVER/orders" }, select: "payload.data.object.metadata.site == 'books'" }
+            """;
+        gateway = new SteppedGateway(folder, config.formatted("books"));
+        shop = new StripeShop(gateway);
+        shop.checkout("A", 4500);
+        gateway.execute("DELETE FROM async_task");
+        gateway.reload(config.formatted("books-v2"));
+        shop.refund("A", "re_1", 500);
+        gateway.advance(Duration.ofMinutes(6));
+
+        assertThat(gateway.receiver().requests("/rest")).isEmpty();
+        assertThat(shop.open("selection-conflict")).singleElement().asString().contains("Route books", "refund_re_1");
+    }
+}

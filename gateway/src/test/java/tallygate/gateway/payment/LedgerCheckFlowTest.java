@@ -1,0 +1,178 @@
+package tallygate.gateway.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.stepped.SteppedGateway;
+
+/** Damage to the ledger's tables is found, named and repaired. */
+@Tag("ci")
+@Tag("mysql")
+class LedgerCheckFlowTest {
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders, additional-routes: [audit] }]
+        routes:
+          orders: { handler: { kind: http, url: "RECEIVER/orders" } }
+          audit: { handler: { kind: http, url: "RECEIVER/audit" }, effects: every-event }
+        """;
+    private static final String COPY = """
+        INSERT INTO ledger_entry
+        SELECT occurred_at + INTERVAL 1 SECOND, %s, account, provider, kind, delta_minor, currency, %s, payment_id, corrects,
+               task_id, is_test, is_unverified, entered_at, overlong
+          FROM ledger_entry WHERE effect_key = 'shop:paid:pi_A'
+        """;
+    private static final List<String> DAMAGE = List.of(
+            "DELETE FROM ledger_entry WHERE effect_key = 'shop:refunded:re_1'",
+            "DELETE FROM ledger_entry WHERE payment_id = 'pi_A'",
+            "UPDATE ledger_entry SET delta_minor = delta_minor * 10 WHERE effect_key = 'shop:paid:pi_A'",
+            "UPDATE ledger_entry SET order_id = 'Z' WHERE effect_key = 'shop:paid:pi_A'",
+            "UPDATE ledger_entry SET occurred_at = occurred_at - INTERVAL 1 DAY WHERE effect_key = 'shop:paid:pi_A'",
+            COPY.formatted("effect_key", "order_id"),
+            COPY.formatted("'shop:paid:invented'", "'Z'"),
+            "UPDATE payment SET state = REPLACE(state, '\"entries\"', '\"lost\"') WHERE payment_key = 'shop:pi_A'",
+            "UPDATE payment SET state = REPLACE(state, '500,\"currency\":\"EUR\",\"order\":\"A\",\"payment\"',"
+                    + " '600,\"currency\":\"EUR\",\"order\":\"A\",\"payment\"')",
+            "DELETE FROM payment WHERE payment_key = 'shop:pi_A'");
+
+    private SteppedGateway gateway;
+    private StripeShop shop;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+        shop = new StripeShop(gateway);
+        shop.checkout("A", 4500);
+        shop.refund("A", "re_1", 500);
+        shop.checkout("B", 1234);
+    }
+
+    @AfterEach
+    void stop() throws SQLException {
+        gateway.close();
+    }
+
+    @Test
+    void verifyNamesEachKindOfDamageAndRebuildRepairsItWithoutADelivery() throws Exception {
+        assertThat(gateway.command("ledger", "verify").out())
+                .contains("Payments checked: 2. Entries checked: 3. Payments that differ: 0.");
+        int deliveries = gateway.receiver().requests("/").size();
+
+        for (String damage : DAMAGE) {
+            gateway.execute(damage);
+            var verified = gateway.command("ledger", "verify", "--json");
+            assertThat(verified.exit()).as(damage).isOne();
+            JsonNode differences = PlainJson.MAPPER.readTree(verified.out()).path("differences");
+            assertThat(differences.findValuesAsText("payment")).as(damage).containsExactly("shop:pi_A");
+
+            var rebuilt = gateway.command(
+                    "ledger",
+                    "rebuild",
+                    "shop:pi_A",
+                    "--order",
+                    differences.get(0).path("orderId").asText(),
+                    "--reason",
+                    "damaged");
+            assertThat(rebuilt.exit()).as("%s: %s", damage, rebuilt).isZero();
+            gateway.runUntilIdle();
+            assertThat(gateway.command("ledger", "verify").exit()).as(damage).isZero();
+            assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry"))
+                    .as(damage)
+                    .isEqualTo(5234);
+        }
+        assertThat(gateway.receiver().requests("/")).hasSize(deliveries);
+        assertThat(gateway.number("SELECT COUNT(*) FROM audit_log WHERE action = 'ledger-rebuild'"))
+                .isEqualTo(DAMAGE.size());
+    }
+
+    @Test
+    void aPaymentIsRebuiltFromItsRowsAfterItsTasksHaveExpired() throws Exception {
+        gateway.execute("DELETE FROM async_task");
+        gateway.execute("UPDATE payment SET state = 'lost' WHERE payment_key = 'shop:pi_A'");
+        shop.refund("A", "re_2", 100);
+        assertThat(shop.open("booking-failed")).isNotEmpty();
+
+        assertThat(gateway.command("ledger", "rebuild", "shop:pi_A", "--reason", "damaged")
+                        .exit())
+                .isZero();
+        gateway.runUntilIdle();
+
+        assertThat(shop.open("booking-failed")).isEmpty();
+        assertThat(gateway.receiver().orders("/orders")).containsEntry("A", 3900L);
+        assertThat(gateway.command("ledger", "verify").exit()).isZero();
+        assertThat(gateway.command("ledger", "rebuild", "shop:unknown", "--reason", "typo")
+                        .err())
+                .contains("no task or entry belongs to");
+    }
+
+    @Test
+    void theBackgroundCheckOpensADiscrepancyAndClosesItOnceTheDamageIsGone() throws Exception {
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(shop.open("ledger-differs")).isEmpty();
+
+        gateway.execute("UPDATE async_task SET amount_minor = 50 WHERE route = 'audit' AND event_id = 'refund_re_1'");
+        gateway.execute("DELETE FROM ledger_entry WHERE order_id = 'B'");
+        gateway.advance(Duration.ofSeconds(20));
+        assertThat(shop.open("ledger-differs"))
+                .satisfiesExactlyInAnyOrder(
+                        detail -> assertThat(detail).contains("shop:pi_A", "route audit", "-5.00 EUR"),
+                        detail -> assertThat(detail).contains("shop:pi_B", "lacks 12.34 EUR"));
+
+        gateway.execute("UPDATE async_task SET amount_minor = 500 WHERE route = 'audit' AND event_id = 'refund_re_1'");
+        gateway.advance(Duration.ofSeconds(20));
+        assertThat(shop.open("ledger-differs")).singleElement().asString().contains("shop:pi_B");
+    }
+
+    @Test
+    void aChangedPaymentIsCheckedWithoutWaitingForItsTurn() throws Exception {
+        gateway.node().scheduler().suspend("ledger-sweep");
+        gateway.advance(Duration.ofMinutes(1));
+        gateway.execute("DELETE FROM ledger_entry WHERE effect_key = 'shop:paid:pi_B'");
+        shop.refund("B", "re_2", 34);
+        gateway.advance(Duration.ofSeconds(20));
+
+        assertThat(shop.open("ledger-differs")).singleElement().asString().contains("shop:pi_B");
+    }
+
+    @Test
+    void verifyReadsEveryPageAndKeepsToItsPeriod() throws Exception {
+        for (int i = 0; i < 140; i++) {
+            shop.intent("order-" + i, 100);
+            if (i % 10 == 9) {
+                gateway.runUntilIdle();
+            }
+        }
+        gateway.execute("DELETE FROM ledger_entry WHERE order_id = 'order-139'");
+
+        assertThat(gateway.command("ledger", "verify").out())
+                .contains(
+                        "ledger rebuild shop:pi_order-139",
+                        "Payments checked: 142. Entries checked: 142. Payments that differ: 1.");
+        assertThat(gateway.command("ledger", "verify", "--through", "2020-01-01")
+                        .exit())
+                .isZero();
+        assertThat(gateway.get("/api/v1/ledger/verify?after=ROWS:x").status()).isEqualTo(400);
+    }
+
+    @Test
+    void aStalledBookingAlertsWithinAMinuteAndCatchesUp() throws Exception {
+        gateway.execute("ALTER TABLE payment DROP KEY uk_key");
+        shop.intent("C", 700);
+        gateway.advance(Duration.ofSeconds(50));
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("booking-stalled", "database.md#booking-stalled");
+
+        gateway.execute("ALTER TABLE payment ADD UNIQUE KEY uk_key (payment_key)");
+        gateway.advance(Duration.ofMinutes(2));
+        assertThat(gateway.receiver().orders("/orders")).containsEntry("C", 700L);
+        assertThat(gateway.get("/api/v1/alerts").body()).doesNotContain("booking-stalled");
+    }
+}
