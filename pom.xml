@@ -23,6 +23,8 @@
     <module>config</module>
     <module>signature</module>
     <module>callback-handlers/guard</module>
+    <module>callback-handlers/receiver</module>
+    <module>callback-handlers/spring-boot-starter</module>
     <module>callback-handlers</module>
     <module>loadtest</module>
     <module>gateway</module>
@@ -103,6 +105,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <smithy-jmespath.version>1.74.1</smithy-jmespath.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
   </properties>
 
   <dependencyManagement>
@@ -243,6 +246,16 @@
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
+        <plugin>
+          <!-- Gives a library's jar a POM without a parent, so that it can be installed from the archive. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
+          <executions>
+            <execution><id>flatten</id><phase>process-resources</phase><goals><goal>flatten</goal></goals></execution>
+          </executions>
+          <configuration><outputDirectory>${project.build.directory}</outputDirectory></configuration>
+        </plugin>
         <plugin>
           <!-- Lists the licences of all dependencies. -->
           <groupId>org.codehaus.mojo</groupId>
@@ -529,6 +542,7 @@
         <licences.phase>prepare-package</licences.phase>
       </properties>
       <modules>
+        <module>callback-handlers/example-shop</module>
         <module>callback-handlers/oracles</module>
         <module>loadtest/simulations</module>
         <module>loadtest/baselines</module>

@@ -38,6 +38,7 @@
 
   <build>
     <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
       <!-- Benchmarks are run by hand: mvn -pl callback-handlers -am test-compile exec:exec@jmh -Djmh=JudgeBenchmark -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

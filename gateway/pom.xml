@@ -16,7 +16,11 @@
   </properties>
 
   <dependencies>
-    <!-- Only orders the parallel build. -->
+    <!-- These two only order the parallel build. -->
+    <dependency>
+      <groupId>tallygate</groupId><artifactId>tallygate-spring-boot-starter</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency>
       <groupId>tallygate</groupId><artifactId>tallygate-loadtest</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
@@ -247,6 +251,16 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Has the example shop built before the test that runs it. -->
+      <id>ci</id>
+      <dependencies>
+        <dependency>
+          <groupId>tallygate</groupId><artifactId>tallygate-example-shop</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Two more archives: one with a Java runtime for the platform of the build, and the demo's database. -->
     <profile>
       <id>release</id>

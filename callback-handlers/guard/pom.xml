@@ -6,7 +6,7 @@
   <parent><groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.4.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>tallygate-guard</artifactId>
   <name>Tallygate guard</name>
-  <description>Idempotency guards for receivers and saga participants, for Java 17 and JDBC.</description>
+  <description>Idempotency guards for receivers and saga participants, for JDBC. The effect guard runs on Java 8, the rest on Java 17.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -17,4 +17,44 @@
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><optional>true</optional></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>java-8</id>
+            <phase>process-resources</phase>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <release>8</release>
+              <outputDirectory>${project.build.directory}/java-8</outputDirectory>
+              <showWarnings>false</showWarnings>
+              <includes><include>**/guard/*.java</include></includes>
+              <excludes><exclude>**/RedisSeenKeys.java</exclude></excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>prefer-java-8-classes</id>
+            <phase>process-classes</phase>
+            <goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <resources><resource><directory>${project.build.directory}/java-8</directory></resource></resources>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <overwrite>true</overwrite>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -12,7 +12,6 @@
     <!-- What these frameworks bring reaches no class path that runs in production. -->
     <enforcer.skip>true</enforcer.skip>
     <mdep.analyze.skip>true</mdep.analyze.skip>
-    <spring-boot.version>3.5.5</spring-boot.version>
     <db-scheduler.version>16.0.0</db-scheduler.version>
   </properties>
 

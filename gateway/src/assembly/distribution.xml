@@ -47,6 +47,16 @@
       <outputDirectory>lib/loadtest</outputDirectory>
     </fileSet>
     <fileSet>
+      <directory>../callback-handlers/receiver/target</directory>
+      <outputDirectory>lib/receiver</outputDirectory>
+      <includes><include>*-${project.version}.jar</include></includes>
+    </fileSet>
+    <fileSet>
+      <directory>../callback-handlers/spring-boot-starter/target</directory>
+      <outputDirectory>lib/receiver</outputDirectory>
+      <includes><include>*-${project.version}.jar</include></includes>
+    </fileSet>
+    <fileSet>
       <directory>../config</directory>
       <outputDirectory>config</outputDirectory>
       <includes>

@@ -66,27 +66,6 @@ class ReceiverGuideTest {
     }
 
     @Test
-    void theJavaReceiverAppliesEachEffectOnce() throws Exception {
-        Path source = Files.writeString(folder.resolve("Receiver.java"), guide.code("java"));
-        int port = TestPorts.next();
-        start(
-                port,
-                Map.of(
-                        "DB_URL",
-                        database.settings().url(),
-                        "DB_USER",
-                        database.settings().username(),
-                        "DB_PASSWORD",
-                        database.settings().password()),
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                source.toString());
-        check(over(port));
-    }
-
-    @Test
     void theNodeReceiverAppliesEachEffectOnce() throws Exception {
         assumeTrue(InstalledPrograms.succeeds("node", "--version"), "node is not on this machine");
         Path modules = Path.of("target", "receiver-node").toAbsolutePath();

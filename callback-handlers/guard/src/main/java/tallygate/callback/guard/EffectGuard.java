@@ -13,12 +13,10 @@ import javax.sql.DataSource;
  */
 public final class EffectGuard {
     /** The DDL of the table for {@code EffectGuard.on("applied_effect")}. */
-    public static final String TABLE = """
-        CREATE TABLE IF NOT EXISTS applied_effect (
-          idempotency_key VARBINARY(128) NOT NULL PRIMARY KEY,
-          applied_at      DATETIME(3)    NOT NULL DEFAULT (UTC_TIMESTAMP(3))
-        ) ENGINE = InnoDB
-        """;
+    public static final String TABLE = "CREATE TABLE IF NOT EXISTS applied_effect (\n"
+            + "  idempotency_key VARBINARY(128) NOT NULL PRIMARY KEY,\n"
+            + "  applied_at      DATETIME(3)    NOT NULL DEFAULT (UTC_TIMESTAMP(3))\n"
+            + ") ENGINE = InnoDB\n";
 
     private static final int KEY_BYTES_MAX = 128;
     private static final int DUPLICATE = 1062;
@@ -55,7 +53,10 @@ public final class EffectGuard {
      * Applies the effect in a new transaction.
      *
      * @throws SQLException if the outcome is unknown; repeating the call is safe
+     * @deprecated It opens a connection of its own, which MyBatis, JdbcTemplate and JPA do not use. The key and their writes then commit
+     *     apart, so one exception books a payment twice or not at all. Use {@link #inside}.
      */
+    @Deprecated
     public Once once(DataSource database, String key, Effect effect) throws SQLException {
         if (seen.isSeen(key)) {
             return Once.BEFORE;

@@ -1,0 +1,22 @@
+package tallygate.example;
+
+import org.apache.ibatis.annotations.Mapper;
+import org.apache.ibatis.annotations.Update;
+import org.springframework.stereotype.Component;
+import tallygate.callback.receiver.Envelope;
+import tallygate.callback.spring.PaymentReceiver;
+
+@Component
+record Payments(Orders orders) {
+    @PaymentReceiver("/payments")
+    boolean book(Envelope event) {
+        return orders.add(event.bizId(), event.currency(), event.deltaMinor());
+    }
+
+    @Mapper
+    interface Orders {
+        @Update("UPDATE orders SET paid_minor = paid_minor + #{delta} WHERE order_no = #{order} AND currency ="
+                + " #{currency}")
+        boolean add(String order, String currency, long delta);
+    }
+}

@@ -1,0 +1,143 @@
+package tallygate.callback.receiver;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.OptionalLong;
+
+/** One delivery. The methods are named like the JSON fields; a text that the delivery lacks is empty. */
+public final class Envelope {
+    /** Keeps the digits of the provider's decimal amounts. */
+    static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .setNodeFactory(new JsonNodeFactory(true));
+
+    private final JsonNode json;
+
+    private Envelope(JsonNode json) {
+        this.json = json;
+    }
+
+    /**
+     * Does not verify the body; {@link Receiver#verify} does both.
+     *
+     * @throws IllegalArgumentException if the body is not an envelope
+     */
+    public static Envelope parse(byte[] body) {
+        Envelope envelope;
+        try {
+            envelope = new Envelope(JSON.readTree(new String(body, StandardCharsets.UTF_8)));
+        } catch (JsonProcessingException e) {
+            // The parser's message would quote the body.
+            throw new IllegalArgumentException("the body is not JSON: "
+                    + e.getClass().getSimpleName() + ". Does the route have format: original?");
+        }
+        if (envelope.idempotencyKey().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the body has no idempotencyKey. Does the route have format: original, or a body?");
+        }
+        return envelope;
+    }
+
+    private String text(String pointer) {
+        return json.at(pointer).asText("");
+    }
+
+    /** Your order number. */
+    public String bizId() {
+        return text("/bizId");
+    }
+
+    /** What to add to the order, in minor units: negative for a refund, and 0 if no money moved. */
+    public long deltaMinor() {
+        return json.at("/effect/deltaMinor").asLong();
+    }
+
+    public String currency() {
+        return json.has("effect") ? text("/effect/currency") : text("/currency");
+    }
+
+    /** The effect's kind, such as {@code paid}, {@code refunded} or {@code payment-reversed}. */
+    public String kind() {
+        return text("/effect/kind");
+    }
+
+    /** The provider's id of the payment. */
+    public String paymentId() {
+        return text("/effect/paymentId");
+    }
+
+    public String idempotencyKey() {
+        return text("/idempotencyKey");
+    }
+
+    public boolean isTest() {
+        return json.path("test").asBoolean();
+    }
+
+    public String effectKey() {
+        return text("/effectKey");
+    }
+
+    public String relatedEffectKey() {
+        return text("/relatedEffectKey");
+    }
+
+    public String taskId() {
+        return text("/taskId");
+    }
+
+    public String source() {
+        return text("/source");
+    }
+
+    public String endpoint() {
+        return text("/endpoint");
+    }
+
+    public String provider() {
+        return text("/provider");
+    }
+
+    public String bizType() {
+        return text("/bizType");
+    }
+
+    public String eventId() {
+        return text("/eventId");
+    }
+
+    public String eventType() {
+        return text("/eventType");
+    }
+
+    /** The event's own amount, which is never negative. Book {@link #deltaMinor} instead. */
+    public OptionalLong amountMinor() {
+        return json.path("amountMinor").isNumber()
+                ? OptionalLong.of(json.path("amountMinor").asLong())
+                : OptionalLong.empty();
+    }
+
+    public int attempt() {
+        return json.path("attempt").asInt();
+    }
+
+    public Instant receivedAt() {
+        return Instant.parse(text("/receivedAt"));
+    }
+
+    /** The provider's content. Forms and XML are one text node. */
+    public JsonNode payload() {
+        return json.path("payload");
+    }
+
+    /** Leaves out the payload, which may hold personal data. */
+    @Override
+    public String toString() {
+        return "Envelope[" + idempotencyKey() + "]";
+    }
+}

@@ -1,0 +1,33 @@
+package tallygate.callback.spring;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Runs work on the connection that MyBatis, JdbcTemplate and JPA use in the same transaction. */
+record Transactions(PlatformTransactionManager manager, DataSource database) {
+    @FunctionalInterface
+    interface Work<T> {
+        T run(Connection connection, TransactionStatus status) throws SQLException;
+    }
+
+    /** Returns after the commit. */
+    <T> T run(Work<T> work) {
+        return Objects.requireNonNull(new TransactionTemplate(manager).execute(status -> {
+            Connection connection = DataSourceUtils.getConnection(database);
+            try {
+                return work.run(connection, status);
+            } catch (SQLException e) {
+                throw new UncategorizedSQLException("Tallygate's guard", null, e);
+            } finally {
+                DataSourceUtils.releaseConnection(connection, database);
+            }
+        }));
+    }
+}
