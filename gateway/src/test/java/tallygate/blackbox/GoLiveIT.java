@@ -123,9 +123,9 @@ class GoLiveIT {
                     .contains(": complete, 1 matched", "\n  COMPLETE\n", "[passed] live-keys", "[not applicable] ");
             assertThat(said.text().lines().filter(line -> line.startsWith("[failed]")))
                     .as(said.text())
-                    .singleElement()
-                    .asString()
-                    .contains("drill-dated");
+                    .map(line -> line.substring(0, line.indexOf(':')))
+                    .containsExactly("[failed] reconciliation", "[failed] drill-dated");
+            assertThat(said.text()).contains("uploads a file: adyen.", "[passed] receiver-path");
         }
     }
 }

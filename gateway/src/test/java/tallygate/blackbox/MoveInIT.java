@@ -35,6 +35,7 @@ class MoveInIT {
     /** Stripe's side: {@code webhook SECRET ID TYPE OBJECT} signs as Stripe documents it. */
     private static final String HOST = """
         trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT
+        FIRST_DAY=$(date -u -d yesterday +%F)
         sudo() { sed 's/DATABASE tallygate/DATABASE tallygate_moved/; s/ON tallygate/ON tallygate_moved/; s/.tallygate.@/moved@/' |
           mariadb --no-defaults -h127.0.0.1 -P$DATABASE_PORT -uroot -proot
           sed -i "s|3306/tallygate|$DATABASE_PORT/tallygate_moved|; s|username: tallygate|username: moved|" tallygate.yaml; }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.admin.AdminRig.body;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,7 @@ import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.EditPayload;
 import tallygate.gateway.task.TaskId;
+import tallygate.project.Repository;
 
 /** Payload edits, erasures and key revocations need approval of the exact request. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -43,6 +45,8 @@ class ApprovalsTest {
                 "async_task",
                 "audit_log",
                 "approval",
+                "saga_instance",
+                "saga_approval",
                 "payload_draft",
                 "payload_history",
                 "callback_conflict",
@@ -124,6 +128,28 @@ class ApprovalsTest {
 
         assertThat(body(rig.signIn("noor", Role.OPERATOR).api("POST", settle, reason)))
                 .contains("made");
+        assertThat(rig.column("SELECT status FROM saga_instance")).containsExactly("4");
+    }
+
+    @Test
+    void aSagaRequestOfAnEarlierVersionIsMigratedOnceAndCanBeApproved() {
+        rig.change(
+                "INSERT INTO saga_instance (saga_id, saga_type, version, biz_id, status, current_step, payload) VALUES"
+                        + " ('sg2', 'order', 1, 'A-8', 5, 1, '{}')");
+        rig.change(
+                "INSERT INTO saga_approval (saga_id, outcome, asked_by, reason) VALUES ('sg2', 4, 'lin', 'refunded')");
+        String migration = Repository.text(Path.of("gateway/src/main/resources/db/migration/V33__approvals.sql"));
+        String conversion = migration.substring(migration.indexOf("INSERT"), migration.lastIndexOf(';'));
+        rig.change(conversion);
+        rig.change(conversion);
+
+        assertThat(approvals.list(10)).hasSize(1);
+        long request = approvals
+                .findOpen(new OperatorAction.SettleSaga("sg2"))
+                .orElseThrow()
+                .id();
+        assertThat(approvals.decide(request, true, LIN, "")).isEqualTo(Outcome.SAME_PERSON);
+        assertThat(approvals.decide(request, true, MARTA, "")).isEqualTo(Outcome.DONE);
         assertThat(rig.column("SELECT status FROM saga_instance")).containsExactly("4");
     }
 

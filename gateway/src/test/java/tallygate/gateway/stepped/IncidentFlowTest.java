@@ -47,6 +47,13 @@ class IncidentFlowTest {
         gateway.runUntilIdle();
     }
 
+    /** In steps so short that the database never seems to be down. */
+    private void pass(int minutes) {
+        for (int i = 0; i < minutes; i++) {
+            gateway.advance(Duration.ofMinutes(1));
+        }
+    }
+
     private List<JsonNode> sent(String list) {
         return gateway.receiver().requests("/alerts").stream()
                 .flatMap(message -> message.json().path(list).valueStream())
@@ -60,13 +67,14 @@ class IncidentFlowTest {
         for (String order : List.of("A", "B", "C", "D")) {
             pay(order);
         }
-        gateway.advance(Duration.ofSeconds(100)).advance(Duration.ofMinutes(9));
+        pass(4);
         gateway.reload(CONFIG.replace("language: zh", "language: zh\n  remind: 5h"))
                 .runUntilIdle();
         assertThat(gateway.get("/api/v1/alerts").body()).contains("receiver-away", "\"cause\":\"route-failing\"");
         assertThat(gateway.get("/alerts").body())
                 .contains("Undelivered: 180.00 EUR", "href=\"/alerts/runbooks/route-failing\"", "Its symptoms")
                 .doesNotContain("runbooks/receiver-away", "biz_id=");
+        assertThat(gateway.get("/").body()).contains("180.00").doesNotContain("Open alerts");
 
         gateway.receiver().respond("/orders", 204);
         assertThat(gateway.post("/api/v1/lanes/orders/retry-now", "{}").status())
@@ -75,7 +83,8 @@ class IncidentFlowTest {
         assertThat(gateway.receiver().orders("/orders"))
                 .as("long before the breaker's own probe")
                 .hasSize(4);
-        gateway.advance(Duration.ofMinutes(2)).advance(Duration.ofMinutes(20));
+        pass(2);
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("work-delay", "\"cause\":\"route-failing\"");
 
         assertThat(sent("alerts")).singleElement().satisfies(alert -> {
             assertThat(alert.path("kind").asText()).isEqualTo("route-failing");

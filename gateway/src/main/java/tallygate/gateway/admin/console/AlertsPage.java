@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.config.text.Language;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.console.view.Listing;
 import tallygate.gateway.admin.console.view.Listing.Cell;
@@ -54,7 +53,7 @@ public final class AlertsPage {
     }
 
     private static Listing.Row row(PageContext context, AlertsApi.AlertView alert, List<AlertsApi.AlertView> open) {
-        var wording = new AlertWording(language(context));
+        var wording = context.alertWording();
         Stream<String> facts = alert.facts().entrySet().stream()
                 .filter(fact -> !fact.getValue().isEmpty() && !fact.getKey().equals(AlertWording.WAITING))
                 .map(fact -> wording.fact(fact.getKey(), fact.getValue()));
@@ -62,7 +61,7 @@ public final class AlertsPage {
                 .filter(other -> alert.kind().equals(other.facts().get(Incidents.CAUSE))
                         && (other.subject().equals(alert.subject())
                                 || alert.kind().equals(Alerts.DATABASE_DOWN)))
-                .map(other -> title(context, other.kind()))
+                .map(other -> context.alertTitle(other.kind()))
                 .distinct()
                 .collect(Collectors.joining(", "));
         String details = Stream.concat(
@@ -74,7 +73,7 @@ public final class AlertsPage {
         return new Listing.Row(
                 alert.kind(),
                 target(alert),
-                Cell.of(title(context, alert.kind()), alert.subject()),
+                Cell.of(context.alertTitle(alert.kind()), alert.subject()),
                 Cell.withIcon(
                         alert.severity().equals("critical") ? "failed" : "warn",
                         context.label("severity", alert.severity()),
@@ -83,21 +82,12 @@ public final class AlertsPage {
                 Cell.link(context.text("alerts.runbook"), "/alerts/runbooks/" + LocalUrls.encode(alert.kind())));
     }
 
-    private static Language language(PageContext context) {
-        return context.isChinese() ? Language.CHINESE : Language.ENGLISH;
-    }
-
-    private static String title(PageContext context, String kind) {
-        String label = context.label("alert-kind", kind);
-        return label.equals(kind) ? new AlertWording(language(context)).title(kind) : label;
-    }
-
     private AdminResponse runbook(AdminRequest call) {
         PageContext context = views.context(call);
         String kind = call.path("kind");
-        String text = RunbookText.read(kind, language(context))
+        String text = RunbookText.read(kind, context.alertWording().language())
                 .orElseThrow(() -> ProblemException.notFound("error.no-object", kind));
-        return views.page(call, "runbook", Map.of("title", title(context, kind), "text", text));
+        return views.page(call, "runbook", Map.of("title", context.alertTitle(kind), "text", text));
     }
 
     private static String target(AlertsApi.AlertView alert) {

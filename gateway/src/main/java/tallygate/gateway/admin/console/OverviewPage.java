@@ -104,7 +104,7 @@ public final class OverviewPage {
                 routeStatus.all(counts),
                 rejections(),
                 coverage.get(),
-                alerts.list());
+                alerts.incidents());
     }
 
     /** Rejections on this node by reason, without the providers' deliberate self-tests. */

@@ -187,6 +187,8 @@ public final class InitCommand extends BaseCommand implements Callable<Integer> 
                 keys.supply(key, given);
             } else if (Files.exists(stored)) {
                 keys.supply(key, Files.readString(stored).strip());
+                err().println(text("init.stored", stored));
+                err().flush();
             }
         }
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.web.LocalUrls;
@@ -113,6 +114,13 @@ public record OverviewView(
         }
     }
 
+    private boolean isShownAsObstacle(PageContext context, AlertsApi.AlertView alert) {
+        return Set.of("route-failing", "receiver-away", "lane-paused").contains(alert.kind())
+                && routes.stream()
+                        .anyMatch(route -> route.route().equals(alert.subject())
+                                && route.obstacle(context).isPresent());
+    }
+
     /** Most urgent first. */
     public List<Todo> todo(PageContext context) {
         List<Todo> todo = new ArrayList<>();
@@ -130,12 +138,15 @@ public record OverviewView(
                             mayRetry ? route.retryAction() : "")));
         }
         todo.sort(Comparator.comparing(item -> !item.sign().equals("failed")));
-        if (!alerts.isEmpty()) {
+        List<AlertsApi.AlertView> others = alerts.stream()
+                .filter(alert -> !isShownAsObstacle(context, alert))
+                .toList();
+        if (!others.isEmpty()) {
             todo.add(new Todo(
-                    alerts.getFirst().severity().equals("critical") ? "failed" : "warn",
-                    context.text("todo.alerts", alerts.size()),
-                    alerts.stream()
-                            .map(alert -> context.label("alert-kind", alert.kind()))
+                    others.getFirst().severity().equals("critical") ? "failed" : "warn",
+                    context.text("todo.alerts", others.size()),
+                    others.stream()
+                            .map(alert -> context.alertTitle(alert.kind()))
                             .distinct()
                             .collect(Collectors.joining(", ")),
                     "/alerts",

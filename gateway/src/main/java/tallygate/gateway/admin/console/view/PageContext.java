@@ -15,6 +15,7 @@ import tallygate.callback.provider.read.Amounts;
 import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.TaskView;
+import tallygate.gateway.alert.AlertWording;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.User;
@@ -57,6 +58,16 @@ public record PageContext(
     public String label(String group, String code) {
         String key = group + "." + code;
         return messages(LocalizedText.BUNDLE).has(key) ? text(key) : code;
+    }
+
+    public AlertWording alertWording() {
+        return new AlertWording(isChinese ? Language.CHINESE : Language.ENGLISH);
+    }
+
+    /** A short name if the kind has one, otherwise its meaning. */
+    public String alertTitle(String kind) {
+        String label = label("alert-kind", kind);
+        return label.equals(kind) ? alertWording().title(kind) : label;
     }
 
     public Messages messages(String bundle) {
