@@ -22,7 +22,8 @@ import java.util.List;
  * @param formerEffectKey the key, without the account, under which earlier versions stored this effect, if it differs
  * @param orderRank where the event's {@code bizId} came from: 0 for the endpoint's {@code order-field}, otherwise the
  *     field's position, from 1, among the provider's order references. A payment's order is the one of lowest rank
- * @param unbooked true if the event may have moved money but has no effect, so that an operator must look at it
+ * @param announcement money that the event does not book. For an event with an effect, it says that the effect must be
+ *     reported if its payment or its target is not stored
  */
 public record PaymentFacts(
         String paymentId,
@@ -35,7 +36,7 @@ public record PaymentFacts(
         String formerEventId,
         String formerEffectKey,
         int orderRank,
-        boolean unbooked) {
+        Announcement announcement) {
 
     /** The rank of an order read from the endpoint's {@code order-field}. */
     public static final int ORDER_FIELD_RANK = 0;
@@ -56,7 +57,7 @@ public record PaymentFacts(
         references = List.copyOf(references);
     }
 
-    /** Facts of an event whose order has the first rank and that leaves no movement unbooked. */
+    /** Facts of an event whose order has the first rank and that announces nothing. */
     public PaymentFacts(
             String paymentId,
             List<String> references,
@@ -78,7 +79,7 @@ public record PaymentFacts(
                 formerEventId,
                 formerEffectKey,
                 FIRST_RANK,
-                false);
+                Announcement.NOTHING);
     }
 
     public PaymentFacts withOrderRank(int rank) {
@@ -93,7 +94,7 @@ public record PaymentFacts(
                 formerEventId,
                 formerEffectKey,
                 rank,
-                unbooked);
+                announcement);
     }
 
     public PaymentFacts withMode(Mode other) {
@@ -108,10 +109,10 @@ public record PaymentFacts(
                 formerEventId,
                 formerEffectKey,
                 orderRank,
-                unbooked);
+                announcement);
     }
 
-    public PaymentFacts withUnbooked(boolean isUnbooked) {
+    public PaymentFacts withAnnouncement(Announcement other) {
         return new PaymentFacts(
                 paymentId,
                 references,
@@ -123,7 +124,7 @@ public record PaymentFacts(
                 formerEventId,
                 formerEffectKey,
                 orderRank,
-                isUnbooked);
+                other);
     }
 
     /** How the ledger counts an event's amount, since providers report increments, totals or states. */

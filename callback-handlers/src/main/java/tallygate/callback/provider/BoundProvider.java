@@ -128,11 +128,6 @@ public interface BoundProvider {
         return List.of();
     }
 
-    /** The events that only announce a movement of money, each with the events that book it. */
-    default List<CompanionRule> companionRules() {
-        return List.of();
-    }
-
     /** Whether no event of this provider has an amount, so that a receiver fetches it and books under the effect key. */
     default boolean leavesAmountsToReceiver() {
         return false;

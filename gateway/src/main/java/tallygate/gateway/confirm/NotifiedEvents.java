@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 
 /** Tells which of the events that a query returned the notification was sent for. The others are the object's history. */
@@ -37,11 +38,15 @@ final class NotifiedEvents {
 
     /** The time in a notification that merely says "changed" may be that of the object's creation. */
     private static Instant earliestCause(PaymentEvent notification, Instant receivedAt) {
+        Announcement.Direction announced = notification.facts().announcement().direction();
+        if (announced == Announcement.Direction.NOTHING) {
+            return Instant.MAX;
+        }
         Instant retried = receivedAt.minus(RETRY_DELAY);
         return notification
                 .occurredAt()
                 .map(time -> time.minus(SENDING_DELAY))
-                .filter(time -> notification.facts().unbooked() || time.isAfter(retried))
+                .filter(time -> announced != Announcement.Direction.UNKNOWN || time.isAfter(retried))
                 .orElse(retried);
     }
 }

@@ -25,6 +25,7 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
     /** Of the reports of one effect, the least one supplies the amount. Ties go to the earliest. */
     private static final Comparator<Fact> BY_AUTHORITY = Comparator.comparing(
                     (Fact fact) -> !report(fact).isFinal())
+            .thenComparing(Fact::isOpening)
             .thenComparing(fact -> report(fact).amount().isEmpty())
             .thenComparing(fact -> fact.source() == Fact.Source.RECOVERED)
             .thenComparingLong(fact ->
@@ -60,7 +61,22 @@ public record Balance(List<Position> positions, Map<String, String> orders, List
         for (Fact source : sources.values()) {
             amountConflict(source, facts).ifPresent(conflicts::add);
         }
-        return new Balance(positions, orders, conflicts, any(facts, Mode.TEST));
+        return new Balance(positions, orders, conflicts, isTest(facts, all));
+    }
+
+    /** A refund that states no mode is a test if its payment is one, even while that payment is held or voided. */
+    private static boolean isTest(List<Fact> admitted, List<Fact> all) {
+        return any(admitted, Mode.TEST)
+                || (!any(admitted, Mode.LIVE)
+                        && admitted.stream().noneMatch(Fact::collects)
+                        && all.stream().anyMatch(fact -> fact.collects() && fact.mode() == Mode.TEST));
+    }
+
+    /** The positions that the ledger enters. */
+    public List<Position> counted() {
+        return positions.stream()
+                .filter(position -> !position.source().isOpening())
+                .toList();
     }
 
     /** Held and voided events supply no facts, and neither do the test events of a live payment. */

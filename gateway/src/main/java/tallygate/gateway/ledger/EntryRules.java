@@ -30,7 +30,7 @@ public final class EntryRules {
     /** Returns the existing entries, with empty orders filled, followed by the new ones. */
     public static List<Entry> enter(Balance balance, List<Entry> existing) {
         Map<EffectKey, Position> positions = new HashMap<>();
-        balance.positions().forEach(position -> positions.put(position.effect(), position));
+        balance.counted().forEach(position -> positions.put(position.effect(), position));
         List<Entry> entries = new ArrayList<>(existing.size() + 1);
         for (Entry entry : existing) {
             Position position = positions.get(entry.effect());
@@ -44,7 +44,7 @@ public final class EntryRules {
             }
         }
         Map<List<String>, List<Position>> pools = new LinkedHashMap<>();
-        for (Position position : balance.positions()) {
+        for (Position position : balance.counted()) {
             position.amount()
                     .ifPresent(amount -> pools.computeIfAbsent(
                                     List.of(position.pool(), position.order(), amount.currency()),

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts.Mode;
 
@@ -22,13 +23,16 @@ public record Fact(
         Instant time,
         Mode mode,
         Source source,
-        Admission admission) {
+        Admission admission,
+        Announcement announcement) {
 
     /** Where a fact comes from. The names are stored. */
     public enum Source {
         WEBHOOK,
         /** Rebuilt from a statement or a status query. */
         RECOVERED,
+        /** Returned by a query, and older than the account's opening. It is known but not entered. */
+        OPENING,
         OPERATOR,
         /** Version 0.2.0 stored the event and finished its task. */
         HISTORY,
@@ -75,7 +79,17 @@ public record Fact(
                     .filter(target -> !target.reference().equals("*"))
                     .ifPresent(target -> addOnce(keys, target.lookupKey()));
         });
+        if (keys.isEmpty() && !announcement.reference().equals(Announcement.ANY)) {
+            keys.add(announcedEffect().lookupKey());
+        }
         return keys.isEmpty() ? List.of("#event:" + eventId) : keys;
+    }
+
+    private EffectKey announcedEffect() {
+        boolean isOut = announcement.direction() == Announcement.Direction.OUT;
+        EffectKind ofDispute = isOut ? EffectKind.CHARGED_BACK : EffectKind.CHARGEBACK_REVERSED;
+        EffectKind ofOther = isOut ? EffectKind.REFUNDED : EffectKind.PAID;
+        return new EffectKey((announcement.isDispute() ? ofDispute : ofOther).code(), announcement.reference());
     }
 
     private static void addOnce(List<String> keys, String key) {
@@ -91,6 +105,10 @@ public record Fact(
 
     public boolean reports(EffectKey effect) {
         return report.isPresent() && report.get().effect().equals(effect);
+    }
+
+    public boolean isOpening() {
+        return source == Source.OPENING;
     }
 
     public boolean isVoided() {
@@ -131,10 +149,11 @@ public record Fact(
     }
 
     public Fact with(Admission other) {
-        return new Fact(eventId, account, ids, report, reference, time, mode, source, other);
+        return new Fact(eventId, account, ids, report, reference, time, mode, source, other, announcement);
     }
 
     public Fact with(Report other) {
-        return new Fact(eventId, account, ids, Optional.of(other), reference, time, mode, source, admission);
+        return new Fact(
+                eventId, account, ids, Optional.of(other), reference, time, mode, source, admission, announcement);
     }
 }

@@ -1,5 +1,7 @@
 package tallygate.gateway.ledger;
 
+import tallygate.callback.PaymentFacts;
+
 /**
  * An event's claim about the order of its payment.
  *
@@ -19,5 +21,10 @@ public record OrderReference(String order, Tier tier, int rank) {
         CAPTURE,
         /** A refund, dispute or reversal. Its reference may name a credit note. */
         MODIFICATION
+    }
+
+    /** Whether the order, if any, is the provider's own id, which stands in until a related event names the shop's. */
+    public boolean isProvisional() {
+        return rank == PaymentFacts.PROVISIONAL_RANK;
     }
 }

@@ -14,9 +14,14 @@ final class OrderRules {
         OrderReference reference() {
             return fact.reference();
         }
+
+        boolean isProvisional() {
+            return reference().isProvisional();
+        }
     }
 
-    private static final Comparator<Claim> BY_RANK = Comparator.comparing(Claim::isForeign)
+    private static final Comparator<Claim> BY_RANK = Comparator.comparing(Claim::isProvisional)
+            .thenComparing(Claim::isForeign)
             .thenComparing(claim -> claim.reference().tier() != Tier.OPERATOR)
             .thenComparing(claim -> claim.reference().tier() != Tier.DELIVERED)
             .thenComparing(claim -> claim.reference().rank() != 0)
@@ -52,7 +57,7 @@ final class OrderRules {
         for (Claim rival : best) {
             if (!rival.reference().order().equals(first.reference().order())) {
                 if (first.isForeign()) {
-                    return "";
+                    return event.reference().isProvisional() ? event.reference().order() : "";
                 }
                 if (event.report().isPresent()) {
                     conflicts.putIfAbsent(

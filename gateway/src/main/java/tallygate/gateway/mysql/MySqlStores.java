@@ -45,6 +45,7 @@ import tallygate.gateway.mysql.operations.MySqlRevocationStore;
 import tallygate.gateway.mysql.operations.MySqlTaskImport;
 import tallygate.gateway.mysql.payment.BookingIntakeStore;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
+import tallygate.gateway.mysql.payment.MySqlGapReports;
 import tallygate.gateway.mysql.payment.MySqlLedgerCheckStore;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.payment.MySqlPaymentStore;
@@ -89,6 +90,7 @@ import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.RevocationStore;
 import tallygate.gateway.payment.BookingContext;
+import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.payment.LedgerCheckStore;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.PaymentStore;
@@ -225,6 +227,10 @@ public final class MySqlStores implements AutoCloseable {
     public PaymentStore booker(BookingContext context, Supplier<TaskId> newIds) {
         return new MySqlPaymentStore(
                 openDedicated("booker", WORK_TIMEOUT).inTransactions(), DISCREPANCIES, lanes, cipher, context, newIds);
+    }
+
+    public GapReports gapReports() {
+        return new MySqlGapReports(pool, DISCREPANCIES);
     }
 
     public LedgerCheckStore ledgerCheck() {

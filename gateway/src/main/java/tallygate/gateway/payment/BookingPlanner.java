@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.ledger.Balance;
@@ -17,6 +18,8 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Gap;
+import tallygate.gateway.ledger.GapRules;
 import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
@@ -25,7 +28,6 @@ import tallygate.gateway.payment.Payment.Member;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.payment.TaskChange.Action;
 import tallygate.gateway.task.EffectKeys;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 
 /** Books tasks into one payment, without I/O: updates its facts, enters the balance and plans each route's deliveries. */
@@ -45,6 +47,8 @@ public final class BookingPlanner {
     private final Balance balance;
     private final List<Entry> entries;
     private final Map<EffectKey, Entry> standing;
+    private final Map<String, Gap> gapsBefore;
+    private final Map<String, Gap> gaps;
     private final List<FollowUp> followUps = new ArrayList<>();
     private final List<DiscrepancyFinding> findings = new ArrayList<>();
 
@@ -72,6 +76,8 @@ public final class BookingPlanner {
         this.balance = Balance.of(facts.all());
         this.entries = EntryRules.enter(balance, uncorrected);
         this.standing = EntryRules.standing(entries);
+        this.gapsBefore = GapRules.of(before.facts(), balanceBefore);
+        this.gaps = GapRules.of(facts.all(), balance);
     }
 
     private Map<EffectKey, Carrier> carriersOf(String scope) {
@@ -133,6 +139,7 @@ public final class BookingPlanner {
             }
         }
         return hasWaitingReversal()
+                || newGaps().anyMatch(gap -> taskOf(gap).isEmpty())
                 || entries.subList(before.entries().size(), entries.size()).stream()
                         .anyMatch(entry -> before.facts().stream().anyMatch(old -> old.reports(entry.effect())));
     }
@@ -172,7 +179,38 @@ public final class BookingPlanner {
                 changes,
                 followUps,
                 findings,
-                missingFrom(balance, balanceBefore));
+                missingFrom(balance, balanceBefore),
+                hasNews() ? newGaps().map(this::stored).toList() : List.of(),
+                gapsBefore.values().stream()
+                        .map(Gap::fact)
+                        .filter(fact -> !gaps.containsKey(fact.eventId()))
+                        .toList());
+    }
+
+    private Stream<Gap> newGaps() {
+        return gaps.values().stream()
+                .filter(gap -> !gapsBefore.containsKey(gap.fact().eventId()));
+    }
+
+    private Optional<PaymentTask> taskOf(Gap gap) {
+        return tasks.stream()
+                .filter(task -> task.event().id().equals(gap.fact().eventId()))
+                .findFirst();
+    }
+
+    private OpenGap stored(Gap gap) {
+        Fact fact = gap.fact();
+        PaymentTask task = taskOf(gap).orElse(tasks.getLast());
+        return new OpenGap(
+                fact.account(),
+                fact.eventId(),
+                gap.cause(),
+                task.event().endpoint(),
+                task.event().type(),
+                task.id(),
+                balance.orders().getOrDefault(fact.eventId(), ""),
+                task.booking().amountMinor(),
+                task.booking().currency());
     }
 
     private RouteTasks tasksOf(Member latest) {
@@ -235,16 +273,11 @@ public final class BookingPlanner {
         }
         // On other routes the carrier asks the provider for the amount first, and reports it if that fails.
         boolean lacksAmount = (draft.info().isIgnored() || settings.sendsOriginal())
-                && balance.positions().stream()
+                && balance.counted().stream()
                         .filter(Position::lacksAmount)
                         .anyMatch(position -> draft.fact.reports(position.effect()));
-        if (draft.info().has(Flag.UNBOOKED) || lacksAmount) {
-            findings.add(LedgerFindings.unbooked(
-                    draft.task,
-                    draft.order,
-                    lacksAmount
-                            ? "they name no readable amount"
-                            : "the provider's definition has no rule to book them"));
+        if (lacksAmount) {
+            findings.add(LedgerFindings.unbooked(draft.task, draft.order, "they name no readable amount"));
         }
     }
 

@@ -2,6 +2,7 @@ package tallygate.gateway.payment;
 
 import java.util.List;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.ledger.Fact;
 
 /**
  * What booking decided for one payment. All of it is committed together.
@@ -13,4 +14,6 @@ public record BookingResult(
         List<TaskChange> changes,
         List<FollowUp> followUps,
         List<DiscrepancyFinding> findings,
-        List<DiscrepancyFinding> settled) {}
+        List<DiscrepancyFinding> settled,
+        List<OpenGap> openedGaps,
+        List<Fact> closedGaps) {}

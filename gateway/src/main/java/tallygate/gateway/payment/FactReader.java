@@ -16,6 +16,7 @@ import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.OpeningFacts;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskStatus;
 
@@ -64,7 +65,8 @@ final class FactReader {
                 event.time(),
                 info.mode(),
                 source(),
-                Fact.Admission.ADMITTED);
+                Fact.Admission.ADMITTED,
+                row.info().ledger().announcement());
     }
 
     private List<String> ids() {
@@ -163,6 +165,9 @@ final class FactReader {
             if (isFinished()) {
                 return Fact.Source.HISTORY;
             }
+        }
+        if (OpeningFacts.isOpeningFact(event.id())) {
+            return Fact.Source.OPENING;
         }
         return info.isRecovered() ? Fact.Source.RECOVERED : Fact.Source.WEBHOOK;
     }

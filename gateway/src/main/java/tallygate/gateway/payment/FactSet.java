@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.ledger.EffectKey;
@@ -152,7 +153,8 @@ final class FactSet {
                 Instant.ofEpochMilli(ledger.assignedAtMillis()),
                 PaymentFacts.Mode.UNKNOWN,
                 Fact.Source.OPERATOR,
-                Admission.ADMITTED));
+                Admission.ADMITTED,
+                Announcement.NOTHING));
     }
 
     /** A direct debit can be collected again under the same id after it failed, so each later event is an effect of its own. */
@@ -162,7 +164,8 @@ final class FactSet {
                         && report.effect().is(EffectKind.PAID)
                         && fact.source() == Fact.Source.WEBHOOK
                         && !report.isFinal()
-                        && facts.values().stream().anyMatch(other -> other.reports(report.effect())))
+                        && facts.values().stream()
+                                .anyMatch(other -> !other.isOpening() && other.reports(report.effect())))
                 .map(report -> fact.with(report.withEffect(new EffectKey(
                         EffectKind.CAPTURED.code(), report.effect().reference() + ":" + fact.eventId()))))
                 .orElse(fact);
@@ -185,7 +188,8 @@ final class FactSet {
                 known.time(),
                 known.mode(),
                 known.source(),
-                known.admission());
+                known.admission(),
+                known.announcement());
     }
 
     /** Resolving a task that is not held means "booked by hand", and leaves its event as it is. */

@@ -22,6 +22,9 @@ public final class LedgerFindings {
     public static final String UNDELIVERED = "correction-undelivered";
 
     private static final String FOUND_BY = "ledger";
+    /** Marks the discrepancies that the ledger resolves once their gaps have closed. */
+    public static final String FOUND_BY_GAP = "announcement";
+
     private static final int NAMED_MAX = 3;
 
     private LedgerFindings() {}
@@ -74,6 +77,34 @@ public final class LedgerFindings {
                                 cause,
                                 event.id(),
                                 order.isEmpty() ? "" : ", for order " + order));
+    }
+
+    /** @param reference the gap's group, numbered if earlier ones are taken */
+    public static DiscrepancyFinding of(OpenGap gap, String reference) {
+        Sentence event = gap.order().isEmpty()
+                ? Sentence.verbatim(gap.eventId())
+                : Sentence.of("ledger.event-of-order", gap.eventId(), gap.order());
+        String key = switch (gap.cause()) {
+            case UNKNOWN_TYPE -> "ledger.unknown-type";
+            case MONEY_IN -> "ledger.announced-in";
+            case MONEY_OUT -> "ledger.announced-out";
+            case EXCESS_REFUND -> "ledger.excess-refund";
+        };
+        Sentence detail = Sentence.of(key, gap.endpoint(), gap.type(), event);
+        return new DiscrepancyFinding(
+                UNBOOKED,
+                gap.account(),
+                reference,
+                FOUND_BY_GAP,
+                OptionalLong.of(gap.task().value()),
+                gap.order(),
+                OptionalLong.empty(),
+                gap.amountMinor(),
+                gap.currency(),
+                detail.english(),
+                Optional.empty(),
+                detail,
+                DiscrepancyFinding.Delivery.UNAVAILABLE);
     }
 
     static DiscrepancyFinding withdrawn(PaymentTask voided, String order, List<String> siblings) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
@@ -121,7 +122,8 @@ public final class PaymentRebuilder {
                 entry.time(),
                 entry.isTest() ? PaymentFacts.Mode.TEST : PaymentFacts.Mode.UNKNOWN,
                 Fact.Source.HISTORY,
-                Fact.Admission.ADMITTED);
+                Fact.Admission.ADMITTED,
+                Announcement.NOTHING);
     }
 
     private List<Carrier> carriers() {

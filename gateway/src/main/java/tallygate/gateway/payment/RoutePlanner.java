@@ -45,7 +45,7 @@ final class RoutePlanner {
                 chooseCarrier(entry);
             }
         }
-        for (Position position : payment.balance().positions()) {
+        for (Position position : payment.balance().counted()) {
             if (position.amount().isEmpty()
                     && payment.entriesOf(position.effect()).isEmpty()) {
                 reserveKey(position);

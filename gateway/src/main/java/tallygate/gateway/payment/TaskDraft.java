@@ -3,6 +3,7 @@ package tallygate.gateway.payment;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.callback.PaymentFacts;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.ledger.Report;
@@ -117,6 +118,12 @@ final class TaskDraft {
         effectKey = "";
         info = info.without(Flag.BOOKED).without(Flag.ALREADY_COUNTED).without(Flag.WITHHELD);
         isUndecided = true;
+    }
+
+    void inheritTestFlag() {
+        if (fact.mode() == PaymentFacts.Mode.UNKNOWN) {
+            info = info.with(Flag.TEST);
+        }
     }
 
     /** The event goes out without its effect. */

@@ -12,8 +12,6 @@ import tallygate.gateway.task.TaskStatus;
 
 /** Once a route's carriers are chosen, gives each task its order and decides whether it runs, waits or ends as a sibling. */
 final class TaskScheduler {
-    /** Stripe Checkout reports a payment in three events, and only the Session names the order. */
-    private static final String PROVIDER_WITH_LATE_ORDER = "stripe";
 
     private final BookingPlanner payment;
     private final RouteTasks route;
@@ -25,6 +23,11 @@ final class TaskScheduler {
 
     void schedule(TaskDraft draft) {
         boolean isSibling = !draft.isCarrier() && draft.isUndecided && linkToCarrier(draft);
+        if (payment.balance().isTest()
+                && draft.isUndecided
+                && draft.fact.reference().tier() == OrderReference.Tier.MODIFICATION) {
+            draft.inheritTestFlag();
+        }
         if (takesPaymentsOrder(draft)) {
             setOrder(draft, payment.balance().orders().getOrDefault(draft.fact.eventId(), ""));
         }
@@ -115,15 +118,17 @@ final class TaskScheduler {
     }
 
     private Duration waitForOrder(TaskDraft draft) {
-        if (!draft.order.isEmpty() || route.isPassive || draft.fact.report().isEmpty()) {
+        OrderReference own = draft.fact.reference();
+        boolean hasOrder = !draft.order.isEmpty() && !(own.isProvisional() && draft.order.equals(own.order()));
+        if (hasOrder || route.isPassive || draft.fact.report().isEmpty()) {
             return Duration.ZERO;
         }
         if (draft.isCarrier() && !draft.info().hasFinalAmount() && !draft.info().withholdsEffect()) {
             // The provider's API may supply the order together with the amount.
             return Duration.ZERO;
         }
-        boolean expectsSibling = draft.task.event().provider().equals(PROVIDER_WITH_LATE_ORDER)
-                && draft.fact.report().get().effect().collects();
+        boolean expectsSibling =
+                own.isProvisional() && draft.fact.report().get().effect().collects();
         return expectsSibling ? route.settings.siblingWait() : route.settings.orderWait();
     }
 }

@@ -136,7 +136,7 @@ public record EventRouting(
                 | PaymentInfo.bitOf(facts.basis())
                 | Flag.DISPUTE.when(
                         event.bizType().equals("dispute") && route.events().selectsType(event))
-                | Flag.UNBOOKED.when(facts.unbooked())
+                | Flag.ANNOUNCES.when(facts.announcement().isOfMoney())
                 | Flag.TEST.when(test || trial)
                 | Flag.HOLD_IF_LIVE.when(test && !trial && !statesEnvironment)
                 | Flag.LIVE.when(facts.mode() == PaymentFacts.Mode.LIVE && !trial);
@@ -149,7 +149,7 @@ public record EventRouting(
                 facts.uncapturedMinor(),
                 origin.batchId(),
                 formerAccounts,
-                PaymentInfo.Ledger.of("", facts.orderRank()));
+                PaymentInfo.Ledger.of("", facts.orderRank(), facts.announcement()));
     }
 
     private static List<String> ids(String paymentId, List<String> references) {

@@ -3,6 +3,7 @@ package tallygate.gateway.task;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 
 /**
@@ -45,20 +46,36 @@ public record PaymentInfo(
             String sourceEvent,
             String assignedOrder,
             long assignedAtMillis,
-            OptionalLong reportedMinor) {
-        public static final Ledger NONE = of("", PaymentFacts.FIRST_RANK);
+            OptionalLong reportedMinor,
+            Announcement announcement) {
+        public static final Ledger NONE = of("", PaymentFacts.FIRST_RANK, Announcement.NOTHING);
 
-        public static Ledger of(String effect, int orderRank) {
-            return new Ledger(effect, orderRank, Optional.empty(), "", "", 0, OptionalLong.empty());
+        public static Ledger of(String effect, int orderRank, Announcement announcement) {
+            return new Ledger(effect, orderRank, Optional.empty(), "", "", 0, OptionalLong.empty(), announcement);
         }
 
         public static Ledger followUp(String effect, Optional<TaskId> sourceTask, String sourceEvent) {
-            return new Ledger(effect, PaymentFacts.FIRST_RANK, sourceTask, sourceEvent, "", 0, OptionalLong.empty());
+            return new Ledger(
+                    effect,
+                    PaymentFacts.FIRST_RANK,
+                    sourceTask,
+                    sourceEvent,
+                    "",
+                    0,
+                    OptionalLong.empty(),
+                    Announcement.NOTHING);
         }
 
         Ledger withEffect(String other) {
             return new Ledger(
-                    other, orderRank, sourceTask, sourceEvent, assignedOrder, assignedAtMillis, reportedMinor);
+                    other,
+                    orderRank,
+                    sourceTask,
+                    sourceEvent,
+                    assignedOrder,
+                    assignedAtMillis,
+                    reportedMinor,
+                    announcement);
         }
     }
 
@@ -102,8 +119,8 @@ public record PaymentInfo(
         LEDGER(1 << 20),
         /** The task must be booked before it may be delivered. One that ended while it was held keeps the flag. */
         AWAITS_BOOKING(1 << 21),
-        /** The event may have moved money but has no effect. */
-        UNBOOKED(1 << 22),
+        /** The event may have moved money that it does not book. */
+        ANNOUNCES(1 << 22),
         /** An operator has declared that the event does not count. */
         VOIDED(1 << 23),
         /** The ledger created the task to deliver an entry. It is no event of the provider. */
@@ -249,7 +266,8 @@ public record PaymentInfo(
                 ledger.sourceEvent,
                 order,
                 atMillis,
-                ledger.reportedMinor));
+                ledger.reportedMinor,
+                ledger.announcement));
     }
 
     public PaymentInfo withReportedAmount(long minor) {
@@ -260,7 +278,8 @@ public record PaymentInfo(
                 ledger.sourceEvent,
                 ledger.assignedOrder,
                 ledger.assignedAtMillis,
-                OptionalLong.of(minor)));
+                OptionalLong.of(minor),
+                ledger.announcement));
     }
 
     private PaymentInfo with(Ledger other) {

@@ -3,6 +3,7 @@ package tallygate.gateway.ledger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.ledger.Fact.Admission;
 import tallygate.gateway.ledger.OrderReference.Tier;
@@ -24,6 +25,7 @@ final class FactBuilder {
     private Mode mode = Mode.UNKNOWN;
     private Fact.Source source = Fact.Source.WEBHOOK;
     private Admission admission = Admission.ADMITTED;
+    private Announcement announcement = Announcement.NOTHING;
 
     private FactBuilder(String id) {
         this.id = id;
@@ -109,6 +111,11 @@ final class FactBuilder {
         return this;
     }
 
+    FactBuilder announces(Announcement value) {
+        announcement = value;
+        return this;
+    }
+
     Fact build() {
         return new Fact(
                 id,
@@ -119,6 +126,7 @@ final class FactBuilder {
                 Instant.EPOCH.plusSeconds(second),
                 mode,
                 source,
-                admission);
+                admission,
+                announcement);
     }
 }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 
@@ -133,7 +134,7 @@ public final class EventBuilder {
                 formerId,
                 formerEffect,
                 rank,
-                isUnbooked);
+                isUnbooked ? Announcement.UNKNOWN : Announcement.NOTHING);
         return new PaymentEvent(
                 id,
                 type,

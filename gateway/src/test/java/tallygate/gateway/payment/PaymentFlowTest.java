@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.lifecycle.Lifecycle;
-import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.payment.PaymentCluster.Received;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.RejectedStore;
@@ -533,38 +531,6 @@ class PaymentFlowTest {
         assertThat(cluster.received("once", "older")).hasSize(1);
         assertThat(cluster.ledger("once", "older")).isEqualTo(Map.of("OLD-1", -1000L));
         assertThat(cluster.stores().ledger().ofOrder("OLD-1")).hasSize(1);
-    }
-
-    @Test
-    void announcedMovementIsReportedUntilTheEventThatBooksItArrives() {
-        String account = "announced";
-        var stores = cluster.stores();
-        var check = new CompanionEventCheck(
-                endpoint -> Optional.of(cluster.provider(endpoint)),
-                stores.admin(),
-                stores.ledger(),
-                stores.discrepancies());
-        Supplier<List<String>> open =
-                () -> stores.discrepancies().list(DiscrepancyQuery.unsettled(10).ofAccount(account)).stream()
-                        .map(row -> row.finding().reference())
-                        .toList();
-        String dispute = "charge.dispute.created";
-        List<TaskId> tasks = List.of(
-                sendStripe("once", account, "charge.refunded", "'id':'ch_1','payment_intent':'pi_1'"),
-                sendStripe("once", account, dispute, "'id':'dp_2','charge':'ch_2','status':'needs_response'"),
-                sendStripe("once", account, dispute, "'id':'dp_3','charge':'ch_3','status':'needs_response'"),
-                sendStripe("every", account, dispute, "'id':'dp_4','charge':'ch_4','status':'warning_needs_response'"));
-        cluster.awaitDelivered(account);
-
-        tasks.forEach(check::check);
-        check.resolveLateArrivals();
-        assertThat(open.get()).containsExactlyInAnyOrder("once charge.refunded", "once " + dispute);
-
-        sendStripe("once", account, "refund.created", "'id':'re_1','status':'pending','payment_intent':'pi_1'");
-        sendStripe("once", account, "charge.dispute.funds_withdrawn", "'id':'dp_3','charge':'ch_3'");
-        cluster.awaitDelivered(account);
-        check.resolveLateArrivals();
-        assertThat(open.get()).as("dp_2 is still unbooked").containsExactly("once " + dispute);
     }
 
     @Test

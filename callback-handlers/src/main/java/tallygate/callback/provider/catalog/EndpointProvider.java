@@ -14,7 +14,6 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
 import tallygate.callback.provider.CertificateSource;
-import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Finding;
@@ -221,11 +220,6 @@ final class EndpointProvider implements BoundProvider {
     @Override
     public Optional<StatementSource> statementSource() {
         return queries.statements();
-    }
-
-    @Override
-    public List<CompanionRule> companionRules() {
-        return provider.companionRules();
     }
 
     @Override

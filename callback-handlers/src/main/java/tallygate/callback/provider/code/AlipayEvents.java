@@ -3,6 +3,8 @@ package tallygate.callback.provider.code;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -22,6 +24,10 @@ final class AlipayEvents {
 
     /** The console's signed test of the application gateway. */
     private static final String GATEWAY_CHECK = "alipay.service.check";
+
+    /** Messages about accounts, mini-programs, marketing, complaints and the settlement of money already collected. */
+    private static final Pattern OTHER_MESSAGES = Pattern.compile(
+            "ant\\.merchant\\.|zhima\\.|alipay\\.(open|user|marketing|merchant|security|data|ebpp|fund|trade\\.(order\\.)?settle|trade\\.royalty)");
 
     private AlipayEvents() {}
 
@@ -60,11 +66,14 @@ final class AlipayEvents {
         } else if (status.equals("TRADE_SUCCESS") || status.equals("TRADE_FINISHED")) {
             draft.effect(EffectKind.PAID, trade);
         } else if (trade.isEmpty() && status.isEmpty()) {
-            draft.bizType("notice").hold(fields.text("service").equals(GATEWAY_CHECK) ? Judgement.Genuine.PROBE : "");
-        } else {
+            draft.bizType("notice")
+                    .movesNoMoneyIf(!fields.text("service").isEmpty() || type.startsWith("open_app_auth"))
+                    .hold(fields.text("service").equals(GATEWAY_CHECK) ? Judgement.Genuine.PROBE : "");
+        } else if (status.equals("TRADE_CLOSED") && !fields.text("gmt_payment").isEmpty()) {
             // A trade that closes after it was paid has been refunded in full.
-            draft.mayMoveMoneyIf(
-                    status.equals("TRADE_CLOSED") && !fields.text("gmt_payment").isEmpty());
+            draft.announcesTotal(Announcement.Direction.OUT);
+        } else {
+            draft.movesNoMoneyIf(status.equals("TRADE_CLOSED") || status.equals("WAIT_BUYER_PAY"));
         }
         return draft.build(content);
     }
@@ -81,7 +90,8 @@ final class AlipayEvents {
 
     /** Reads a fund freeze or unfreeze, which collects nothing. The capture arrives as an ordinary trade. */
     private static void authorisation(EventDraft draft, FormFields fields) {
-        draft.order(fields.text("out_order_no"))
+        draft.movesNoMoneyIf(true)
+                .order(fields.text("out_order_no"))
                 .transaction(fields.text("auth_no"))
                 .status(fields.text("status"))
                 .amount(fields.text("amount"), AMOUNTS, "CNY");
@@ -94,9 +104,9 @@ final class AlipayEvents {
     /** Messages to the application gateway carry their fields as JSON in {@code biz_content}. */
     private static void message(EventDraft draft, FormFields fields) {
         String method = fields.text("msg_method");
-        // "depositback.completed" only says that an earlier refund has reached the buyer's card.
+
         draft.type(method)
-                .movesNoMoneyIf(method.equals("alipay.trade.refund.depositback.completed"))
+                .movesNoMoneyIf(OTHER_MESSAGES.matcher(method).lookingAt())
                 .bizType(
                         method.startsWith("alipay.fund.trans.")
                                 ? "transfer"
@@ -108,6 +118,10 @@ final class AlipayEvents {
                     .payment(message.scalarAt("/trade_no"))
                     .status(message.firstScalar("/status", "/dback_status"))
                     .amount(message.firstScalar("/trans_amount", "/dback_amount"), AMOUNTS, "CNY");
+            if (method.equals("alipay.trade.refund.depositback.completed")) {
+                // An earlier refund has reached the buyer's card. It may have had no notification of its own.
+                draft.announcesTotal(Announcement.Direction.OUT);
+            }
         } catch (UnreadableException _) {
             draft.bizType("notice");
         }

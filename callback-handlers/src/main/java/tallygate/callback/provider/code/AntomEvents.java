@@ -2,6 +2,7 @@ package tallygate.callback.provider.code;
 
 import java.time.Instant;
 import java.util.Set;
+import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
@@ -23,6 +24,8 @@ final class AntomEvents {
     private static final String PAYMENT_RESULT = "PAYMENT_RESULT";
 
     private static final Set<String> OPEN_DISPUTE = Set.of("DISPUTE_CREATED", "DEFENSE_SUPPLIED", "DEFENSE_DUE_ALERT");
+
+    private static final Set<String> OTHER_TYPES = Set.of("PAYMENT_PENDING", "VAULTING_RESULT");
 
     private AntomEvents() {}
 
@@ -50,6 +53,12 @@ final class AntomEvents {
         } else if (type.equals(PAYMENT_RESULT) && isSuccess(notification)) {
             draft.effect(booksCaptures || isCard(notification) ? EffectKind.AUTHORISED : EffectKind.PAID, payment);
         }
+        boolean isUnpaid = notification.scalarAt("/result/resultStatus").matches("[FU]");
+        draft.movesNoMoneyIf(isUnpaid
+                || OTHER_TYPES.contains(type)
+                || !notification
+                        .firstScalar("/subscriptionNotificationType", "/authorizationNotifyType")
+                        .isEmpty());
         return draft.build(body);
     }
 
@@ -71,6 +80,12 @@ final class AntomEvents {
         // The merchant's metadata is a string that may contain JSON.
         String order =
                 JsonReader.readOrNothing(notification.scalarAt("/metadata")).scalarAt("/order_id");
+        if (isRefunded
+                && order.isEmpty()
+                && notification.firstScalar("/paymentId", "/paymentRequestId").isEmpty()) {
+            // Nothing links it to its payment, so an operator must name the order.
+            draft.announces(Announcement.Direction.OUT, refund);
+        }
         return order.isEmpty() ? draft : draft.freezeDigest().order(order).inheritsOrder(false);
     }
 
@@ -109,7 +124,8 @@ final class AntomEvents {
         } else if (step.equals("DISPUTE_ACCEPTED") || result.equals("ACCEPT_BY_MERCHANT")) {
             draft.effect(EffectKind.CHARGED_BACK, id);
         } else if (step.equals("DISPUTE_CANCELLED") || result.equals("ACCEPT_BY_CUSTOMER")) {
-            draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id);
+            draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id)
+                    .announces(Announcement.Direction.NOTHING, id);
         } else {
             draft.movesNoMoneyIf(OPEN_DISPUTE.contains(step));
         }

@@ -24,6 +24,26 @@ final class AppStoreEvents {
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
     private static final Set<String> CHARGES = Set.of("ONE_TIME_CHARGE", "SUBSCRIBED", "DID_RENEW");
 
+    private static final Set<String> NOTICES = Set.of(
+            "CONSUMPTION_REQUEST",
+            "DID_CHANGE_RENEWAL_PREF",
+            "DID_CHANGE_RENEWAL_STATUS",
+            "DID_FAIL_TO_RENEW",
+            "EXPIRED",
+            "EXTERNAL_PURCHASE_TOKEN",
+            "GRACE_PERIOD_EXPIRED",
+            "METADATA_UPDATE",
+            "MIGRATION",
+            "OFFER_REDEEMED",
+            "PRICE_CHANGE",
+            "PRICE_INCREASE",
+            "REFUND_DECLINED",
+            "RENEWAL_EXTENDED",
+            "RENEWAL_EXTENSION",
+            "RESCIND_CONSENT",
+            "REVOKE",
+            "TEST");
+
     private AppStoreEvents() {}
 
     /** The member that names the app, which depends on the notification's type. */
@@ -71,7 +91,7 @@ final class AppStoreEvents {
         if (transaction.scalarAt("/inAppOwnershipType").equals("FAMILY_SHARED")) {
             draft.movesNoMoneyIf(true);
         } else if (isCharge) {
-            draft.effect(EffectKind.PAID, id).mayMoveMoneyIf(true);
+            draft.effect(EffectKind.PAID, id);
         } else if (type.equals("REFUND")) {
             // A transaction can be refunded again after a reversal.
             String date = transaction.scalarAt("/revocationDate");
@@ -79,6 +99,8 @@ final class AppStoreEvents {
         } else if (isRefund) {
             draft.effect(EffectKind.REFUND_REVERSED, id + ":" + notification.scalarAt("/notificationUUID"))
                     .reverses(EffectKind.REFUNDED, "*");
+        } else {
+            draft.movesNoMoneyIf(NOTICES.contains(type));
         }
         return draft.build(content);
     }

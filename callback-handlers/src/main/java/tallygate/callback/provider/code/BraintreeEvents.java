@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Judgement;
@@ -29,6 +30,12 @@ final class BraintreeEvents {
             "voided",
             "settlement_declined",
             "authorization_expired");
+
+    /** A local payment is booked when it is funded. */
+    private static final Pattern NOTICES =
+            Pattern.compile("(subscription|sub_merchant_account|partner_merchant|connected_merchant"
+                    + "|disbursement|granted|grantor|recipient_updated|payment_method|oauth|account_updater).*"
+                    + "|transaction_(disbursed|reviewed|retried)|local_payment_(completed|expired)");
 
     private BraintreeEvents() {}
 
@@ -67,6 +74,8 @@ final class BraintreeEvents {
             default -> {
                 if (kind.startsWith("dispute_")) {
                     dispute(draft, kind, body);
+                } else {
+                    draft.movesNoMoneyIf(NOTICES.matcher(kind).matches());
                 }
             }
         }
@@ -80,6 +89,7 @@ final class BraintreeEvents {
     private static void settled(EventDraft draft, XmlElement transaction) {
         // A subscription lists its newest transaction first, even if that one failed.
         if (UNPAID.contains(transaction.textAt("status"))) {
+            draft.movesNoMoneyIf(true);
             return;
         }
         String id = transaction.textAt("id");

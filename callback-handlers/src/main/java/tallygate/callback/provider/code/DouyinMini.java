@@ -88,7 +88,9 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
                     .payment(content.scalarAt("/order_id"))
                     .transaction(refund)
                     .amount(content.scalarAt("/refund_amount"), AMOUNTS, "CNY");
-            return draft.effectIf(isDone, EffectKind.REFUNDED, refund).build(bytes);
+            return draft.effectIf(isDone, EffectKind.REFUNDED, refund)
+                    .movesNoMoneyIf(!isDone)
+                    .build(bytes);
         }
         boolean isPayment = type.equals("payment");
         String order = content.scalarAt("/order_id");
@@ -100,6 +102,7 @@ record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Schem
         // The type is not signed: a relabelled refund or settlement must not take the effect of the payment.
         boolean isFollowUp = !content.firstScalar("/refund_no", "/settle_no").isEmpty();
         return draft.effectIf(isPayment && isDone && !isFollowUp, EffectKind.PAID, order)
+                .movesNoMoneyIf(!isDone || type.matches("settle|withdraw"))
                 .build(bytes);
     }
 

@@ -72,6 +72,8 @@ final class EcpayEvents {
                     .occurredAt(Times.local(fields.text("ProcessDate"), Times.SLASHED, Times.CHINA));
         }
         boolean isPaid = code.equals(PAID) && !isSimulated && (isRecurring || !trade.isEmpty());
+        // Any other code is a failure, or says that an account or payment code was issued.
+        draft.movesNoMoneyIf(!code.equals(PAID) || isSimulated);
         return (isPaid ? draft.effect(EffectKind.PAID, recurrence.isEmpty() ? trade : recurrence) : draft).build(body);
     }
 
@@ -98,7 +100,8 @@ final class EcpayEvents {
         if (isUnpaid && !isSimulated && !trade.isEmpty()) {
             draft.replaceId(id(trade, code, "") + ":issued");
         }
-        return draft.effectIf(code.equals(PAID) && !isSimulated && !isUnpaid, EffectKind.PAID, trade)
+        return draft.movesNoMoneyIf(!code.equals(PAID) || isSimulated || isUnpaid)
+                .effectIf(code.equals(PAID) && !isSimulated && !isUnpaid, EffectKind.PAID, trade)
                 .build(bytes);
     }
 

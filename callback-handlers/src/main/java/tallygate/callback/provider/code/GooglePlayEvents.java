@@ -2,6 +2,7 @@ package tallygate.callback.provider.code;
 
 import java.util.Map;
 import java.util.Set;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.SampleEvent;
@@ -9,7 +10,7 @@ import tallygate.callback.provider.read.EventDraft;
 import tallygate.callback.provider.read.JsonValue;
 import tallygate.callback.provider.read.Moments;
 
-/** Reads Google Play's notifications. They name no amount, so those that move money are marked as unbooked. */
+/** Reads Google Play's notifications. They name no amount, so they only announce money. */
 final class GooglePlayEvents {
     private static final Map<String, String> ONE_TIME_TYPES = Map.of("1", "purchased", "2", "canceled");
     private static final Map<String, String> SUBSCRIPTION_TYPES = Map.ofEntries(
@@ -43,9 +44,22 @@ final class GooglePlayEvents {
                 .payment(orderId)
                 .occurredAt(Moments.epochMillis(notification.scalarAt("/eventTimeMillis")))
                 .digestField("notification", notification)
-                .mayMoveMoneyIf(isVoided || CHARGES.contains(type))
+                .announces(direction(type), Announcement.ANY)
                 .hold(type.equals("test") ? Judgement.Genuine.PROBE : "")
                 .build(content);
+    }
+
+    /** Types 17 to 22 concern items, scheduled cancellations and prices. */
+    private static Announcement.Direction direction(String type) {
+        if (type.equals("voided_purchase")) {
+            return Announcement.Direction.OUT;
+        }
+        if (CHARGES.contains(type)) {
+            return Announcement.Direction.IN;
+        }
+        return type.matches(".*\\.([a-z_]+|17|18|19|22)")
+                ? Announcement.Direction.NOTHING
+                : Announcement.Direction.UNKNOWN;
     }
 
     /** A type that Google adds later keeps its number. */

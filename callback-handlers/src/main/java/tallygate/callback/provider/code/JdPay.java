@@ -153,7 +153,8 @@ record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) i
         }
         // For a payment, status 2 is success. For a refund, 1 is success and 2 is failure.
         draft.effectIf(status.equals(isRefund ? "1" : "2"), isRefund ? EffectKind.REFUNDED : EffectKind.PAID, trade);
-        return draft.movesNoMoneyIf(status.equals("0") || status.equals("2")).build(content);
+        return draft.movesNoMoneyIf(status.matches(isRefund ? "[02]" : "[0134]"))
+                .build(content);
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, SignatureMaker key) {

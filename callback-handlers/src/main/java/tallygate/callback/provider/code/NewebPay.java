@@ -124,7 +124,9 @@ record NewebPay(Secret hashKey, Secret hashIv, BlockCipher cipher, EndpointOptio
         if (!trade.isEmpty() && !status.equals("SUCCESS")) {
             draft.replaceId(trade + ":" + status);
         }
-        return draft.effectIf(isPaid, EffectKind.PAID, trade).build(content);
+        return draft.effectIf(isPaid, EffectKind.PAID, trade)
+                .movesNoMoneyIf(!isPaid)
+                .build(content);
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, Secret key) {

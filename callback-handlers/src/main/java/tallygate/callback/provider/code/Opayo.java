@@ -121,7 +121,12 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
                 .transaction(transaction)
                 .status(status);
         SIGNED.forEach(name -> draft.digestField(name, fields.text(name)));
-        return draft.build(body);
+        return draft.mayMoveMoneyIf(
+                        !status.matches(
+                                "OK|OK"
+                                    + " REPEATED|PENDING|NOTAUTHED|ABORT|REJECTED|AUTHENTICATED|REGISTERED|ERROR|INVALID|MALFORMED"))
+                .booksNoMoney()
+                .build(body);
     }
 
     private RawRequest generate(SampleEvent event, String url, Instant at, Secret key) {

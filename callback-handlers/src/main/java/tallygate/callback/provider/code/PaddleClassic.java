@@ -112,6 +112,9 @@ record PaddleClassic(List<KnownKey> keys) implements Scheme {
         return draft.payment(order)
                 .effectIf(isRefund, EffectKind.REFUNDED, fields.text("alert_id"))
                 .effectIf(PAID.contains(type), EffectKind.PAID, order)
+                .movesNoMoneyIf(
+                        type.matches(
+                                "subscription_(created|updated|cancelled|payment_failed)|(transfer|high_risk_transaction)_.*|.*audience_member|locker_processed|invoice_(sent|overdue)"))
                 .build(body);
     }
 

@@ -3,6 +3,7 @@ package tallygate.callback.provider.code;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
@@ -27,6 +28,14 @@ final class PayPalEvents {
 
     /** The rank of PayPal's own order id, after the shop's references. */
     private static final int PAYPAL_ORDER_RANK = 5;
+
+    private static final Set<String> NOT_EXECUTED = Set.of("pending", "cancelled", "denied", "declined", "failed");
+
+    /** Types that move no money, or whose money is booked from a capture, sale, refund or reversal. */
+    private static final Pattern NOTICES = Pattern.compile(
+            "(CHECKOUT|INVOICING|BILLING|BILLING_AGREEMENTS|CATALOG|CUSTOMER|RISK"
+                + "|MERCHANT|IDENTITY|VAULT|PAYMENTS|PAYMENT_NETWORKS|TAX-DOCUMENTS|COMPLIANCE)\\..*"
+                + "|PAYMENT\\.((AUTHORIZATION|ORDER|PAYOUTS[A-Z-]*|REFERENCED-PAYOUT[A-Z-]*)\\..*|.*\\.(PENDING|DENIED|DECLINED|CANCELLED))");
 
     private PayPalEvents() {}
 
@@ -96,7 +105,7 @@ final class PayPalEvents {
     private static void effect(EventDraft draft, String type, String id, JsonValue resource) {
         String status = resource.firstScalar("/status", "/state").toLowerCase(Locale.ROOT);
         String ifCompleted = COMPLETED.contains(status) ? id : "";
-        draft.movesNoMoneyIf(status.equals("cancelled"));
+        draft.movesNoMoneyIf(NOT_EXECUTED.contains(status));
         switch (type) {
             case "PAYMENT.CAPTURE.COMPLETED", "PAYMENT.SALE.COMPLETED" -> draft.effect(EffectKind.PAID, ifCompleted);
             case "PAYMENT.CAPTURE.REFUNDED", "PAYMENT.SALE.REFUNDED", "PAYMENT.REFUND.COMPLETED" ->
@@ -116,9 +125,7 @@ final class PayPalEvents {
                             .basis(PaymentFacts.Basis.AFTER_TARGET);
                 }
             }
-            default ->
-                draft.movesNoMoneyIf(
-                        type.contains(".DISPUTE.") || type.startsWith("CHECKOUT.") || type.startsWith("INVOICING."));
+            default -> draft.movesNoMoneyIf(NOTICES.matcher(type).matches());
         }
     }
 

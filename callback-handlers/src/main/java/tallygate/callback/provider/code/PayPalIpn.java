@@ -86,11 +86,17 @@ record PayPalIpn(EndpointOptions options) implements Scheme {
                     adjustment(draft, transaction, fields.text("mc_gross").startsWith("-"));
                 } else if (!NOT_PAYMENTS.contains(fields.text("transaction_entity"))) {
                     draft.effect(EffectKind.PAID, transaction);
+                } else {
+                    draft.movesNoMoneyIf(true);
                 }
             }
             case "Refunded" -> draft.effect(EffectKind.REFUNDED, transaction);
             case "Reversed" -> draft.bizType("dispute").effect(EffectKind.CHARGED_BACK, transaction);
             case "Canceled_Reversal" -> draft.bizType("dispute").effect(EffectKind.CHARGEBACK_REVERSED, transaction);
+            // Sign-ups, profiles and new cases have no status; the money of a case follows as a reversal.
+            case "", "Created", "Pending", "In-Progress", "Denied", "Expired", "Failed", "Voided", "Processed" ->
+                draft.movesNoMoneyIf(
+                        !status.isEmpty() || !fields.text("txn_type").equals("adjustment"));
             default -> {}
         }
         return draft.build(content);

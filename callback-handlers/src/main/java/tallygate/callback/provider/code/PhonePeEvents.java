@@ -47,7 +47,8 @@ final class PhonePeEvents {
                 .amount(payload.scalarAt("/amount"), AMOUNTS, "INR")
                 .payment(order)
                 .effectIf(isBooked, isRefund ? EffectKind.REFUNDED : EffectKind.PAID, subject)
-                .movesNoMoneyIf(isRefund && !isCompleted)
+                .movesNoMoneyIf(state.matches("PENDING|CONFIRMED|FAILED")
+                        || type.matches("(?i)(subscription|settlement)[._](?!redemption).*"))
                 .digestField("payload", payload)
                 .build(body);
     }
@@ -66,7 +67,10 @@ final class PhonePeEvents {
                 .amount(notification.scalarAt("/data/amount"), AMOUNTS, "INR")
                 .digestField("data", notification.member("data"));
         boolean isPaid = code.equals("PAYMENT_SUCCESS") && state.equals("COMPLETED");
-        return draft.effectIf(isPaid, EffectKind.PAID, transaction).build(content);
+        return draft.movesNoMoneyIf(state.matches("PENDING|FAILED")
+                        || code.matches("PAYMENT_(ERROR|PENDING|DECLINED|CANCELLED)|TIMED_OUT"))
+                .effectIf(isPaid, EffectKind.PAID, transaction)
+                .build(content);
     }
 
     static String webhookSample(SampleEvent event) {

@@ -54,11 +54,8 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
     /** The transaction types of a payment, and of one made through a PayGold link. */
     private static final Set<String> PAYMENTS = Set.of("0", "38");
 
-    /**
-     * Transaction types that may move money but are only reported. In order: confirmed authentication, refund without
-     * an original, prize, cancelled refund, cancelled confirmation, and partial confirmation.
-     */
-    private static final Set<String> UNBOOKED = Set.of("8", "34", "37", "46", "47", "48");
+    /** Authorisations, authentications, their cancellations, payment links and stored cards. Any other type is reported. */
+    private static final Set<String> HARMLESS = Set.of("1", "7", "9", "15", "17", "44", "F", "O", "Q");
 
     private static final String CAPTURE = "2";
     private static final String REFUND = "3";
@@ -214,7 +211,7 @@ record Redsys(List<Key> keys, EndpointOptions options) implements Scheme {
         } else if (type.equals(CANCELLED_PAYMENT)) {
             draft.reversal(EffectKind.PAYMENT_REVERSED, EffectKind.PAID, order);
         } else {
-            draft.mayMoveMoneyIf(UNBOOKED.contains(type));
+            draft.movesNoMoneyIf(HARMLESS.contains(type));
         }
         return draft.build(content);
     }

@@ -31,6 +31,7 @@ final class TossEvents {
                         notification.scalarAt("/entityBody/amount/value"),
                         AMOUNTS,
                         notification.scalarAt("/entityBody/amount/currency"))
+                .movesNoMoneyIf(type.startsWith("seller."))
                 .digestField("entity", notification.member("entityBody"));
         boolean isDone = type.equals("payout.changed") && status.equals("COMPLETED");
         return (isDone ? draft.effect("paid-out", entity) : draft).build(body);
@@ -46,7 +47,7 @@ final class TossEvents {
                 .transaction(transaction)
                 .status(status.isEmpty() ? notification.scalarAt("/data/status") : status)
                 // The status returns to "waiting" when the bank takes a deposit back.
-                .mayMoveMoneyIf(status.equals("WAITING_FOR_DEPOSIT"))
+                .movesNoMoneyIf(!status.matches("WAITING_FOR_DEPOSIT|DONE|(PARTIAL_)?CANCELED"))
                 .digestField("notice", notification)
                 .build(body);
     }

@@ -155,6 +155,7 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
             draft.bizType("refund").effect(EffectKind.REFUNDED, transaction);
         }
         return draft.effectIf(status.equalsIgnoreCase("TRUE"), EffectKind.PAID, transaction)
+                .movesNoMoneyIf(status.equalsIgnoreCase("FALSE") || status.equalsIgnoreCase("PAID"))
                 .build(body);
     }
 
@@ -170,6 +171,7 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
         return new EventDraft(EventIds.orDigest("", body))
                 .type(notification.scalarAt("/type"))
                 .bizType("notice")
+                .movesNoMoneyIf(true)
                 .digestField("notice", notification)
                 .build(body);
     }

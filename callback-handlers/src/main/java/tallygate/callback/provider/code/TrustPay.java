@@ -133,7 +133,8 @@ record TrustPay(List<HmacKey> keys) implements Scheme {
         } else if (status.equals("Paid") || (isDebit && status.equals("Refunded"))) {
             draft.effect(isDebit ? EffectKind.REFUNDED : EffectKind.PAID, payment);
         }
-        return draft.build(body);
+        return draft.movesNoMoneyIf(status.matches("Rejected|Authorized|Pending|Expired|Cancelled"))
+                .build(body);
     }
 
     private static String amount(JsonValue notification) {

@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
@@ -20,6 +21,18 @@ import tallygate.callback.provider.read.Times;
 final class TwoCheckoutEvents {
     static final List<String> REQUIRED_FIELDS = List.of("REFNO", "ORDERSTATUS");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
+
+    /** An order is booked when it is complete. */
+    private static final Set<String> UNPAID = Set.of(
+            "PENDING",
+            "PENDING_APPROVAL",
+            "PURCHASE_PENDING",
+            "PAYMENT_AUTHORIZED",
+            "PAYMENT_RECEIVED",
+            "AUTHRECEIVED",
+            "CANCELED",
+            "INVALID",
+            "SUSPECT");
 
     private TwoCheckoutEvents() {}
 
@@ -43,6 +56,7 @@ final class TwoCheckoutEvents {
                 .payment(reference)
                 .test(fields.text("TEST_ORDER").equals("1"));
         boolean isPaid = type.equals("COMPLETE") && status.equals("COMPLETE");
+        draft.movesNoMoneyIf(UNPAID.contains(status) && !type.matches("REFUND|CHARGEBACK.*"));
         return draft.effectIf(isPaid, EffectKind.PAID, reference).build(body);
     }
 

@@ -1,6 +1,7 @@
 package tallygate.callback.provider.code;
 
 import java.util.Map;
+import java.util.Set;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.read.AmountUnit;
@@ -36,6 +37,9 @@ final class UnionPayEvents {
             "33",
             EffectKind.PAYMENT_REVERSED);
 
+    /** 32 cancelled pre-authorisation, 12 payout, 72 and 79 card binding, 74 and 75 its removal and query. */
+    private static final Set<String> NO_MOVEMENT = Set.of("32", "12", "72", "74", "75", "79");
+
     private UnionPayEvents() {}
 
     static PaymentEvent read(FormFields fields, byte[] content, String hold) {
@@ -65,7 +69,7 @@ final class UnionPayEvents {
         }
         // A6 is a success with a defect, which needs a query. Any other code is a failure.
         return draft.mayMoveMoneyIf(status.equals("A6"))
-                .movesNoMoneyIf(!status.equals(DONE))
+                .movesNoMoneyIf(!status.equals(DONE) || NO_MOVEMENT.contains(type))
                 .build(content);
     }
 }

@@ -48,7 +48,7 @@ final class WechatPayV2Events {
                 draft.replaceId(transaction + ":" + state);
             }
         }
-        return List.of(draft.build(body));
+        return List.of(draft.movesNoMoneyIf(!isPaid && !state.equals("REFUND")).build(body));
     }
 
     private static List<PaymentEvent> combined(XmlElement notification, byte[] body, boolean isPaid) {
@@ -65,6 +65,7 @@ final class WechatPayV2Events {
                     .amount(order.scalarAt("/total_fee"), AMOUNTS, currency(order.scalarAt("/fee_type")))
                     .occurredAt(Times.local(order.scalarAt("/time_end"), Times.DENSE, Times.CHINA))
                     .effectIf(isPaid, EffectKind.PAID, transaction)
+                    .movesNoMoneyIf(!isPaid)
                     .build(body));
         }
         return events.isEmpty()

@@ -3,6 +3,7 @@ package tallygate.callback.provider.code;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EndpointOptions;
@@ -26,6 +27,12 @@ final class WechatPayV3Events {
 
     /** The provider's correctly signed self-test, which is only acknowledged. */
     private static final String SELF_TEST_PREFIX = "SECURITY_ECHO.";
+
+    /** Types that move none of an order's money. The MALL types tell a shopping centre about its tenants' payments. */
+    private static final Pattern NOTICES =
+            Pattern.compile("(PROFITSHARING|MCHTRANSFER|MCHWITHDRAW|COMPLAINT|COUPON|MALL_|MEMBERCARD"
+                + "|DISCOUNT_CARD|VEHICLE|VIOLATION|FAPIAO|ENTRUST|PAPAY|APPLYMENT|HIRE_POWER_BANK|RISKTRADE|BLOCKRECORD|SECURITY_ECHO).*"
+                + "|.*TRANSFER\\..*|PAYSCORE\\.(?!USER_PAID).*");
 
     private WechatPayV3Events() {}
 
@@ -88,6 +95,7 @@ final class WechatPayV3Events {
                 .transaction(content.firstScalar("/transaction_id", "/order_id", "/transfer_bill_no", "/batch_id"))
                 .status(content.firstScalar("/state", "/status"));
         draft.freezeDigest();
+        draft.movesNoMoneyIf(NOTICES.matcher(type).matches());
         if (type.equals("PAYSCORE.USER_PAID")) {
             return payScore(draft, content);
         }
@@ -132,7 +140,8 @@ final class WechatPayV3Events {
         // The cross-border API calls the transaction "id".
         String payment = content.firstScalar("/transaction_id", "/id");
         draft.transaction(payment).payment(payment);
-        return draft.effectIf(state.equals(SUCCESS), EffectKind.PAID, payment);
+        return draft.effectIf(state.equals(SUCCESS), EffectKind.PAID, payment)
+                .movesNoMoneyIf(state.matches("NOTPAY|CLOSED|REVOKED|USERPAYING|PAYERROR|PAY_FAIL|ACCEPT(ED)?"));
     }
 
     private static EventDraft refund(EventDraft draft, String type, JsonValue content) {
@@ -144,7 +153,8 @@ final class WechatPayV3Events {
                 .status(state)
                 .amount(content.scalarAt("/amount/refund"), AMOUNTS, currency(content));
         // An ABNORMAL refund has left the merchant's account without reaching the buyer, so it is reported.
-        draft.payment(content.scalarAt("/transaction_id")).movesNoMoneyIf(state.startsWith("CLOSE"));
+        draft.payment(content.scalarAt("/transaction_id"))
+                .movesNoMoneyIf(state.startsWith("CLOSE") || state.equals("PROCESSING"));
         boolean isDone = type.equals("REFUND.SUCCESS") && state.equals(SUCCESS);
         return draft.effectIf(isDone, EffectKind.REFUNDED, refund);
     }

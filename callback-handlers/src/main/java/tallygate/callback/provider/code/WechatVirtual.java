@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Answer;
@@ -50,6 +51,10 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
             Set.of("minigame_game_pay_goods_deliver_notify", "minigame_h5_goods_deliver_notify");
     private static final int RANDOM_BYTES = 16;
     private static final int KEY_BYTES = 32;
+
+    /** The message push also carries the mini-program's other events, and its users' messages, which have no type. */
+    private static final Pattern NOTICES = Pattern.compile(
+            "(?!xpay_|minigame_).*|.*_(query|complaint|signing_result|pay_fail|wxpay_callback)_notify|minigame_(?!.*(pay|coin|goods|refund)).*");
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "wechat-virtual",
@@ -180,8 +185,8 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
                     .occurredAt(Moments.epochSeconds(fields.apply("WeChatPayInfo/PaidTime")))
                     .effect(EffectKind.PAID, order);
         } else {
-            // Spent virtual coins, complaints, and refund inquiries for purchases on iOS.
-            draft.bizType("notice").movesNoMoneyIf(type.endsWith("_query_notify"));
+            // Complaints, subscription signings and refund inquiries for purchases on iOS. Coin top-ups are reported.
+            draft.bizType("notice").movesNoMoneyIf(NOTICES.matcher(type).matches());
         }
         return draft.build(message);
     }

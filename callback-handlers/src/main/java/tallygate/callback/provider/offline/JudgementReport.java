@@ -163,6 +163,9 @@ public final class JudgementReport {
                 .text("occurredAt", event.occurredAt().map(Instant::toString).orElse(""))
                 .text("effectKey", event.amountMinor().isPresent() ? effectKey : "")
                 .text("effectWithoutAmount", event.amountMinor().isPresent() ? "" : effectKey)
+                .text(
+                        "announces",
+                        event.facts().announcement().direction().name().toLowerCase(Locale.ROOT))
                 .text("paymentId", event.facts().paymentId())
                 .text(
                         "amountBasis",

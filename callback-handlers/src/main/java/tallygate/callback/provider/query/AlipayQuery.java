@@ -104,7 +104,7 @@ record AlipayQuery(AlipayApi alipay) implements StateQuery {
                 .status(status)
                 .amount(trade.scalarAt("/total_amount"), AMOUNTS, "CNY")
                 .occurredAt(Times.local(trade.scalarAt("/send_pay_date"), Times.DASHED_SECONDS, Times.CHINA));
-        draft.effectIf(PAID.contains(status), EffectKind.PAID, number);
+        draft.effectIf(PAID.contains(status), EffectKind.PAID, number).movesNoMoneyIf(!PAID.contains(status));
         return new Found.Known(standing(trade), List.of(draft.build(content)));
     }
 

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -78,9 +79,10 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
         }
         String type = details.scalarAt("/transaction/transactionType");
         if (webhook.eventType().equals(APPROVED)) {
+            PaymentEvent settled = webhook.withFacts(webhook.facts().withAnnouncement(Announcement.NOTHING));
             return type.equals("authCaptureTransaction") || type.equals("captureOnlyTransaction")
-                    ? new Found.Known(Standing.PAID, List.of(webhook.withEffect(EffectKind.PAID, id)))
-                    : new Found.Known(Standing.IN_PROGRESS, List.of(webhook));
+                    ? new Found.Known(Standing.PAID, List.of(settled.withEffect(EffectKind.PAID, id)))
+                    : new Found.Known(Standing.IN_PROGRESS, List.of(settled));
         }
         return type.equals("refundTransaction")
                 ? new Found.Known(
@@ -120,7 +122,7 @@ record AuthorizeNetQuery(Api api, String loginId, String transactionKey) impleme
                         "",
                         "",
                         facts.orderRank(),
-                        false));
+                        Announcement.NOTHING));
     }
 
     /** Omits the credentials. */

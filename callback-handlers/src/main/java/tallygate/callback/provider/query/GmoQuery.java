@@ -124,6 +124,7 @@ record GmoQuery(Api api, String shopId, String shopPassword) implements StateQue
         } else if (status.equals("CANCEL")) {
             draft.reversal(EffectKind.PAYMENT_REVERSED, EffectKind.PAID, reference);
         }
+        draft.movesNoMoneyIf(true);
         // Remove the passwords that GMO includes.
         String content = trade.fields().stream()
                 .filter(field -> !field.name().endsWith("Pass"))

@@ -93,7 +93,8 @@ record GoCardlessQuery(Api api) implements StateQuery, EventList {
         if (PAID.contains(status)) {
             draft.effect(EffectKind.PAID, id).basis(PaymentFacts.Basis.LATEST_STATE);
         }
-        PaymentEvent event = draft.build(response.body());
+        PaymentEvent event =
+                draft.movesNoMoneyIf(!status.equals("charged_back")).build(response.body());
         return new Found.Known(standing(payment, status), List.of(event));
     }
 

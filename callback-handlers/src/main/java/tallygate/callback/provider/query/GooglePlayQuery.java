@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.CertificateSource;
 import tallygate.callback.provider.QueryTools;
@@ -71,7 +72,7 @@ record GooglePlayQuery(GooglePlayApi api) implements StateQuery {
 
     /**
      * Returns the events of the purchase's orders, followed by the notification itself. If the notification says that money
-     * moved and Google does not know its order, it is marked as unbooked, which opens a discrepancy.
+     * moved and Google does not know its order, its announcement stays, which opens a discrepancy.
      */
     private Found complete(PaymentEvent event, QueryTools tools)
             throws InterruptedException, QueryFailure, UnreadableException {
@@ -80,7 +81,9 @@ record GooglePlayQuery(GooglePlayApi api) implements StateQuery {
         JsonValue purchase = purchase(app, notification, tools);
         String voidedOrder = notification.scalarAt(VOIDED + "/orderId");
         List<String> orderIds = voidedOrder.isEmpty() ? orderIds(purchase) : List.of(voidedOrder);
-        boolean movesMoney = event.facts().unbooked();
+        Announcement announced = event.facts().announcement();
+        boolean movesMoney = announced.direction() == Announcement.Direction.IN
+                || announced.direction() == Announcement.Direction.OUT;
         // A purchase without an order, such as one with a promo code, is free.
         boolean isAccountedFor = !orderIds.isEmpty() || !purchase.members().isEmpty();
         List<PaymentEvent> events = new ArrayList<>();
@@ -111,7 +114,9 @@ record GooglePlayQuery(GooglePlayApi api) implements StateQuery {
                 events.addAll(0, otherRenewals(app, latest, event.occurredAt().orElse(Instant.MAX), tools));
             }
         }
-        PaymentEvent completed = event.withFacts(event.facts().withUnbooked(movesMoney && !isAccountedFor));
+        PaymentEvent completed = movesMoney && isAccountedFor
+                ? event.withFacts(event.facts().withAnnouncement(Announcement.NOTHING))
+                : event;
         events.add(GooglePlayOrder.withUser(completed, purchase));
         return new Found.Known(standing, events);
     }

@@ -106,6 +106,7 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
         // This response has no order, so it comes from the unsigned notification and is not part of the event id.
         PaymentEvent event = new EventDraft(transaction + ":" + code)
                 .type("request." + code)
+                .movesNoMoneyIf(true)
                 .order(claimedOrder)
                 .transaction(transaction)
                 .status(code)
@@ -149,6 +150,7 @@ record LinePayQuery(Api api, String channelId, String channelSecret) implements 
                 .occurredAt(Moments.iso(payment.scalarAt("/transactionDate")));
         List<PaymentEvent> events = new ArrayList<>();
         events.add(draft.effectIf(status.equals("CAPTURE"), EffectKind.PAID, transaction)
+                .movesNoMoneyIf(true)
                 .build(body));
         List<JsonValue> refunds = payment.member("refundList").elements();
         for (JsonValue refund : refunds) {

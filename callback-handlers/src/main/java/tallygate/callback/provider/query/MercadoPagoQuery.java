@@ -131,6 +131,7 @@ record MercadoPagoQuery(Api api, List<String> collectorIds) implements StateQuer
                 .freezeDigest()
                 .amount(total(payment), AMOUNTS, currency(payment))
                 .effectIf(wasPaid, EffectKind.PAID, id)
+                .movesNoMoneyIf(!wasPaid)
                 .occurredAt(Moments.iso(payment.firstScalar("/date_approved", "/date_created"))));
         drafts.addAll(refundsAndChargebacks(payment, id, status));
         Standing standing = wasPaid
@@ -158,6 +159,7 @@ record MercadoPagoQuery(Api api, List<String> collectorIds) implements StateQuer
             // The listed refunds do not add up to the payment, so the rest is reported.
             drafts.add(draft(payment, "payment", id, status)
                     .bizType("refund")
+                    .mayMoveMoneyIf(true)
                     .amount(AMOUNTS.text(unrefunded, currency(payment)), AMOUNTS, currency(payment)));
         }
         return drafts;
@@ -185,7 +187,7 @@ record MercadoPagoQuery(Api api, List<String> collectorIds) implements StateQuer
                 .bizType("refund")
                 .amount(refund.scalarAt("/amount"), AMOUNTS, currency(payment))
                 .effectIf(isApproved(refund), EffectKind.REFUNDED, id)
-                .movesNoMoneyIf(status.equals("in_process") || ENDED.contains(status))
+                .movesNoMoneyIf(status.matches("in_process|pending") || ENDED.contains(status))
                 .occurredAt(Moments.iso(refund.scalarAt("/date_created")));
     }
 

@@ -114,7 +114,8 @@ record MollieQuery(Api api) implements StateQuery {
         EventDraft draft = draft(order, id + ":" + status, "order." + status)
                 .firstOrder(order.scalarAt("/metadata/order_id"), order.scalarAt("/orderNumber"))
                 .transaction(id)
-                .status(status);
+                .status(status)
+                .movesNoMoneyIf(true);
         amount(draft, order, "/amount");
         embedded(order, "payments").stream()
                 .filter(payment -> payment.scalarAt("/status").equals("paid"))
@@ -192,7 +193,7 @@ record MollieQuery(Api api) implements StateQuery {
         if (status.equals("paid") && !isZero(payment.scalarAt("/amountCaptured/value"))) {
             amount(draft.freezeDigest(), payment, "/amountCaptured");
         }
-        return draft.effectIf(status.equals("paid"), EffectKind.PAID, id);
+        return draft.effectIf(status.equals("paid"), EffectKind.PAID, id).movesNoMoneyIf(true);
     }
 
     private static EventDraft refund(JsonValue payment, JsonValue refund) {
@@ -208,7 +209,7 @@ record MollieQuery(Api api) implements StateQuery {
         return switch (status) {
             case "refunded" -> draft.effect(EffectKind.REFUNDED, id);
             case "failed" -> draft.reversal(EffectKind.REFUND_REVERSED, EffectKind.REFUNDED, id);
-            default -> draft.movesNoMoneyIf(status.equals("canceled"));
+            default -> draft.movesNoMoneyIf(status.matches("queued|pending|processing|canceled"));
         };
     }
 

@@ -138,6 +138,7 @@ record PayPalQuery(Api api, AccessTokenCache tokens) implements StateQuery, Even
         PaymentEvent event = draft(capture, id + ":" + status)
                 .type("capture." + status)
                 .effectIf(PAID.contains(status), EffectKind.PAID, id)
+                .movesNoMoneyIf(status.matches("PENDING|DECLINED|FAILED"))
                 .build(response.body());
         return new Found.Known(STANDINGS.getOrDefault(status, Standing.IN_PROGRESS), List.of(event));
     }

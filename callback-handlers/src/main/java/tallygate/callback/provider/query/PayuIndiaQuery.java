@@ -90,7 +90,7 @@ record PayuIndiaQuery(Api api, String merchantKey, String salt, boolean isEnable
                 .payment(result.scalarAt(refund + "/mihpayid"))
                 .amount(result.scalarAt(refund + "/amt"), Amounts.in(AmountUnit.MAJOR), "INR")
                 .effectIf(isDone, EffectKind.REFUNDED, id)
-                .movesNoMoneyIf(status.equalsIgnoreCase("in progress"))
+                .movesNoMoneyIf(status.matches("(?i)in progress|queued|requested|pending|failure|failed"))
                 .build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }

@@ -89,7 +89,9 @@ record SquareQuery(Api api, List<String> merchantIds) implements StateQuery, Eve
                 .status(status)
                 .amount(payment.scalarAt("/total_money/amount"), AMOUNTS, payment.scalarAt("/total_money/currency"))
                 .occurredAt(Moments.iso(payment.scalarAt("/created_at")));
-        PaymentEvent event = draft.effectIf(isPaid, EffectKind.PAID, id).build(response.body());
+        PaymentEvent event = draft.effectIf(isPaid, EffectKind.PAID, id)
+                .movesNoMoneyIf(!isPaid)
+                .build(response.body());
         boolean isRefunded =
                 isPaid && !payment.scalarAt("/refunded_money/amount").matches("0?");
         return new Found.Known(

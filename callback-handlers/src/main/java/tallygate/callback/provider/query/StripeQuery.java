@@ -178,7 +178,9 @@ record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) im
                         intent.scalarAt(isPaid ? "/amount_received" : "/amount"),
                         AMOUNTS,
                         intent.scalarAt("/currency"));
-        PaymentEvent event = draft.effectIf(isPaid, EffectKind.PAID, id).build(response.body());
+        PaymentEvent event = draft.effectIf(isPaid, EffectKind.PAID, id)
+                .movesNoMoneyIf(!isPaid)
+                .build(response.body());
         return new Found.Known(standing(intent, status), List.of(event));
     }
 

@@ -116,7 +116,10 @@ record TossQuery(Api api) implements StateQuery {
                 .amount(payment.scalarAt("/totalAmount"), AMOUNTS, currency(payment))
                 .occurredAt(Moments.iso(payment.scalarAt("/approvedAt"))
                         .or(() -> Moments.iso(payment.scalarAt("/requestedAt"))));
-        return draft.effectIf(status.equals(DONE), EffectKind.PAID, key).build(body);
+        // Cancellations are events of their own.
+        return draft.effectIf(status.equals(DONE), EffectKind.PAID, key)
+                .movesNoMoneyIf(true)
+                .build(body);
     }
 
     private static PaymentEvent cancel(JsonValue payment, JsonValue cancel, String key, byte[] body) {

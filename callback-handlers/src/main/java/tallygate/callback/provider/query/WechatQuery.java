@@ -98,7 +98,7 @@ record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersT
                 .occurredAt(Moments.iso(refund.scalarAt("/success_time")));
         boolean isDone = status.equals("SUCCESS");
         PaymentEvent event = draft.effectIf(isDone, EffectKind.REFUNDED, id)
-                .movesNoMoneyIf(status.equals("CLOSED"))
+                .movesNoMoneyIf(status.matches("CLOSED|PROCESSING"))
                 .build(response.body());
         return new Found.Known(isDone ? Standing.PAID_THEN_REFUNDED : Standing.IN_PROGRESS, List.of(event));
     }
@@ -164,6 +164,7 @@ record WechatQuery(WechatApi wechat, List<String> subMerchants, boolean prefersT
                         order.scalarAt("/amount/currency", "CNY"))
                 .occurredAt(Moments.iso(order.scalarAt("/success_time")));
         return draft.effectIf(PAID.contains(state), EffectKind.PAID, order.scalarAt("/transaction_id"))
+                .movesNoMoneyIf(!PAID.contains(state))
                 .build(body);
     }
 

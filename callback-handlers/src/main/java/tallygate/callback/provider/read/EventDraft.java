@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import tallygate.callback.Announcement;
+import tallygate.callback.Announcement.Direction;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -19,6 +22,10 @@ import tallygate.callback.PaymentFacts;
 @SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
 public final class EventDraft {
     private static final char REPLACEMENT = '\uFFFD';
+
+    /** Events about these change no order's balance. */
+    private static final Set<String> OTHER_BUSINESS =
+            Set.of("payout", "transfer", "customer", "mandate", "report", "risk", "logistics");
 
     private String eventId;
     private final BusinessDigest digest = new BusinessDigest();
@@ -45,7 +52,10 @@ public final class EventDraft {
     private String formerEventId = "";
     private String formerEffectKey = "";
     private boolean movesNoMoney;
-    private boolean mayMoveMoney;
+    private boolean booksMoney = true;
+    private Optional<Direction> announced = Optional.empty();
+    private String announcedReference = "";
+    private boolean announcesTotal;
 
     /** @param eventId the provider's event id, or one derived from other fields */
     public EventDraft(String eventId) {
@@ -141,15 +151,42 @@ public final class EventDraft {
         return effect(kind, reference).reverses(undone, reference);
     }
 
-    /** Declares that the event needs no report if it has no effect: it is pending or informational, or another event books it. */
+    /** Declares that the event announces nothing if it has no effect: it is pending, has failed or only informs. */
     public EventDraft movesNoMoneyIf(boolean condition) {
         movesNoMoney |= condition;
         return this;
     }
 
-    /** Declares that the event must be reported if it has no effect, although it does not look like a refund or dispute. */
+    /** Declares that the event is reported if it has no effect, whatever else its payment has. */
     public EventDraft mayMoveMoneyIf(boolean condition) {
-        mayMoveMoney |= condition;
+        return condition && effect.isEmpty() ? announces(Direction.UNKNOWN, Announcement.ANY) : this;
+    }
+
+    /**
+     * Declares money that the event does not book itself. This takes precedence over {@link #movesNoMoneyIf}.
+     *
+     * @param reference that of the effect which would book it, or {@link Announcement#ANY}; empty for the event's transaction
+     */
+    public EventDraft announces(Direction direction, String reference) {
+        announced = Optional.of(direction);
+        announcedReference = clean(reference);
+        return this;
+    }
+
+    /** Declares that the payment's movements in this direction add up to at least the event's amount. */
+    public EventDraft announcesTotal(Direction direction) {
+        announcesTotal = true;
+        return announces(direction, Announcement.ANY);
+    }
+
+    /** Whether the event has an effect that counts on its own, so that it has nothing more to announce. */
+    public boolean isPlainEffect() {
+        return effect.isPresent() && reverses.isEmpty() && amountMinor.orElse(0) >= 0;
+    }
+
+    /** For a provider whose payments are never booked: only its refunds and disputes announce money. */
+    public EventDraft booksNoMoney() {
+        booksMoney = false;
         return this;
     }
 
@@ -295,9 +332,8 @@ public final class EventDraft {
         // Some providers write outgoing money as negative. A negative payment is not a payment.
         boolean isNegative = amountMinor.orElse(0) < 0;
         Optional<PaymentEvent.Effect> booked = isNegative && !isOutgoing ? Optional.empty() : effect;
-        boolean isUnbooked = booked.isEmpty()
-                && (mayMoveMoney
-                        || (!movesNoMoney && UnbookedMovements.mayHaveMovedMoney(bizType, type, status, isNegative)));
+        Announcement announcement =
+                announcement(booked.isPresent() ? bookedDirection(kind) : unbookedDirection(isNegative));
         return new PaymentEvent(
                 eventId,
                 type,
@@ -313,10 +349,46 @@ public final class EventDraft {
                 digest.bytes(),
                 content,
                 hold,
-                facts(kind, isUnbooked));
+                facts(kind, announcement));
     }
 
-    private PaymentFacts facts(Optional<EffectKind> kind, boolean isUnbooked) {
+    /** Money that comes back has moved even if the gateway never saw it leave. A cancelled payment may never have been paid. */
+    private Direction bookedDirection(Optional<EffectKind> kind) {
+        boolean comesBack = !reverses.isEmpty()
+                && kind.filter(known -> known.isReversal() && known.sign() > 0).isPresent();
+        return announced
+                .filter(direction -> direction != Direction.UNKNOWN)
+                .orElse(comesBack ? Direction.IN : Direction.NOTHING);
+    }
+
+    private Direction unbookedDirection(boolean isNegative) {
+        if (announced.isPresent()) {
+            return announced.get();
+        }
+        if (movesNoMoney || OTHER_BUSINESS.contains(bizType)) {
+            return Direction.NOTHING;
+        }
+        if (bizType.equals("refund") || bizType.equals("dispute") || isNegative) {
+            return Direction.OUT;
+        }
+        return booksMoney ? Direction.UNKNOWN : Direction.NOTHING;
+    }
+
+    private Announcement announcement(Direction direction) {
+        String reference = announcedReference.isEmpty() ? transaction : announcedReference;
+        return switch (direction) {
+            case NOTHING -> Announcement.NOTHING;
+            case UNKNOWN -> Announcement.UNKNOWN;
+            case IN, OUT ->
+                new Announcement(
+                        direction,
+                        reference.isEmpty() ? Announcement.ANY : reference,
+                        bizType.equals("dispute"),
+                        announcesTotal ? Math.abs(amountMinor.orElse(0)) : 0);
+        };
+    }
+
+    private PaymentFacts facts(Optional<EffectKind> kind, Announcement announcement) {
         boolean collects =
                 kind.filter(known -> known.sign() >= 0 && !known.isReversal()).isPresent();
         String paymentId = payment.isEmpty() && collects ? effect.orElseThrow().reference() : payment;
@@ -334,7 +406,7 @@ public final class EventDraft {
                 formerEventId,
                 formerEffectKey,
                 orderRank,
-                isUnbooked);
+                announcement);
     }
 
     /** Replaces NUL and lone surrogates. The database rejects them, so a valid event would fail on every retry. */

@@ -117,6 +117,7 @@ final class EventReader {
                 .inheritsOrder(Condition.anyMatches(rule.links().inheritsOrder(), scope));
         rule.links().references().all(scope).forEach(draft::reference);
         effect(scope, draft, unit);
+        announce(scope, draft);
         if (!rule.test().isEmpty()) {
             markLiveOrTest(scope, draft);
         }
@@ -243,8 +244,7 @@ final class EventReader {
                 String reference = choice.reference().text(scope);
                 if (reference.isEmpty()) {
                     // Money moved, but there is no id to book it under.
-                    draft.mayMoveMoneyIf(!Condition.anyMatches(rule.noMovement(), scope))
-                            .movesNoMoneyIf(true);
+                    draft.mayMoveMoneyIf(!Condition.anyMatches(rule.noMovement(), scope));
                 }
                 draft.effect(choice.kind(), reference)
                         .basis(choice.basis())
@@ -261,8 +261,26 @@ final class EventReader {
                 return;
             }
         }
-        draft.movesNoMoneyIf(Condition.anyMatches(rule.noMovement(), scope))
-                .mayMoveMoneyIf(Condition.anyMatches(rule.unbooked(), scope));
+    }
+
+    private void announce(Scope scope, EventDraft draft) throws UnreadableException {
+        if (draft.isPlainEffect()) {
+            return;
+        }
+        for (EventRule.AnnouncementChoice choice : rule.announces()) {
+            if (choice.when().matches(scope)) {
+                if (choice.isTotal()) {
+                    draft.announcesTotal(choice.direction());
+                } else {
+                    draft.announces(choice.direction(), choice.reference().text(scope));
+                }
+                return;
+            }
+        }
+        draft.movesNoMoneyIf(Condition.anyMatches(rule.noMovement(), scope));
+        if (rule.effects().isEmpty()) {
+            draft.booksNoMoney();
+        }
     }
 
     /** Derives an id from the content, ignoring member order. */
@@ -280,6 +298,7 @@ final class EventReader {
     private static PaymentEvent unreadable(byte[] content) {
         return new EventDraft("sha256:" + HashAlgorithm.SHA256.hex(content))
                 .bizType("notice")
+                .booksNoMoney()
                 .digestField("content", HashAlgorithm.SHA256.hex(content))
                 .hold("unreadable")
                 .build(content);

@@ -3,8 +3,8 @@ package tallygate.callback.provider.recipe;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.read.Amounts;
 
 /**
@@ -15,8 +15,8 @@ import tallygate.callback.provider.read.Amounts;
  * @param digest additional values for the content digest
  * @param test conditions of which any marks a test event
  * @param ping conditions of which any marks a signed URL test
- * @param noMovement conditions of which any marks an event that needs no report although it has no effect
- * @param unbooked conditions of which any marks an event that must be reported if it has no effect
+ * @param noMovement conditions of which any marks an event that announces nothing
+ * @param announces what events say about money that they do not book; the first that matches applies
  */
 record EventRule(
         Optional<Batch> each,
@@ -33,8 +33,7 @@ record EventRule(
         Overrides overrides,
         List<Condition> ping,
         List<Condition> noMovement,
-        List<Condition> unbooked,
-        List<CompanionRule> companions) {
+        List<AnnouncementChoice> announces) {
     EventRule {
         amounts = List.copyOf(amounts);
         times = List.copyOf(times);
@@ -43,8 +42,7 @@ record EventRule(
         test = List.copyOf(test);
         ping = List.copyOf(ping);
         noMovement = List.copyOf(noMovement);
-        unbooked = List.copyOf(unbooked);
-        companions = List.copyOf(companions);
+        announces = List.copyOf(announces);
     }
 
     /** The expected format of the body. */
@@ -80,6 +78,9 @@ record EventRule(
             Choice authorised,
             Choice uncaptured,
             Choice formerKey) {}
+
+    /** @param isTotal whether the event's amount is the sum of the payment's movements in that direction */
+    record AnnouncementChoice(Condition when, Announcement.Direction direction, Choice reference, boolean isTotal) {}
 
     /** How an event is tied to its payment; see {@link PaymentFacts}. */
     record Links(Choice payment, Choice references, List<Condition> inheritsOrder, List<Condition> provisionalOrder) {}

@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+import tallygate.callback.Announcement;
+import tallygate.callback.Announcement.Direction;
+import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentFacts;
-import tallygate.callback.provider.CompanionRule;
+import tallygate.callback.provider.Webhooks;
 import tallygate.callback.provider.read.AmountUnit;
 import tallygate.callback.provider.read.Amounts;
 
@@ -28,6 +30,7 @@ final class EventRuleReader {
                 Expressions.choice(section, "order"),
                 Expressions.choice(section, "transaction"),
                 Expressions.choice(section, "status"));
+        List<EventRule.EffectChoice> effects = effects();
         EventRule rule = new EventRule(
                 ModeReader.batch(section, "each"),
                 inner(),
@@ -35,7 +38,7 @@ final class EventRuleReader {
                 amounts(section),
                 times(),
                 Expressions.templates(section, "digest"),
-                effects(),
+                effects,
                 new EventRule.Identity(
                         Expressions.templates(section, "merchant"), Expressions.templates(section, "app")),
                 Expressions.conditions(section, "test"),
@@ -48,8 +51,7 @@ final class EventRuleReader {
                 section.section("overrides").map(EventRuleReader::overrides).orElse(EventRule.Overrides.NONE),
                 Expressions.conditions(section, "ping"),
                 Expressions.conditions(section, "no-movement"),
-                Expressions.conditions(section, "unbooked"),
-                companions());
+                announces(effects));
         section.rejectUnknownKeys();
         return rule;
     }
@@ -154,16 +156,56 @@ final class EventRuleReader {
         return effects;
     }
 
-    private List<CompanionRule> companions() {
-        List<CompanionRule> rules = new ArrayList<>();
-        for (Section rule : section.sections("companions")) {
-            List<String> bookedBy = rule.texts("booked-by");
-            if (bookedBy.isEmpty()) {
-                rule.addError("booked-by", "must list the event types that book the movement");
-            }
-            rules.add(new CompanionRule(rule.required("type"), Set.copyOf(rule.texts("status")), Set.copyOf(bookedBy)));
+    /** {@code announces}, followed by the earlier ways to say the same. */
+    private List<EventRule.AnnouncementChoice> announces(List<EventRule.EffectChoice> effects) {
+        List<EventRule.AnnouncementChoice> rules = new ArrayList<>();
+        for (Section rule : section.sections("announces")) {
+            rule.required("money");
+            rules.add(new EventRule.AnnouncementChoice(
+                    Expressions.condition(rule, "when"),
+                    rule.enumValue("money", Direction.class, Direction.UNKNOWN),
+                    Expressions.choice(rule, "reference"),
+                    rule.flag("total")));
             rule.rejectUnknownKeys();
         }
+        for (Condition when : Expressions.conditions(section, "unbooked")) {
+            rules.add(new EventRule.AnnouncementChoice(when, Direction.UNKNOWN, Choice.NONE, false));
+        }
+        section.sections("companions").forEach(rule -> rules.add(companion(rule, effects)));
         return rules;
+    }
+
+    /** The direction is that of the first effect whose condition names one of the booking types. */
+    private static EventRule.AnnouncementChoice companion(Section rule, List<EventRule.EffectChoice> effects) {
+        List<String> bookedBy = rule.texts("booked-by");
+        if (bookedBy.isEmpty()) {
+            rule.addError("booked-by", "must list the event types that book the movement");
+        }
+        List<Condition.Test> tests = new ArrayList<>(List.of(test("event:type", List.of(rule.required("type")))));
+        if (!rule.texts("status").isEmpty()) {
+            tests.add(test("event:status", rule.texts("status")));
+        }
+        rule.rejectUnknownKeys();
+        Direction direction = bookedBy.stream()
+                .flatMap(type -> effects.stream().filter(effect -> names(effect.when(), type)))
+                .flatMap(effect -> EffectKind.of(effect.kind()).stream())
+                .map(kind -> Direction.of(kind.sign()))
+                .findFirst()
+                .orElse(Direction.OUT);
+        var any = new Choice.Alternative(Condition.ALWAYS, Template.parse("text:" + Announcement.ANY));
+        return new EventRule.AnnouncementChoice(new Condition(tests), direction, new Choice(List.of(any)), false);
+    }
+
+    private static Condition.Test test(String source, List<String> patterns) {
+        return new Condition.Test(
+                Template.parse(source),
+                patterns.stream().map(Condition.Matcher::of).toList());
+    }
+
+    private static boolean names(Condition condition, String type) {
+        return condition.tests().stream()
+                .flatMap(test -> test.anyOf().stream())
+                .filter(matcher -> !matcher.isNegated() && !matcher.pattern().equals("*"))
+                .anyMatch(matcher -> Webhooks.matches(List.of(matcher.pattern()), type));
     }
 }

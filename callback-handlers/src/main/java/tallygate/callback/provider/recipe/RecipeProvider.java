@@ -11,7 +11,6 @@ import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CallbackMaker;
-import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.HeldKey;
 import tallygate.callback.provider.Judgement;
@@ -151,11 +150,6 @@ final class RecipeProvider implements BoundProvider {
     @Override
     public String asWritten(String currency) {
         return recipe.currencySpelling() == Recipe.Spelling.LOWER ? currency.toLowerCase(Locale.ROOT) : currency;
-    }
-
-    @Override
-    public List<CompanionRule> companionRules() {
-        return recipe.events().companions();
     }
 
     @Override

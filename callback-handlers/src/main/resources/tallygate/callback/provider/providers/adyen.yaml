@@ -71,10 +71,14 @@ events:
       - { when: { "key:book-recaptures": "true", "event:type": "CAPTURE", "event:status": "true", "item:/reason": ["Transaction Recaptured", "Transaction Auto-recaptured"] }, value: "{event:id}:recaptured" }
       # Report file names repeat across merchant accounts.
       - { when: { "event:type": REPORT_AVAILABLE, "item:/pspReference": "*.*" }, value: "{event:id}:{item:/merchantAccountCode}" }
+  announces:
+    # A capture that fails after it was reported has taken the money back.
+    - { when: { "event:type": CAPTURE_FAILED, "event:status": "true" }, money: out }
   no-movement:
     - { "event:status": ["false"] }
     - { "event:type": ["NOTIFICATION_OF_CHARGEBACK", "REQUEST_FOR_INFORMATION", "DISPUTE*", "PREARBITRATION*"] }
     - { "event:type": CANCEL_OR_REFUND, "item:/additionalData/modification.action": cancel }
+    - { "event:type": [AUTHORISATION_ADJUSTMENT, CANCELLATION, TECHNICAL_CANCEL, EXPIRE, OFFER_CLOSED, ORDER_OPENED, ORDER_CLOSED, PENDING, HANDLED_EXTERNALLY, POSTPONED_REFUND, "MANUAL_REVIEW_*", NOTIFICATION_OF_FRAUD, INFORMATION_SUPPLIED, ISSUER_COMMENTS, ISSUER_RESPONSE_TIMEFRAME_EXPIRED, "SCHEME_ARBITRATION*", RECURRING_CONTRACT, "AUTORESCUE*", CANCEL_AUTORESCUE, ACH_NOTIFICATION_OF_CHANGE, DIRECT_DEBIT_NOTICE_OF_CHANGE_NOTIFICATION, DONATION] }
 
 answers:
   # The classic contract is this literal; newer set-ups take any 2xx.

@@ -45,10 +45,13 @@ events:
     amount:
       - { when: { "json:/data/object/dispute_amount": "*" }, value: "json:/data/object/dispute_amount", currency: "json:/data/object/dispute_currency", unit: major }
       - { when: { "event:type": "payment_intent.succeeded", "json:/data/object/captured_amount": "*" }, value: "json:/data/object/captured_amount", currency: "json:/data/object/currency", unit: major }
+  announces:
+    # An accepted request for information becomes a refund, and a pre-chargeback is deducted only if it is accepted.
+    - { when: { "json:/data/object/stage": [RFI, PRE_CHARGEBACK] }, money: nothing }
   no-movement:
-    - { "event:type": ["refund.received", "refund.accepted", "refund.created"] }
-    # An accepted request for information becomes a refund.
-    - { "json:/data/object/stage": RFI }
+    - { "event:type": [refund.received, refund.accepted, refund.created, refund.processing] }
+    - { "event:type": [payment_intent.created, "payment_intent.requires_*", "payment_intent.pending*", payment_intent.updated, payment_intent.cancelled, payment_intent.payment_failed] }
+    - { "event:type": ["payment_attempt.*", "payment_consent.*", "payment_method.*", "payment_link.*", "customer.*", "account.*", "balance.*", "deposit.*", "conversion.*", "issuing.*", "subscription.*", "invoice.*", "funds_split.*", "fraud.*", "pos.*", "global_account.*", "linked_account.*", "batch_transfers.*"] }
 
 answers:
   # Only 200 counts as a success (airwallex.com/docs, webhooks overview).

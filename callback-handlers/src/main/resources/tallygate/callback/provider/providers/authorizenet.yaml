@@ -43,9 +43,12 @@ events:
   overrides:
     amount:
       - { when: { "json:/payload/currencyCode": "" }, value: "json:/payload/authAmount", currency: "key:currency", unit: major }
+  announces:
+    - { when: { "event:type": net.authorize.payment.fraud.approved, "event:status": "1" }, money: in }
   no-movement:
     # Declined, failed or held for review.
     - { "event:status": ["2", "3", "4"] }
+    - { "event:type": net.authorize.payment.authorization.created }
 
 samples:
   - defaults: { type: net.authorize.payment.authcapture.created, currency: USD }

@@ -36,6 +36,8 @@ events:
     # Partial refunds share the reference number of the charge.
     id: { when: { "field:reversalRefNum": "*" }, value: "{event:id}:{field:reversalRefNum}[[:{field:cbStatus}]]" }
     amount: { when: { "event:type": [REFUND, CANCELLATION_REFUND] }, value: "field:reversalAmount", currency: "field:invoiceChargeCurrency", unit: major }
+  no-movement:
+    - { "event:type": [AUTH_ONLY, DECLINE, FRAUD_DECLINE, UNDER_REVIEW, CHARGE_PENDING, OFFLINE_ORDER_ISSUED, CC_CHARGE_FAILED, CANCELLATION, CANCEL_ON_RENEWAL, CONTRACT_CHANGE, "SUBSCRIPTION_*", PAYMENT_UPDATE, ACCOUNT_UPDATER, VENDOR_STATUS_CHANGED, FAILED_PAYOUT_TRANSFER] }
 
 answers:
   success: { status: 200 }

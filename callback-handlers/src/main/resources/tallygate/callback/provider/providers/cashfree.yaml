@@ -58,8 +58,13 @@ events:
       - { when: { "event:type": SUBSCRIPTION_REFUND_STATUS }, value: "json:/data/refund_amount", currency: "text:INR", unit: major }
       - { when: { "json:/data/dispute/dispute_id": "*" }, value: "json:/data/dispute/dispute_amount", currency: ["json:/data/dispute/dispute_amount_currency", "text:INR"], unit: major }
       - { when: { "json:/data/auto_refund/cf_refund_id": "*" }, value: "json:/data/auto_refund/refund_amount", currency: ["json:/data/auto_refund/refund_currency", "text:INR"], unit: major }
+  announces:
+    # Only a lost dispute is deducted.
+    - { when: { "event:type": "DISPUTE_*", "event:status": "*_MERCHANT_WON" }, money: nothing }
   no-movement:
     - { "event:status": ["CANCELLED", "ONHOLD", "RETRIEVAL_*", "*_CREATED", "*_DOCS_RECEIVED", "*_UNDER_REVIEW"] }
+    - { "event:status": [PENDING, INITIALIZED, FAILED, USER_DROPPED, NOT_ATTEMPTED, VOID] }
+    - { "event:type": [PAYMENT_FAILED_WEBHOOK, PAYMENT_USER_DROPPED_WEBHOOK, PAYMENT_CHARGES_WEBHOOK, PAYMENT_VERIFICATION_UPDATE, PAYMENT_LINK_EVENT, "PAYMENT_FORM_*", "INSTRUMENT_*", HEALTH_ALERT, WEBHOOK, "TRANSFER_*", SUBSCRIPTION_STATUS_CHANGED, SUBSCRIPTION_AUTH_STATUS, "SUBSCRIPTION_CARD_*", "SUBSCRIPTION_CONTROLLED_*", SUBSCRIPTION_PAYMENT_NOTIFICATION_INITIATED] }
 
 samples:
   - defaults: { type: PAYMENT_SUCCESS_WEBHOOK, currency: INR }

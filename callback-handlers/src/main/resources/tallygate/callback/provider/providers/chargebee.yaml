@@ -43,6 +43,7 @@ events:
   no-movement:
     # A credit note or invoice changes together with the transaction that moves the money.
     - { "event:type": ["credit_note_*", "invoice_*", "subscription_*"] }
+    - { "event:type": [payment_failed, payment_initiated, "payment_source_*", "payment_intent_*", "payment_schedule*", refund_initiated, "authorization_*", "transaction_*", "pending_invoice_*", "unbilled_charges_*", "card_*", "token_*", "virtual_bank_account_*", mrr_updated, "netd_*", "dunning_*", "plan_*", "addon_*", "item_*", "attached_item_*", "price_variant_*", "differential_price_*", "coupon_*", "promotional_credits_*", "quote_*", "order_*", "gift_*", "contract_term_*", "feature_*", "entitlement_*", "hierarchy_*", "business_entity_*", "purchase_*", "voucher_*", "tax_withheld_*", "usage_*"] }
 
 samples:
   - defaults: { type: payment_succeeded, currency: USD }

@@ -24,8 +24,10 @@ events:
   time: { value: "json:/event/created_at", unit: iso }
   effects:
     - { when: { "json:/event/type": "charge:confirmed" }, kind: paid, reference: "json:/event/data/code" }
-  unbooked:
-    - { "event:type": ["charge:delayed", "charge:resolved"] }
+  announces:
+    - { when: { "event:type": ["charge:delayed", "charge:resolved"] }, money: in, reference: "text:*" }
+  no-movement:
+    - { "event:type": ["charge:created", "charge:pending", "charge:failed"] }
 
 samples:
   - defaults: { type: "charge:confirmed", currency: USD }

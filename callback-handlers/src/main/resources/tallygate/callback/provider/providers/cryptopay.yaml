@@ -28,11 +28,12 @@ events:
   time: { value: "json:/data/created_at", unit: iso }
   effects:
     - { when: { "json:/type": Invoice, "json:/data/status": completed }, kind: paid, reference: "json:/data/id" }
+  announces:
+    - { when: { "event:status": completed, "json:/type": ChannelPayment }, money: in }
   no-movement:
     # Only an invoice that was never completed can be refunded.
     - { "json:/type": Invoice }
-  unbooked:
-    - { "json:/type": ChannelPayment, "event:status": completed }
+    - { "json:/type": ChannelPayment }
 
 samples:
   - defaults: { type: status_changed, currency: EUR }

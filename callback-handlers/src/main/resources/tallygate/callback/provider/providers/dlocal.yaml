@@ -48,10 +48,11 @@ events:
     - { when: { "json:/status": PAID, "json:/payment_id": "" }, kind: paid, reference: "json:/id" }
     - { when: { "json:/id": "REF*", "json:/payment_id": "*", "event:status": "SUCCESS" }, kind: refunded, reference: "event:transaction" }
   payment: ["json:/payment_id", "json:/id"]
+  announces:
+    - { when: { "json:/id": "CHAR*" }, money: out }
   no-movement:
     - { "event:status": ["CANCELLED"] }
-  unbooked:
-    - { "json:/id": "CHAR*" }
+    - { "event:status": [PENDING, AUTHORIZED, VERIFIED, REJECTED, EXPIRED] }
 
 samples:
   - mode: payins

@@ -34,6 +34,8 @@ events:
   effects:
     - { when: { "json:/transaction/status": SUCCESS }, kind: paid, reference: "json:/order/invoice_number" }
   merchant: header:Client-Id
+  no-movement:
+    - { "event:status": [PENDING, FAILED, EXPIRED, TIMEOUT, REDIRECT] }
 
 samples:
   - defaults: { type: VIRTUAL_ACCOUNT, currency: IDR }

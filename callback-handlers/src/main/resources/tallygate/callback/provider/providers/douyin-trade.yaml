@@ -40,8 +40,13 @@ events:
     amount: { when: { "event:type": payment, "inner:/currency": ["", CNY], "inner:/discount_amount": "*" }, value: "inner:/total_amount", less: "inner:/discount_amount", currency: "text:CNY", unit: minor }
   merchant: inner:/merchant_uid
   app: inner:/app_id
-  no-movement: [{ "event:type": pre_create_refund }]
-  unbooked: [{ "event:type": payment, "event:status": SUCCESS }]
+  announces:
+    # Paid in diamonds.
+    - { when: { "event:type": payment, "event:status": SUCCESS }, money: in }
+  no-movement:
+    - { "event:type": pre_create_refund }
+    - { "event:type": [settle, sign_callback] }
+    - { "event:status": [CANCEL, FAIL, TIME_OUT] }
 
 answers:
   success: { status: 200, content-type: application/json, body: '{{"err_no":0,"err_tips":"success"}' }

@@ -35,6 +35,8 @@ events:
     # The buyer sees the shop's payment request, which has the same key and scheme. Only a request has a notify_url.
     - { when: { "event:status": TRADE_SUCCESS, canonical: "!*notify_url=*" }, kind: paid, reference: "event:transaction" }
   merchant: field:pid
+  no-movement:
+    - { "event:status": [WAIT_BUYER_PAY, TRADE_CLOSED] }
 
 answers:
   success: { status: 200, content-type: text/plain, body: success }

@@ -32,6 +32,11 @@ events:
     - { when: { "json:/entity": transfer, "json:/_embedded/*/0/type": REVERSAL, "json:/_embedded/*/0/state": SUCCEEDED }, kind: refunded, reference: "json:/_embedded/*/0/id" }
     - { when: { "json:/entity": "transfer", "json:/_embedded/*/0/type": "DEBIT", "event:status": ["FAILED", "RETURNED"] }, kind: payment-reversed, reference: "event:transaction", reverses: "paid:{event:transaction}" }
   payment: ["json:/_embedded/*/0/parent_transfer", "json:/_embedded/*/0/transfer", "event:transaction"]
+  no-movement:
+    - { "event:status": [PENDING, CANCELED, UNKNOWN], "json:/entity": transfer }
+    - { "event:status": FAILED, "json:/_embedded/*/0/type": REVERSAL }
+    - { "json:/_embedded/*/0/type": [FEE, CREDIT, SETTLEMENT, RESERVE] }
+    - { "json:/entity": "!transfer", "event:type": "!dispute.*" }
 
 samples:
   - defaults: { type: updated, currency: USD }

@@ -49,7 +49,7 @@ events:
     amount:
       - { when: { "field:currency": "RM" }, value: "field:amount", currency: "text:MYR", unit: major }
   no-movement:
-    - { "field:RefundID": "*", "field:Status": ["11", "22"] }
+    - { "event:status": ["11", "22"] }
 
 answers:
   # The callback URL (nbcb=1) waits for this token (from memory); the notification URL reads nothing.

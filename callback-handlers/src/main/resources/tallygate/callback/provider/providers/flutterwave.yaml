@@ -63,6 +63,9 @@ events:
     amount:
       - { when: { "json:/txRef": "*" }, value: "json:/amount", currency: "json:/currency", unit: major }
       - { when: { "event:type": "refund*" }, value: ["json:/data/amount_refunded", "json:/data/AmountRefunded", "json:/AmountRefunded"], currency: ["json:/data/currency", "key:currency"], unit: major }
+  no-movement:
+    - { "event:status": [pending, failed, cancelled, voided, new, processing, FAILED, PENDING] }
+    - { "event:type": ["*subscription*", "singlebillpayment.*", "bvn.*", order.authorization] }
 
 samples:
   - mode: v4

@@ -50,6 +50,8 @@ events:
   payment: item:/links/payment
   no-movement:
     - { "event:type": ["refunds.created", "refunds.cancelled", "refunds.refund_settled", "payments.chargeback_settled"] }
+    - { "event:type": [payments.created, payments.submitted, "payments.customer_approval_*", payments.cancelled, payments.paid_out, payments.late_failure_settled, payments.resubmission_requested, "payments.surcharge_fee_*"] }
+    - { "item:/resource_type": "!payments", "event:type": "!refunds.*" }
 
 answers:
   success: { status: 204 }

@@ -41,6 +41,9 @@ events:
     # An update repeats the id of the object.
     id: { when: { "header:Hitpay-Event-Type": "updated" }, value: "{event:id}:{body|sha256|hex}" }
     amount: { when: { "header:Hitpay-Event-Object": charge, "field:refunded_amount": "*", "{field:refunded_amount|trim-zero}": "!0.0" }, value: "field:refunded_amount", currency: "field:currency", unit: major }
+  no-movement:
+    - { "event:status": [pending, failed, expired, canceled, inactive] }
+    - { "header:Hitpay-Event-Object": [payout, transfer, order, invoice, recurring_billing] }
 
 samples:
   - mode: event

@@ -29,6 +29,7 @@ events:
   inherits-order: [{ "json:/iataRefundId": "*", "json:/iataPaymentId": "*", "json:/merchantPaymentId": "" }]
   no-movement:
     - { "event:status": ["CREATED", "AUTHORIZED", "LOCKED", "CLEARED"] }
+    - { "event:status": [INITIATED, FAILED, EXPIRED, BLOCKED, TOBEINVESTIGATED] }
 
 samples:
   - defaults: { type: SETTLED, currency: EUR }

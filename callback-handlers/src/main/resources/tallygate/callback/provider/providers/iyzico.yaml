@@ -43,6 +43,9 @@ events:
   effects:
     - { when: { "json:/subscriptionReferenceCode": "", "json:/iyziEventType": [API_AUTH, THREE_DS_AUTH, CHECKOUT_FORM_AUTH, BANK_TRANSFER_AUTH, BKM_AUTH, CONTACTLESS_AUTH], "json:/status": SUCCESS }, kind: paid, reference: ["json:/paymentId", "json:/iyziPaymentId"] }
   merchant: json:/merchantId
+  no-movement:
+    - { "event:status": [FAILURE, "INIT_*", "CALLBACK_*", BKM_POS_SELECTED, PENDING_CREDIT] }
+    - { "event:type": subscription.order.failure }
 
 samples:
   - mode: direct

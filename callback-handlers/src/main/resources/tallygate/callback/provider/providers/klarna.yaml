@@ -37,6 +37,10 @@ events:
   amount: { value: ["json:/payload/amount", "json:/payload/amount/value"], currency: ["json:/payload/currency", "json:/payload/amount/currency"], unit: minor }
   time: { value: "json:/metadata/occurred_at", unit: iso }
   digest: ["json:/payload"]
+  announces:
+    - { when: { "event:type": ["*chargeback*", "*Chargeback*"] }, money: out }
+  no-movement:
+    - { "event:type": "*refund*", "event:status": [PENDING, FAILED] }
 
 samples:
   - defaults: { type: payment.request.state-change.completed, currency: SEK }

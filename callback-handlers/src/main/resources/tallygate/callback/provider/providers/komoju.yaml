@@ -36,6 +36,8 @@ events:
     amount:
       - { when: { "event:type": ["payment.refunded", "payment.refund.created"] }, value: "json:/data/amount_refunded", currency: "json:/data/currency", unit: minor }
   ping: [{ "event:type": ping }]
+  no-movement:
+    - { "event:type": [payment.authorized, payment.updated, payment.expired, payment.cancelled, payment.failed, payment.marked.as.fraud, "customer.*", "subscription.*", ping] }
 
 samples:
   - defaults: { type: payment.captured, currency: JPY }

@@ -42,6 +42,9 @@ events:
   no-movement:
     # The first invoice of a subscription is refunded as an order.
     - { "json:/data/attributes/billing_reason": initial }
+    - { "event:type": [order_created, "subscription_payment_*"], "event:status": [pending, failed, void] }
+    # A recovered payment is also reported as subscription_payment_success.
+    - { "event:type": [subscription_created, subscription_updated, subscription_cancelled, subscription_resumed, subscription_expired, subscription_paused, subscription_unpaused, subscription_plan_changed, subscription_payment_failed, subscription_payment_recovered, "license_*", "affiliate_*", "customer_*"] }
 
 answers:
   # Exactly 200 (docs.lemonsqueezy.com, webhook requests).

@@ -89,6 +89,9 @@ events:
       - { when: { "json:/latestTransactionStatus": "04" }, value: "json:/additionalInfo/totalRefundAmount/value", currency: "text:IDR", unit: major }
       - { when: { "json:/paidAmount/value": "*" }, value: "json:/paidAmount/value", currency: ["json:/paidAmount/currency", "text:IDR"], unit: major }
   ping: [{ "json:/order_id": "payment_notif_test_*" }]
+  no-movement:
+    - { "event:status": [pending, authorize, expire, failure, deny, cancel, "01", "02", "03", "05", "06", "07", "08", "09"] }
+    - { "json:/fraud_status": [challenge, deny] }
 
 answers:
   # SNAP requires a responseCode that names the service.

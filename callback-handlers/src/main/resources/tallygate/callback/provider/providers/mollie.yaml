@@ -48,8 +48,11 @@ events:
     amount: { when: { "event:type": payment.paid, "json:/_embedded/entity/amountCaptured/value": "*", "json:/_embedded/entity/captureMode": manual }, value: "json:/_embedded/entity/amountCaptured/value", currency: "json:/_embedded/entity/amountCaptured/currency", unit: major }
   test: [{ "json:/_embedded/entity/mode": test }]
   ping: [{ "event:type": hook.ping }]
+  announces:
+    - { when: { "event:type": capture.succeeded, "key:book-payment-links": "!true" }, money: in, reference: "json:/_embedded/entity/paymentId" }
   no-movement:
     - { "event:type": ["refund.canceled", "balance-transaction.*"] }
+    - { "event:type": ["payment.*", "capture.*", "payment-link.*", "sales-invoice.*", "profile.*", "business-account*", "connect-balance-transfer.*", "unmatched-credit-transfer.*", "file.*", hook.ping, refund.queued, refund.pending, refund.processing] }
 
 answers:
   success: { status: 200 }

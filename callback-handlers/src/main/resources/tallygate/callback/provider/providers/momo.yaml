@@ -33,6 +33,8 @@ events:
   overrides:
     # The same id can succeed later.
     id: { when: { "event:status": ["1000", "7000", "7002", "9000"] }, value: "{event:id}:{event:status}" }
+  no-movement:
+    - { "event:status": "!0" }
 
 answers:
   # 204 within 15 seconds (developers.momo.vn, payment notification).

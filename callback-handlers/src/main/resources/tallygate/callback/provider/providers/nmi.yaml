@@ -36,10 +36,11 @@ events:
   overrides:
     # A return takes back the whole debit.
     amount: { when: { "event:type": [transaction.check.status.return, transaction.check.status.latereturn] }, value: "json:/event_body/requested_amount", currency: "json:/event_body/currency", unit: major }
-  unbooked:
-    - { "event:type": transaction.credit.success }
+  announces:
+    - { when: { "event:type": [transaction.credit.success, transaction.check.status.return, transaction.check.status.latereturn] }, money: out }
   no-movement:
     - { "event:type": ["transaction.*.unknown"] }
+    - { "event:type": ["transaction.*.failure", "transaction.auth.*", "transaction.validate.*", transaction.check.status.settle, "recurring.*", "acu.*"] }
 
 answers:
   success: { status: 200 }

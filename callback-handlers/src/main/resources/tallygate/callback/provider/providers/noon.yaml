@@ -22,6 +22,8 @@ events:
   biz-type:
     - { when: { "json:/eventType": ["Refund*", "Reverse*"] }, value: text:refund }
   time: { value: "json:/timeStamp", unit: iso }
+  announces:
+    - { when: { "event:type": ["*chargeback*", "*Chargeback*"] }, money: out }
 
 samples:
   - defaults: { type: Capture }

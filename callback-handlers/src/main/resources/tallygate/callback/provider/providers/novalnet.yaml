@@ -44,10 +44,12 @@ events:
     id: { when: { "event:type": TRANSACTION_UPDATE }, value: "{event:id}:{event:status}[[:{event:amount}]]" }
     amount:
       - { when: { "event:type": "TRANSACTION_REFUND", "json:/transaction/refund/amount": "*" }, value: "json:/transaction/refund/amount", currency: "json:/transaction/currency", unit: minor }
+  announces:
+    - { when: { "event:type": [CREDIT, INSTALMENT], "json:/result/status": SUCCESS }, money: in }
   no-movement:
     - { "json:/result/status": FAILURE }
-  unbooked:
-    - { "json:/result/status": SUCCESS, "event:type": [CREDIT, INSTALMENT] }
+    - { "event:type": [PAYMENT, TRANSACTION_UPDATE, TRANSACTION_CAPTURE, RENEWAL], "event:status": [PENDING, ON_HOLD, FAILURE, DEACTIVATED] }
+    - { "event:type": [TRANSACTION_CANCEL, INSTALMENT_CANCEL, "SUBSCRIPTION_*", "PAYMENT_REMINDER_*", SUBMISSION_TO_COLLECTION_AGENCY] }
 
 samples:
   - defaults: { type: PAYMENT, currency: EUR }

@@ -70,6 +70,10 @@ events:
   overrides:
     # Nuvei's documentation uses both spellings.
     transaction: ["event:transaction", "field:TransactionId"]
+  no-movement:
+    - { "event:status": [DECLINED, ERROR, PENDING, UPDATE] }
+    - { "field:transactionType": [Auth, Auth3D, InitAuth3D] }
+    - { "field:subscriptionState": "*", "field:Status": "" }
 
 samples:
   - mode: payment dmn

@@ -40,6 +40,9 @@ events:
   overrides:
     amount:
       - { when: { "event:type": "charge.capture", "json:/data/captured_amount": "*" }, value: "json:/data/captured_amount", currency: "json:/data/currency", unit: minor }
+  no-movement:
+    - { "event:type": "charge.*", "event:status": [pending, failed, expired, reversed] }
+    - { "event:type": [charge.update, "schedule.*", "link.*", "linked_account.*", "source.*"] }
 
 samples:
   - defaults: { type: charge.complete, currency: THB }

@@ -48,6 +48,7 @@ events:
     # A reversal is an adjustment of its own.
     - { "event:status": ["pending_approval", "rejected", "reversed"] }
     - { "json:/data/action": [credit, credit_reverse] }
+    - { "event:type": [transaction.created, transaction.ready, transaction.billed, transaction.updated, transaction.revised, transaction.past_due, transaction.payment_failed, transaction.canceled, "subscription.*", "product.*", "price.*", "discount*", "report.*", "payment_method.*", "api_key*", "client_token.*"] }
 
 samples:
   - defaults: { type: transaction.completed, currency: USD }

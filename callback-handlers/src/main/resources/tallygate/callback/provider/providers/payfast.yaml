@@ -33,6 +33,8 @@ events:
   overrides:
     # Every status of a payment has the same id.
     id: { when: { "event:status": "!COMPLETE" }, value: "{event:id}:{event:status}" }
+  no-movement:
+    - { "event:status": [PENDING, FAILED, CANCELLED] }
 
 samples:
   - defaults: { type: COMPLETE, currency: ZAR }

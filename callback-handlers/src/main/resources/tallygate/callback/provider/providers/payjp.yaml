@@ -40,6 +40,8 @@ events:
   no-movement:
     # The release of an authorisation.
     - { "event:type": charge.refunded, "json:/data/captured": "false" }
+    - { "event:type": [charge.failed, charge.updated, "token.*", "plan.*", "subscription.*", "tenant.*", "term.*", "statement.*", "balance.*"] }
+    - { "event:type": charge.succeeded, "json:/data/captured": "false" }
 
 samples:
   - defaults: { type: charge.captured, currency: JPY }

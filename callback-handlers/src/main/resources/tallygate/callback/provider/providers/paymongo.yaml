@@ -42,6 +42,12 @@ events:
     - { when: { "event:type": "payment.refund*", "event:status": "succeeded", "json:/data/attributes/data/type": "refund" }, kind: refunded, reference: "event:transaction" }
   test: [{ "json:/data/attributes/livemode": "false" }]
   payment: ["json:/data/attributes/data/attributes/payment_id", "json:/data/attributes/data/attributes/payments/0/id", "event:transaction"]
+  announces:
+    # The refund is booked from its own event.
+    - { when: { "event:type": payment.refunded, "json:/data/attributes/data/type": payment }, money: out, reference: "text:*" }
+  no-movement:
+    - { "event:type": [payment.failed, source.chargeable, "checkout_session.*", "link.*", "qrph.*", "subscription.*"] }
+    - { "event:type": "payment.refund*", "event:status": [pending, processing, failed] }
 
 answers:
   # 200 to 209 with a JSON body (developers.paymongo.com, webhook key concepts).

@@ -44,6 +44,7 @@ events:
     amount: { when: { "event:type": "charge.dispute.*" }, value: ["json:/data/refund_amount", "json:/data/transaction/amount"], currency: ["json:/data/currency", "json:/data/transaction/currency"], unit: hundredths }
   no-movement:
     - { "event:type": ["charge.dispute.remind", "refund.needs-attention"] }
+    - { "event:type": [refund.pending, refund.processing, refund.failed, "subscription.*", "invoice.*", "paymentrequest.*", "dedicatedaccount.*", "direct_debit.*", bank.transfer.rejected] }
 
 answers:
   success: { status: 200 }

@@ -37,6 +37,7 @@ events:
   payment: ["json:/order/orderId", "json:/orderId"]
   no-movement:
     - { "event:status": ["CANCELED"] }
+    - { "event:status": [NEW, PENDING, WAITING_FOR_CONFIRMATION, REJECTED] }
 
 answers:
   success: { status: 200 }

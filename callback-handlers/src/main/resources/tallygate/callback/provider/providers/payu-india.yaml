@@ -45,6 +45,8 @@ events:
       - { when: { "field:unmappedstatus": auth }, value: "{event:id}:auth" }
   # Refunds name the payment by PayU's id only.
   references: event:transaction
+  no-movement:
+    - { "event:status": [failure, failed, pending] }
 
 answers:
   success: { status: 200 }

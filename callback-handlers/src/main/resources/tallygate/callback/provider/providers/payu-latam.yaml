@@ -52,6 +52,8 @@ events:
     - { when: { "form:state_pol": "4" }, kind: paid, reference: "form:reference_sale" }
   merchant: form:merchant_id
   test: [{ "form:test": "1" }]
+  no-movement:
+    - { "event:status": ["5", "6", "7", "104"] }
 
 samples:
   - mode: hmac-sha256

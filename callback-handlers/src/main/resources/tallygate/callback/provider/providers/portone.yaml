@@ -35,8 +35,11 @@ events:
     - { when: { "json:/type": [Transaction.Cancelled, Transaction.PartialCancelled] }, kind: refunded, reference: "json:/data/cancellationId" }
   merchant: json:/data/storeId
   payment: "json:/data/transactionId"
+  announces:
+    - { when: { "event:type": "Transaction.Dispute*" }, money: out }
   no-movement:
     - { "event:type": ["Transaction.CancelPending"] }
+    - { "event:type": [Transaction.Ready, Transaction.VirtualAccountIssued, Transaction.PayPending, Transaction.Failed, Transaction.Confirm, ready, failed] }
 
 samples:
   - defaults: { type: Transaction.Paid }

@@ -26,6 +26,10 @@ events:
   amount: { value: "json:/data/amount/value", currency: "json:/data/amount/currency", unit: minor }
   time: { value: "json:/time", unit: iso }
   digest: ["json:/data"]
+  announces:
+    - { when: { "event:type": ["*DISPUTE*", "*CHARGEBACK*", "*chargeback*"] }, money: out }
+  no-movement:
+    - { "event:type": ["*_PENDING", "*_FAILED"] }
 
 samples:
   - defaults: { type: PAYMENT_CHARGE_CAPTURE_SUCCEEDED, currency: EUR }

@@ -38,6 +38,8 @@ events:
   no-movement:
     - { "json:/operations/-/pending": "true" }
     - { "event:status": ["3*", "4*", "5*"] }
+    - { "event:type": [authorize, cancel, renew, subscribe, session, checkout] }
+    - { "json:/operations/0/type": "" }
 
 samples:
   - defaults: { type: capture, currency: DKK }

@@ -40,6 +40,8 @@ events:
     - { when: { "json:/type": REFUND_COMPLETED }, kind: refunded, reference: "json:/data/id" }
   payment: ["json:/data/payment", "json:/data/original_transaction_id", "event:transaction"]
   inherits-order: [{ "event:type": "REFUND_*", "json:/data/payment": "*" }]
+  no-movement:
+    - { "event:type": [PAYMENT_SUCCEEDED, PAYMENT_CAPTURED, PAYMENT_UPDATED, PAYMENT_FAILED, PAYMENT_EXPIRED, PAYMENT_CANCELED, "PAYMENT_METHOD_*", PAYMENT_REFUND_FAILED, PAYMENT_REFUND_REJECTED, "CARD_*", "INVOICE_*", "ORDER_*", "SUBSCRIPTION_*", "ESCROW_*", "WALLET_*", "TRANSFER_*", "BENEFICIARY_*", "IDENTITY_*"] }
 
 answers:
   success: { status: 200 }

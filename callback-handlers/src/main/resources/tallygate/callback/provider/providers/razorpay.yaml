@@ -56,10 +56,14 @@ events:
   overrides:
     status: json:/payload/dispute/entity/status
     amount: { when: { "event:type": "payment.dispute.*" }, value: "json:/payload/dispute/entity/amount", currency: "json:/payload/dispute/entity/currency", unit: minor }
+  announces:
+    # Only a lost dispute is deducted.
+    - { when: { "event:type": payment.dispute.won }, money: nothing }
   no-movement:
     # The amount is deducted only when a dispute is lost.
     - { "event:type": ["refund.created", "refund.speed_changed", "payment.dispute.created", "payment.dispute.under_review", "payment.dispute.action_required", "payment.dispute.closed"] }
     - { "event:type": refund.processed, "json:/payload/payment/entity/captured": "false" }
+    - { "event:type": [payment.authorized, payment.failed, payment.pending, "payment.downtime.*", "order.notification.*", "invoice.*", "subscription.*", "payment_link.*", "qr_code.*", "virtual_account.*", "token.*", "account.*", "product.*", "fund_account.*", "payout_link.*", "transaction.*", "engage.*"] }
 
 samples:
   - defaults: { type: payment.captured, currency: INR }

@@ -40,6 +40,10 @@ events:
     amount:
       - { when: { "json:/*/transaction/currency": "" }, value: "json:/*/transaction/amount_in_cents", currency: "key:currency", unit: minor }
   test: [{ "json:/*/transaction/test": "true" }]
+  announces:
+    - { when: { "event:type": ["*chargeback*", "*Chargeback*"] }, money: out }
+  no-movement:
+    - { "event:type": "!*refund*", "name:": "!*successful_payment*" }
 
 samples:
   - defaults: { type: successful_payment_notification, currency: USD }

@@ -36,6 +36,7 @@ events:
     - { when: { "json:/event": ORDER_COMPLETED }, kind: paid, reference: "json:/order_id" }
   no-movement:
     - { "event:type": ["DISPUTE_UNDER_REVIEW"] }
+    - { "event:type": [ORDER_AUTHORISED, ORDER_CANCELLED, ORDER_FAILED, "ORDER_PAYMENT_*", "ORDER_INCREMENTAL_AUTHORISATION_*", "SUBSCRIPTION_*"] }
 
 samples:
   - defaults: { type: ORDER_COMPLETED }

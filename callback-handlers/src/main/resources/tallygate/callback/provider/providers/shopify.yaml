@@ -45,11 +45,18 @@ events:
     - { when: { "event:type": "orders/*" }, value: "order-{json:/id}" }
   # Only the order's own events have its name.
   provisional-order: [{ "json:/order_id": "*" }]
-  no-movement:
+  announces:
     # Their transactions are booked.
-    - { "event:type": ["orders/*", "tender_transactions/*"] }
-    - { "event:type": refunds/create, "json:/transactions/0/id": "" }
+    - { when: { "event:type": orders/paid, "json:/total_price": ["0", "0.0", "0.00"] }, money: nothing }
+    - { when: { "event:type": orders/paid }, money: in, reference: "text:*" }
+    - { when: { "event:type": refunds/create, "json:/transactions/0/status": success, "json:/transactions/0/kind": refund }, money: out, reference: "json:/transactions/0/id" }
+  no-movement:
+    - { "event:type": order_transactions/create, "json:/kind": [authorization, emv_authorization, void, suggested_refund] }
+    - { "event:type": order_transactions/create, "json:/status": "!success" }
     - { "event:type": "disputes/*", "json:/type": inquiry }
+    - { "event:type": "disputes/*", "event:status": [charge_refunded, prevented] }
+    # Money moves only in transactions and disputes.
+    - { "event:type": "!order_transactions/*", "header:X-Shopify-Topic": "!disputes/*" }
 
 answers:
   success: { status: 200 }

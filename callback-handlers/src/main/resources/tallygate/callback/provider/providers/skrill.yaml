@@ -43,6 +43,8 @@ events:
     # After a conversion, mb_amount can have more decimals than its currency.
     amount:
       - { when: { "key:trust-unsigned-fields": "true", "form:amount": "*" }, value: "form:amount", currency: "form:currency", unit: major }
+  no-movement:
+    - { "event:status": ["0", "-1", "-2"] }
 
 samples:
   - defaults: { type: "2", currency: EUR }

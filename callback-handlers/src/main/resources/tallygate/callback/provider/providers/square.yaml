@@ -57,6 +57,8 @@ events:
     - { "event:type": "dispute.evidence*" }
     - { "event:status": ["INQUIRY_*"] }
     - { "event:type": ["invoice.refunded", "terminal.refund.*"] }
+    - { "event:type": ["payment.*", "refund.*"], "event:status": [APPROVED, PENDING, CANCELED, FAILED, REJECTED] }
+    - { "event:type": ["order.*", "invoice.*", "subscription.*", "terminal.*", "card.*", "catalog.*", "inventory.*", "location.*", "merchant.*", "booking.*", "labor.*", "loyalty.*", "gift_card.*", "team_member.*", "job.*", "vendor.*", "device.*", "bank_account.*", "oauth.*", "online_checkout.*", "transfer_order.*", "webhooks.*"] }
 
 samples:
   - defaults: { type: payment.updated, currency: USD }

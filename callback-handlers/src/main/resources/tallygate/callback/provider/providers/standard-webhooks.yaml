@@ -37,6 +37,10 @@ events:
   amount: { value: "json:/data/amount", currency: "json:/data/currency", unit: minor }
   time: { value: "json:/timestamp", unit: iso }
   digest: ["json:"]
+  announces:
+    # Each sender has types of its own.
+    - { when: { "event:type": ["*refund*", "*dispute*", "*chargeback*"], "event:status": [pending, failed] }, money: nothing }
+    - { when: { "event:type": ["*refund*", "*dispute*", "*chargeback*"] }, money: out }
 
 samples:
   - mode: v1

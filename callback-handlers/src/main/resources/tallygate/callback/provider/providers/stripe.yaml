@@ -128,18 +128,18 @@ events:
       - { when: { "event:type": "invoice.*", "event:status": "!paid", "json:/data/object/amount_due": "*" }, value: "json:/data/object/amount_due", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
       - { when: { "event:type": [charge.captured, charge.succeeded], "json:/data/object/captured": "true", "json:/data/object/amount_captured": "*" }, value: "json:/data/object/amount_captured", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
   ping: [{ "event:type": [ping, v2.core.event_destination.ping] }]
+  announces:
+    # Other events book these. An inquiry (warning_*) withdraws nothing, and neither does the release of an authorisation.
+    - { when: { "event:type": charge.refunded, "json:/data/object/captured": "!false" }, money: out, total: true }
+    - { when: { "event:type": [charge.dispute.created, charge.dispute.closed], "event:status": [needs_response, under_review, lost] }, money: out }
+    - { when: { "event:type": charge.dispute.closed, "event:status": won }, money: in }
+    - { when: { "event:type": ["refund.*", "charge.refund.*"], "event:status": canceled }, money: nothing }
   no-movement:
-    # Other events book these.
-    - { "event:type": ["charge.refunded", "charge.dispute.created", "charge.dispute.updated", "charge.dispute.closed", "checkout.session.*"] }
-    - { "event:type": ["refund.*", "charge.refund.*"], "event:status": [requires_action, canceled] }
-    # These change no order's balance.
-    - { "event:type": ["application_fee.*", "invoiceitem.*", "invoice.*", "credit_note.*", "issuing_*", "topup.*", "treasury.*", "source.*", "customer_cash_balance_transaction.*"] }
-  companions:
-    - { type: charge.refunded, booked-by: [refund.created, refund.updated, refund.failed, charge.refund.updated] }
-    # An inquiry (warning_*) withdraws nothing.
-    - { type: charge.dispute.created, status: [needs_response, under_review, lost], booked-by: charge.dispute.funds_withdrawn }
-    - { type: charge.dispute.closed, status: lost, booked-by: charge.dispute.funds_withdrawn }
-    - { type: charge.dispute.closed, status: won, booked-by: charge.dispute.funds_reinstated }
+    - { "event:type": [charge.succeeded, charge.captured, charge.pending, charge.failed, charge.expired, charge.updated, charge.refunded, charge.dispute.created, charge.dispute.updated, charge.dispute.closed] }
+    - { "event:type": [payment_intent.created, payment_intent.processing, payment_intent.requires_action, payment_intent.amount_capturable_updated, payment_intent.partially_funded, payment_intent.payment_failed, payment_intent.canceled] }
+    - { "event:type": ["refund.*", "charge.refund.*"], "event:status": [pending, requires_action] }
+    - { "event:type": ["checkout.*", "invoice.*", "invoice_payment.*", "invoiceitem.*", "credit_note.*", "customer.*", "customer_cash_balance_transaction.*", "cash_balance.*", "subscription_schedule.*", "quote.*", "payment_link.*", "payment_method.*", "setup_intent.*", "source.*", "mandate.*", "review.*", "radar.*"] }
+    - { "event:type": ["account.*", "application_fee.*", "balance.*", "balance_settings.*", "billing.*", "billing_portal.*", "capability.*", "capital.*", "climate.*", "coupon.*", "entitlements.*", "file.*", "financial_connections.*", "identity.*", "issuing_*", "order.*", "person.*", "plan.*", "price.*", "product.*", "promotion_code.*", "recipient.*", "reporting.*", "reserve.*", "sigma.*", "sku.*", "tax.*", "tax_rate.*", "terminal.*", "test_helpers.*", "topup.*", "treasury.*", "v1.billing.*", "v2.*", ping] }
 
 currency-spelling: lower
 
@@ -181,8 +181,8 @@ page:
   refunds: booked
   chargebacks: booked
   subscribe: "payment_intent.succeeded, charge.succeeded, charge.captured, checkout.session.completed, checkout.session.async_payment_succeeded, refund.created, refund.updated, refund.failed, charge.refund.updated, charge.dispute.funds_withdrawn, charge.dispute.funds_reinstated, invoice.paid, invoice_payment.paid"
-  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported after five minutes. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. For subscriptions, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount."
-  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，五分钟后会报告。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。订阅请把 `order_id` 写入订阅的 metadata。请使用快照事件，精简事件不含金额。"
+  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. For subscriptions, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount."
+  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，会产生差异记录。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。订阅请把 `order_id` 写入订阅的 metadata。请使用快照事件，精简事件不含金额。"
   key-secrets-zh: "端点的签名密钥（whsec_…，整段文本），见 Developers › Webhooks › 该端点"
   retries-for: 3d
   dashboard-en: Developers › Webhooks › Add endpoint; choose the events, then reveal the signing secret of that endpoint.

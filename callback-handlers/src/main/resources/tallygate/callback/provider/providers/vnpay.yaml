@@ -32,6 +32,12 @@ events:
   overrides:
     # All abandoned payments have the transaction number 0.
     id: { when: { "event:transaction": "0" }, value: "{query:vnp_TxnRef}:{query:vnp_ResponseCode}" }
+  announces:
+    # Debited, but held as suspicious.
+    - { when: { "event:status": "07" }, money: in }
+  no-movement:
+    - { "event:status": "!00" }
+    - { "query:vnp_TransactionStatus": ["01", "02"] }
 
 answers:
   # ipn-result-for-vnpay.constant.ts: 00 ends the retries, 97 is a bad checksum, 99 asks for a retry.

@@ -36,6 +36,9 @@ events:
     amount:
       - { when: { "json:/currency": "" }, value: "json:/amount", currency: "key:currency", unit: minor }
   ping: [{ body: "{}" }]
+  no-movement:
+    # COMPLETED says only that the bank has accepted the order.
+    - { "event:status": [PENDING, COMPLETED, FAILED, NOT_RECEIVED, "*_REDIRECT", "*_BY_USER", "*_BY_BANK", "*_BY_RISK", "*_AT_BANK", "AWAITING_*", "AUTHORISED_*", "PROVIDER_*", REFUND_REJECTED, REFUND_FAILED] }
 
 samples:
   - defaults: { type: RECEIVED, currency: GBP }

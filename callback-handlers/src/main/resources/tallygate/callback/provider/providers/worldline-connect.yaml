@@ -45,10 +45,13 @@ events:
     - { when: { "event:type": "refund.refunded" }, kind: refunded, reference: "json:/refund/id" }
   merchant: json:/merchantId
   payment: "json:/payment/id"
-  unbooked: [{ "event:type": payment.paid_increment }]
   ping: [{ "event:type": payment.test }]
+  announces:
+    - { when: { "event:type": payment.paid_increment }, money: unknown }
+    - { when: { "event:type": payment.reversed }, money: out }
   no-movement:
     - { "event:type": ["refund.created", "refund.pending_approval", "refund.cancelled", "refund.captured", "payment.refunded"] }
+    - { "event:type": [payment.created, payment.redirected, "payment.pending_*", payment.account_verified, payment.authorization_requested, payment.capture_requested, payment.cancelled, "payment.rejected*", payment.test, refund.refund_requested, "refund.rejected*", "paymentlink.*"] }
 
 answers:
   success: { status: 200 }

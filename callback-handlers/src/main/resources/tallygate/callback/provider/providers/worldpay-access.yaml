@@ -37,9 +37,13 @@ events:
   payment: ["event:transaction", "event:order"]
   # Some events of a payment have no downstreamReference.
   references: event:order
+  announces:
+    - { when: { "event:type": settlementFailed }, money: out }
   no-movement:
     # "refunded" confirms an earlier sentForRefund.
     - { "event:type": refunded }
+    - { "event:type": [sentForAuthorization, authorized, refused, cancelled, error, expired, settled, informationRequested, tokenCreated] }
+    - { "json:/eventDetails/classification": payout }
 
 answers:
   # Not acknowledging delays or loses later events (developer.worldpay.com/products/events).

@@ -26,6 +26,8 @@ events:
   effects:
     - { when: { "json:/type": ["1", ""] }, kind: paid, reference: "inner:/zp_trans_id" }
   app: inner:/app_id
+  no-movement:
+    - { "event:type": "2" }
 
 answers:
   # 1 success, -1 wrong mac, 0 try again (public integrations).

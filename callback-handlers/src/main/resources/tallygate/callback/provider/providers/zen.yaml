@@ -28,6 +28,8 @@ events:
   amount: { value: "json:/amount", currency: "json:/currency", unit: major }
   effects:
     - { when: { "key:trust-unsigned-fields": "true", "event:type": "TRT_PURCHASE", "event:status": "ACCEPTED" }, kind: paid, reference: "event:order" }
+  no-movement:
+    - { "event:status": [PENDING, AUTHORIZED, REJECTED, CANCELED] }
 
 answers:
   success: { status: 200, content-type: application/json, body: '{{"status":"ok"}' }

@@ -302,8 +302,12 @@ class ConformanceTest {
     @MethodSource("signed")
     void unknownDisputeEventIsReported(SampleEndpoint endpoint) {
         ProviderFixture fixture = ProviderFixture.of(endpoint);
-        assumeFalse(Set.of("momo", "zalopay").contains(endpoint.provider()), "its types are numbers");
-        assumeFalse(Set.of("wise", "riskified").contains(endpoint.provider()), "it reports no customer payments");
+        assumeFalse(Set.of("momo", "vnpay", "zalopay").contains(endpoint.provider()), "its types are numbers");
+        assumeFalse(endpoint.provider().equals("shopify"), "only its topics for transactions and disputes move money");
+        assumeFalse(
+                Set.of("adyen-platform", "dwolla", "github", "riskified", "wise")
+                        .contains(endpoint.provider()),
+                "it reports no customer payments");
         String type = "chargeback_posted";
         var sample = new SampleEvent(type, "EV-1", 1, "A-7", "7001", OptionalLong.of(100), "");
         Judgement result = fixture.provider()
@@ -315,6 +319,6 @@ class ConformanceTest {
                         .toList()
                 : List.of();
         assumeTrue(!events.isEmpty(), "no such event can be generated");
-        assertThat(events).allMatch(event -> event.facts().unbooked());
+        assertThat(events).allMatch(event -> event.facts().announcement().isOfMoney());
     }
 }

@@ -29,6 +29,7 @@ class ForgeriesTest {
     private static final int BYTES_OF_A_HEADER = 8;
     private static final Set<String> IDENTITY_UNSIGNED = Set.of(
             "2checkout",
+            "chargebee",
             "github",
             "iyzico",
             "mercadopago",

@@ -107,7 +107,7 @@ class AppStoreTest {
         assertThat(event.effect().map(PaymentEvent.Effect::key).orElse("none") + " "
                         + event.amountMinor().orElse(-1))
                 .isEqualTo(expected);
-        assertThat(event.facts().unbooked()).isFalse();
+        assertThat(event.facts().announcement().isOfMoney()).isEqualTo(type.equals("REFUND_REVERSED"));
         assertThat(event.facts().mode()).isEqualTo(PaymentFacts.Mode.LIVE);
     }
 

@@ -68,7 +68,7 @@ class CompletedWebhooksTest {
                 .events().stream()
                         .map(event -> event.effect()
                                         .map(PaymentEvent.Effect::key)
-                                        .orElse(event.facts().unbooked() ? "reported" : "none")
+                                        .orElse(event.facts().announcement().isOfMoney() ? "reported" : "none")
                                 + " " + event.amountMinor().orElse(-1) + " of "
                                 + event.facts().paymentId())
                         .toList();

@@ -129,7 +129,7 @@ class GooglePlayTest {
         return events(member).stream()
                 .map(event -> event.effect()
                         .map(effect -> effect.key() + " " + event.amountMinor().orElse(-1) + " " + event.bizId())
-                        .orElse(event.facts().unbooked() ? "reported" : event.eventType()))
+                        .orElse(event.facts().announcement().isOfMoney() ? "reported" : event.eventType()))
                 .toList();
     }
 

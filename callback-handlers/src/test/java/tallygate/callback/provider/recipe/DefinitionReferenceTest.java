@@ -26,7 +26,7 @@ class DefinitionReferenceTest {
     /** The sections that no built-in definition has. */
     private static final String RARE = """
         answers: { handshake: {} }
-        events: { companions: {} }
+        events: { companions: {}, announces: {} }
         verify: { algorithm-from: {} }
         """;
 

@@ -140,9 +140,9 @@ record PageText(Language language, ProviderNotes notes) {
             out.append("**").append(text("reconciliation-only")).append("**\n\n");
         }
         out.append(say(
-                "A refund or dispute that is not booked opens a discrepancy. See [what each provider"
+                "Money that is announced but not booked opens a discrepancy. See [what each provider"
                         + " books](README.md).\n\n",
-                "未入账的退款或争议会产生一条差异记录。参见[各渠道的入账范围](README.md)。\n\n"));
+                "已通知却未入账的资金变动会产生一条差异记录。参见[各渠道的入账范围](README.md)。\n\n"));
         if (definition.keys().stream().anyMatch(key -> key.name().equals("trust-unsigned-fields"))) {
             out.append(say(
                     "This provider does not sign every field that booking relies on: someone who obtains one"

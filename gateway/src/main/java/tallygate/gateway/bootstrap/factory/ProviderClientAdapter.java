@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
-import tallygate.callback.provider.CompanionRule;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
@@ -99,14 +98,6 @@ record ProviderClientAdapter(
         return bindings.get().bound().values().stream()
                 .flatMap(provider -> provider.stateQuery().stream())
                 .flatMap(query -> query.openTypes().stream())
-                .collect(Collectors.toSet());
-    }
-
-    @Override
-    public Set<String> announcingTypes() {
-        return bindings.get().bound().values().stream()
-                .flatMap(provider -> provider.companionRules().stream())
-                .map(CompanionRule::type)
                 .collect(Collectors.toSet());
     }
 }

@@ -8,7 +8,6 @@ import tallygate.config.AskingConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Mode;
 import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.payment.CompanionEventCheck;
 import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.reconcile.imports.FetchStore;
 import tallygate.gateway.reconcile.imports.StatementFetcher;
@@ -108,18 +107,7 @@ public final class ReconciliationFactory {
                 recovery("questioner"),
                 providerClients(),
                 this::schedule,
-                event -> {
-                    if (event.eventType().equals(InquiryProcessor.REPORT_TYPE)) {
-                        enqueueDownload(event);
-                    } else if (!event.isHeld()) {
-                        companionCheck().check(event.id());
-                    }
-                });
-    }
-
-    public CompanionEventCheck companionCheck() {
-        return new CompanionEventCheck(
-                endpoint -> bindings.get().provider(endpoint), stores.admin(), stores.ledger(), stores.discrepancies());
+                this::enqueueDownload);
     }
 
     /** Schedules the download of a batch report, filed under the day of its notification. */

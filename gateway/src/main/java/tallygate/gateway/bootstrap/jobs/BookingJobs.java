@@ -9,6 +9,7 @@ import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.payment.Booker;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.BookingHandOver;
+import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.payment.LedgerMonitor;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
@@ -35,6 +36,7 @@ public final class BookingJobs {
     private final PaymentStore payments;
     private final Booker booker;
     private final LedgerMonitor monitor;
+    private final GapReports gaps;
     private final JobScheduler jobs;
     private final BackgroundJob newEvents;
     private volatile LedgerState state = LedgerState.COMPLETE;
@@ -50,6 +52,7 @@ public final class BookingJobs {
         this.booker = new Booker(stores.booker(context, newIds), payments, delivery, runtime);
         this.jobs = runtime.newScheduler();
         this.monitor = new LedgerMonitor(stores.ledgerCheck(), stores.ledger(), stores.discrepancies(), runtime);
+        this.gaps = stores.gapReports();
         this.newEvents = jobs.definePaced("ledger-booking", RETRY_DELAY, booker::bookNew);
         Gauge.builder("tallygate.ledger.complete", () -> state == LedgerState.COMPLETE ? 1 : 0)
                 .description("1 once the tasks of earlier versions are in the ledger and no such node is running.")
@@ -62,6 +65,11 @@ public final class BookingJobs {
         jobs.definePaced("payment-linking", RETRY_DELAY, booker::bookDue).start();
         jobs.definePaced("ledger-history", HISTORY_INTERVAL, this::enterHistory).start();
         jobs.definePaced("ledger-check", LedgerMonitor.INTERVAL, monitor::checkChanged)
+                .start();
+        jobs.definePaced(
+                        "ledger-gaps",
+                        LedgerMonitor.INTERVAL,
+                        () -> gaps.update() ? NextRun.NOW : NextRun.after(LedgerMonitor.INTERVAL))
                 .start();
         jobs.schedule("ledger-sweep", LedgerMonitor.INTERVAL, monitor::sweep);
         jobs.schedule("booking-delay", LedgerMonitor.INTERVAL, monitor::watchBooking);

@@ -4,7 +4,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
-import tallygate.gateway.payment.CompanionEventCheck;
 import tallygate.gateway.reconcile.recovery.InquiryProcessor;
 import tallygate.gateway.reconcile.recovery.InquiryStore;
 import tallygate.gateway.runtime.NextRun;
@@ -14,14 +13,13 @@ final class InquiryJob {
     static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final InquiryProcessor processor;
-    private final CompanionEventCheck companions;
+
     private final InquiryStore inquiries;
     private final AtomicLong open = new AtomicLong();
 
-    InquiryJob(
-            InquiryProcessor processor, CompanionEventCheck companions, InquiryStore inquiries, MeterRegistry meters) {
+    InquiryJob(InquiryProcessor processor, InquiryStore inquiries, MeterRegistry meters) {
         this.processor = processor;
-        this.companions = companions;
+
         this.inquiries = inquiries;
         Gauge.builder("tallygate.questions.open", open, AtomicLong::get)
                 .description("Payments with an open status inquiry.")
@@ -30,7 +28,7 @@ final class InquiryJob {
 
     NextRun run() throws InterruptedException {
         boolean hasMore = processor.round();
-        companions.resolveLateArrivals();
+
         open.set(inquiries.countOpen());
         return hasMore ? NextRun.NOW : NextRun.after(INTERVAL);
     }

@@ -145,11 +145,7 @@ public final class MaintenanceJobs implements AutoCloseable {
                         "payment-inquiry",
                         InquiryJob.INTERVAL,
                         LONG_RUN,
-                        new InquiryJob(
-                                factory.inquiryProcessor(),
-                                factory.companionCheck(),
-                                stores.inquiries(),
-                                runtime.meters())::run)
+                        new InquiryJob(factory.inquiryProcessor(), stores.inquiries(), runtime.meters())::run)
                 .start();
         var deliveries = new ApprovedDeliveriesJob(
                 stores.reconciliation().reports(), accounts::account, factory.reconciliation("approved-deliveries"));

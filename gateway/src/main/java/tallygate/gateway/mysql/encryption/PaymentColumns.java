@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.RowValues;
@@ -43,6 +44,9 @@ public final class PaymentColumns {
             lines.add(assignment(ledger.assignedOrder(), ledger.assignedAtMillis()));
         }
         ledger.reportedMinor().ifPresent(minor -> lines.add(new Header("reported", Long.toString(minor))));
+        if (ledger.announcement().isOfMoney()) {
+            lines.add(new Header("announces", ledger.announcement().encoded()));
+        }
         return lines.isEmpty() ? null : RequestBytes.headers(lines);
     }
 
@@ -72,6 +76,10 @@ public final class PaymentColumns {
         String effect = "";
         int rank = PaymentFacts.FIRST_RANK;
         OptionalLong reported = OptionalLong.empty();
+        int flags = row.getInt(column);
+        // Version 0.3.0 stored only the flag.
+        Announcement announcement =
+                (flags & PaymentInfo.Flag.ANNOUNCES.bit()) == 0 ? Announcement.NOTHING : Announcement.UNKNOWN;
         String[] source = {"", ""};
         String[] assigned = {"0", ""};
         for (Header line : RequestBytes.headers(RowValues.bytes(row, column + 1))) {
@@ -85,6 +93,7 @@ public final class PaymentColumns {
                 case "rank" -> rank = Integer.parseInt(line.value());
                 case "source" -> source = pair(line);
                 case "reported" -> reported = OptionalLong.of(Long.parseLong(line.value()));
+                case "announces" -> announcement = Announcement.decode(line.value());
                 case "assigned" -> assigned = pair(line);
                 default -> {
                     // Written by a newer version.
@@ -94,8 +103,8 @@ public final class PaymentColumns {
         Optional<TaskId> sourceTask =
                 source[0].isEmpty() ? Optional.empty() : Optional.of(new TaskId(Long.parseLong(source[0])));
         var ledger = new PaymentInfo.Ledger(
-                effect, rank, sourceTask, source[1], assigned[1], Long.parseLong(assigned[0]), reported);
-        return new PaymentInfo(row.getInt(column), ids, reverses, uncaptured, batchId, formerAccounts, ledger);
+                effect, rank, sourceTask, source[1], assigned[1], Long.parseLong(assigned[0]), reported, announcement);
+        return new PaymentInfo(flags, ids, reverses, uncaptured, batchId, formerAccounts, ledger);
     }
 
     /** The line that records an operator's choice of order. The last one counts. */

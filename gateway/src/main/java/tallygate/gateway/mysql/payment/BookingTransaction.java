@@ -310,6 +310,7 @@ final class BookingTransaction {
             }
         }
         report(tools);
+        MySqlGapReports.write(session, results);
         resolveEarlierFailures(tools);
         for (Map.Entry<TaskId, Damage> task : damaged.entrySet()) {
             defer(session, tools, task.getKey(), task.getValue());

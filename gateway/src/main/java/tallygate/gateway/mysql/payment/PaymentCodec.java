@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.ledger.EffectKey;
@@ -97,7 +98,10 @@ final class PaymentCodec {
         number("rank", fact.reference().rank());
         number("time", fact.time().toEpochMilli());
         word("mode", fact.mode(), PaymentFacts.Mode.LIVE);
-        word("source", fact.source(), Fact.Source.WEBHOOK);
+        // Version 0.3.0 must be able to read the source after a rollback.
+        word("source", fact.isOpening() ? Fact.Source.RECOVERED : fact.source(), Fact.Source.WEBHOOK);
+        flag("opening", fact.isOpening());
+        text("announces", fact.announcement().isOfMoney() ? fact.announcement().encoded() : "");
         word("state", fact.admission().state(), Fact.Admission.State.ADMITTED);
         text("follows", fact.admission().carrierEvent());
         flag("movement", fact.admission().coversMovement());
@@ -195,11 +199,12 @@ final class PaymentCodec {
                         node.path("rank").asInt()),
                 Instant.ofEpochMilli(node.path("time").asLong()),
                 word(node, "mode", PaymentFacts.Mode.LIVE),
-                word(node, "source", Fact.Source.WEBHOOK),
+                node.has("opening") ? Fact.Source.OPENING : word(node, "source", Fact.Source.WEBHOOK),
                 new Fact.Admission(
                         word(node, "state", Fact.Admission.State.ADMITTED),
                         text(node, "follows"),
-                        node.path("movement").asBoolean()));
+                        node.path("movement").asBoolean()),
+                node.has("announces") ? Announcement.decode(text(node, "announces")) : Announcement.NOTHING);
     }
 
     private static Entry entry(JsonNode node) {

@@ -72,19 +72,19 @@ public final class InquiryProcessor {
         }
     }
 
-    /** @param announcements receives the events that announce a report, a refund or a dispute */
+    /** @param reports receives the events that announce a report */
     public InquiryProcessor(
             Stores stores,
             Recovery recovery,
             ProviderClients providerClients,
             Supplier<Schedule> schedule,
-            Consumer<InquiryStore.Candidate> announcements) {
+            Consumer<InquiryStore.Candidate> reports) {
         this.stores = stores;
         this.recovery = recovery;
         this.providerClients = providerClients;
 
         this.schedule = schedule;
-        this.scanner = new PendingPaymentScanner(stores, providerClients, schedule, announcements);
+        this.scanner = new PendingPaymentScanner(stores, providerClients, schedule, reports);
     }
 
     /** Opens new inquiries and runs those that are due. Returns whether more may be due now. */

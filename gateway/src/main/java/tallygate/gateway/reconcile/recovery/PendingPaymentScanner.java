@@ -23,15 +23,15 @@ final class PendingPaymentScanner {
     private final InquiryProcessor.Stores stores;
     private final ProviderClients providerClients;
     private final Supplier<InquiryProcessor.Schedule> schedule;
-    private final Consumer<InquiryStore.Candidate> announcements;
+    private final Consumer<InquiryStore.Candidate> reports;
 
-    /** @param announcements receives the events that announce a report, a refund or a dispute */
+    /** @param reports receives the events that announce a report */
     PendingPaymentScanner(
             InquiryProcessor.Stores stores,
             ProviderClients providerClients,
             Supplier<InquiryProcessor.Schedule> schedule,
-            Consumer<InquiryStore.Candidate> announcements) {
-        this.announcements = announcements;
+            Consumer<InquiryStore.Candidate> reports) {
+        this.reports = reports;
         this.stores = stores;
         this.providerClients = providerClients;
         this.schedule = schedule;
@@ -40,9 +40,7 @@ final class PendingPaymentScanner {
     void find() {
         InquiryProcessor.Schedule delays = schedule.get();
         Set<String> types = new HashSet<>(providerClients.openTypes());
-        Set<String> announcing = new HashSet<>(providerClients.announcingTypes());
-        announcing.add(InquiryProcessor.REPORT_TYPE);
-        types.addAll(announcing);
+        types.add(InquiryProcessor.REPORT_TYPE);
         for (int step = 0; step < STEPS_MAX; step++) {
             Optional<InquiryStore.Scan> scan =
                     stores.inquiries().scan(types, delays.after(0), delays.until(), SCAN_ROWS);
@@ -52,16 +50,14 @@ final class PendingPaymentScanner {
             }
             scan.get().found().candidates().stream()
                     .collect(Collectors.groupingBy(InquiryStore.Candidate::source))
-                    .forEach((source, candidates) -> openInquiries(source, candidates, announcing, delays));
+                    .forEach((source, candidates) -> openInquiries(source, candidates, delays));
             stores.inquiries().advanceCursor(scan.get());
         }
     }
 
     private void openInquiries(
-            String source,
-            List<InquiryStore.Candidate> candidates,
-            Set<String> announcing,
-            InquiryProcessor.Schedule delays) {
+            String source, List<InquiryStore.Candidate> candidates, InquiryProcessor.Schedule delays) {
+
         Map<String, LocalPayment> ended = stores.tasks()
                 .byEffects(
                         source,
@@ -69,8 +65,8 @@ final class PendingPaymentScanner {
                                 .flatMap(candidate -> finalEffects(candidate).stream())
                                 .collect(Collectors.toSet()));
         for (InquiryStore.Candidate candidate : candidates) {
-            if (announcing.contains(candidate.eventType())) {
-                announcements.accept(candidate);
+            if (candidate.eventType().equals(InquiryProcessor.REPORT_TYPE)) {
+                reports.accept(candidate);
                 continue;
             }
             boolean isQueryable = providerClients

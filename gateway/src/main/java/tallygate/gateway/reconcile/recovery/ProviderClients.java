@@ -38,10 +38,5 @@ public interface ProviderClients {
     /** The non-final event types of all endpoints that can be queried. */
     Set<String> openTypes();
 
-    /** The event types that a {@link tallygate.callback.provider.CompanionRule} of some endpoint applies to. */
-    default Set<String> announcingTypes() {
-        return Set.of();
-    }
-
     QueryTools tools();
 }

@@ -50,7 +50,9 @@ class LifecycleTest {
         if (!event.hold().isEmpty()) {
             return event.hold();
         }
-        return event.effect().map(PaymentEvent.Effect::key).orElse(event.facts().unbooked() ? "reported" : "none")
+        return event.effect()
+                        .map(PaymentEvent.Effect::key)
+                        .orElse(event.facts().announcement().isOfMoney() ? "reported" : "none")
                 + (event.amountMinor().isPresent() ? " " + event.amountMinor().getAsLong() : "");
     }
 }

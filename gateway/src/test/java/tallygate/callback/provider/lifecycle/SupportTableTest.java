@@ -66,7 +66,7 @@ class SupportTableTest {
     }
 
     private static Optional<Handling> handling(PaymentEvent event, String movement) {
-        if (event.facts().unbooked()) {
+        if (event.effect().isEmpty() && event.facts().announcement().isOfMoney()) {
             String words = (event.bizType() + event.eventType() + event.providerTxnId()).toLowerCase(Locale.ROOT);
             return Optional.of(Handling.REPORTED)
                     .filter(_ -> movement.equals(

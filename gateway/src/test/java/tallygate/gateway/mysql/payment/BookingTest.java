@@ -305,18 +305,6 @@ class BookingTest {
     }
 
     @Test
-    void eventsWithoutARuleShareOneDiscrepancyUntilItIsResolved() {
-        book(event("1").type("chargeback").unbooked());
-        book(event("2").type("chargeback").ids("q").unbooked());
-        assertThat(discrepancies("unbooked-event")).isOne();
-
-        rig.execute("UPDATE discrepancy SET status = 2, resolved_by = 'operator'");
-        book(event("3").type("chargeback").unbooked());
-        book(event("4").type("chargeback").unbooked());
-        assertThat(discrepancies("unbooked-event")).isOne();
-    }
-
-    @Test
     void aConflictOfOrdersIsReportedUntilAnOperatorDecides() {
         TaskId first = book(event("first", "paid:pay_1", 100).order("A"));
         book(event("second", "paid:pay_1", 100).order("B").second(1));

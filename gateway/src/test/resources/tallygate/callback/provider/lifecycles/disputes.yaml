@@ -32,7 +32,7 @@
     - body: '{"eventId":"e1","eventDetails":{"classification":"payment","transactionReference":"A-7","type":"sentForSettlement","amount":{"value":9000,"currencyCode":"EUR"},"downstreamReference":"d1"}}'
       expect: "captured:e1 9000"
     - body: '{"eventId":"e2","eventDetails":{"classification":"payment","transactionReference":"A-7","type":"informationRequested","amount":{"value":4000,"currencyCode":"EUR"}}}'
-      expect: "reported 4000"
+      expect: "none 4000"
     - body: '{"eventId":"e3","eventDetails":{"classification":"payment","transactionReference":"A-7","type":"chargedBack","amount":{"value":4000,"currencyCode":"EUR"}}}'
       expect: "charged-back:e3 4000"
 - name: lost dispute

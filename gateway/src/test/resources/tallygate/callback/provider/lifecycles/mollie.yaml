@@ -10,7 +10,7 @@
       expect: "none 9000"
       stored: "56f52eba event_53"
     - body: '{"id":"event_54","type":"capture.succeeded","entityId":"cpt_1","_embedded":{"entity":{"id":"cpt_1","mode":"live","amount":{"value":"90.00","currency":"EUR"},"description":"Lamp","paymentId":"tr_1"}}}'
-      expect: "none 9000"
+      expect: "reported 9000"
       stored: "ff02176f event_54"
     - body: '{"id":"event_55","type":"payment.paid","entityId":"tr_1","_embedded":{"entity":{"id":"tr_1","mode":"live","amount":{"value":"90.00","currency":"EUR"},"description":"Lamp","metadata":{"order_id":"A-7"}}}}'
       expect: "paid:tr_1 9000"

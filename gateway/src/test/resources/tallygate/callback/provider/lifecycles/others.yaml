@@ -331,7 +331,7 @@
   net: { "A-7": 7000 }
   steps:
     - body: '{"notificationId":"fraud.approved","eventType":"net.authorize.payment.fraud.approved","payload":{"responseCode":1,"id":"41","invoiceNumber":"A-7","authAmount":90}}'
-      expect: "none 9000"
+      expect: "reported 9000"
       stored: "1c4efc15 fraud.approved"
     - body: '{"notificationId":"priorAuthCapture.created","eventType":"net.authorize.payment.priorAuthCapture.created","payload":{"responseCode":1,"id":"41","invoiceNumber":"A-7","authAmount":70}}'
       expect: "paid:41 7000"

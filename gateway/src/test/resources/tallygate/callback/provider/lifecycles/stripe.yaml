@@ -19,7 +19,7 @@
       expect: "refunded:re_2 2000"
       stored: "832495bc evt_5"
     - body: '{"id":"evt_6","api_version":"2025-09-30.clover","livemode":true,"type":"charge.refunded","data":{"object":{"id":"ch_1","amount":9000,"amount_refunded":3000,"payment_intent":"pi_1","currency":"eur"}}}'
-      expect: "none 3000"
+      expect: "reported 3000"
       stored: "8e5a14d6 evt_6"
     - body: '{"id":"evt_7","api_version":"2025-09-30.clover","livemode":true,"type":"charge.dispute.funds_withdrawn","data":{"object":{"id":"dp_1","amount":6000,"status":"needs_response","charge":"ch_1","payment_intent":"pi_1","currency":"eur"}}}'
       expect: "charged-back:dp_1 6000"

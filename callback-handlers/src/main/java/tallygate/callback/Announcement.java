@@ -1,0 +1,50 @@
+package tallygate.callback;
+
+/**
+ * What an event says about money that it does not book itself. The ledger reports it for as long as no entry matches.
+ *
+ * @param reference that of the effect which would book it, or {@link #ANY}
+ * @param isDispute whether {@link #ANY} stands for a chargeback or its reversal, rather than for any other movement
+ * @param totalMinor for {@link #ANY}, the least that such movements add up to; 0 if unknown
+ */
+public record Announcement(Direction direction, String reference, boolean isDispute, long totalMinor) {
+    /** Any movement of the payment in that direction. */
+    public static final String ANY = "*";
+
+    public static final Announcement NOTHING = new Announcement(Direction.NOTHING, ANY, false, 0);
+    public static final Announcement UNKNOWN = new Announcement(Direction.UNKNOWN, ANY, false, 0);
+
+    /** The names are stored. */
+    public enum Direction {
+        NOTHING,
+        IN,
+        OUT,
+        /** The definition does not know the event, or cannot book it. No entry matches it. */
+        UNKNOWN;
+
+        /** The direction of an amount with this sign. */
+        public static Direction of(int sign) {
+            return sign == 0 ? NOTHING : sign > 0 ? IN : OUT;
+        }
+    }
+
+    /** Whether money may have moved. */
+    public boolean isOfMoney() {
+        return direction != Direction.NOTHING;
+    }
+
+    /** The stored form. */
+    public String encoded() {
+        return direction + " " + isDispute + " " + totalMinor + " " + reference;
+    }
+
+    /** @throws IllegalArgumentException if the text is not of {@link #encoded} */
+    public static Announcement decode(String text) {
+        String[] parts = text.split(" ", 4);
+        if (parts.length != 4) {
+            throw new IllegalArgumentException("the stored announcement is incomplete");
+        }
+        return new Announcement(
+                Direction.valueOf(parts[0]), parts[3], Boolean.parseBoolean(parts[1]), Long.parseLong(parts[2]));
+    }
+}

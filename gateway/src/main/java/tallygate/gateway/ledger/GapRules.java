@@ -1,0 +1,141 @@
+package tallygate.gateway.ledger;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tallygate.callback.Announcement;
+import tallygate.callback.EffectKind;
+
+/** Finds the announcements of a payment that no movement matches, and refunds beyond what it collected. */
+public final class GapRules {
+
+    private final List<Fact> all;
+    private final List<Fact> admitted;
+    private final Balance balance;
+
+    private GapRules(List<Fact> all, Balance balance) {
+        this.all = all;
+        this.admitted =
+                all.stream().filter(fact -> balance.admits(fact.eventId())).toList();
+        this.balance = balance;
+    }
+
+    /** By event id. */
+    public static Map<String, Gap> of(List<Fact> facts, Balance balance) {
+        if (balance.positions().size() < 2
+                && facts.stream().noneMatch(fact -> fact.announcement().isOfMoney())) {
+            return Map.of();
+        }
+        var rules = new GapRules(facts, balance);
+        Map<String, Gap> gaps = new LinkedHashMap<>();
+        for (Fact fact : rules.admitted) {
+            rules.unmatched(fact).ifPresent(cause -> gaps.put(fact.eventId(), new Gap(fact, cause)));
+        }
+        rules.excessRefund().ifPresent(fact -> gaps.put(fact.eventId(), new Gap(fact, Gap.Cause.EXCESS_REFUND)));
+        return gaps;
+    }
+
+    private Optional<Gap.Cause> unmatched(Fact fact) {
+        if (fact.isOpening() || fact.source().isHistory()) {
+            return Optional.empty();
+        }
+        return switch (fact.announcement().direction()) {
+            case NOTHING -> Optional.empty();
+            case UNKNOWN -> Optional.of(Gap.Cause.UNKNOWN_TYPE);
+            case IN -> isMatched(fact, 1) ? Optional.empty() : Optional.of(Gap.Cause.MONEY_IN);
+            case OUT -> isMatched(fact, -1) ? Optional.empty() : Optional.of(Gap.Cause.MONEY_OUT);
+        };
+    }
+
+    private boolean isMatched(Fact fact, int sign) {
+        if (fact.report().isPresent()) {
+            return isExplained(fact);
+        }
+        Announcement announced = fact.announcement();
+        // An operator who voided a movement has dealt with its announcement too.
+        List<Report> reports = all.stream()
+                .filter(other ->
+                        balance.admits(other.eventId()) || other.admission().coversMovement())
+                .flatMap(other -> other.report().stream())
+                .filter(report -> report.effect().sign() == sign)
+                .toList();
+        if (!announced.reference().equals(Announcement.ANY)) {
+            return reports.stream()
+                    .map(report -> report.effect().reference())
+                    .anyMatch(reference -> reference.equals(announced.reference())
+                            || reference.startsWith(announced.reference() + ":"));
+        }
+        Map<EffectKey, Long> amounts = new HashMap<>();
+        reports.stream()
+                .filter(report -> isDispute(report.effect()) == announced.isDispute())
+                .forEach(report -> amounts.merge(report.effect(), report.minor(), Math::max));
+        if (sign < 0 && !announced.isDispute() && hasPendingStep()) {
+            return true;
+        }
+        // Some of an older payment's refunds may be older than the gateway too.
+        return !amounts.isEmpty()
+                && (!isCollected()
+                        || amounts.values().stream().mapToLong(Long::longValue).sum() >= announced.totalMinor());
+    }
+
+    /**
+     * An event with an effect announces money only if the movement that it depends on may be missing. Of a payment that was
+     * followed from its start, nothing is missing: its refund failed before it succeeded, for example.
+     */
+    private boolean isExplained(Fact fact) {
+        Report report = fact.report().orElseThrow();
+        if (report.reverses().isEmpty()) {
+            return admitted.stream().anyMatch(other -> other.collects() || other.source() == Fact.Source.OPERATOR);
+        }
+        return isCollected()
+                || hasPendingStep()
+                || balance.positions().stream()
+                        .anyMatch(position -> position.effect().equals(report.effect())
+                                && position.amount().isPresent());
+    }
+
+    private boolean isCollected() {
+        return admitted.stream().anyMatch(fact -> fact.collects() && !fact.isOpening());
+    }
+
+    /** A refund or dispute is under way, so its own events do reach the gateway. */
+    private boolean hasPendingStep() {
+        return admitted.stream()
+                .anyMatch(fact -> fact.report().isEmpty()
+                        && !fact.announcement().isOfMoney()
+                        && fact.reference().tier() == OrderReference.Tier.MODIFICATION);
+    }
+
+    private static boolean isDispute(EffectKey effect) {
+        return effect.is(EffectKind.CHARGED_BACK) || effect.is(EffectKind.CHARGEBACK_REVERSED);
+    }
+
+    /** The latest refund, if more was refunded in a currency than collected. A chargeback may come on top of a refund. */
+    private Optional<Fact> excessRefund() {
+        Map<String, Long> collected = new HashMap<>();
+        Map<String, Long> refunded = new HashMap<>();
+        for (Position position : balance.positions()) {
+            if (position.amount().isEmpty()) {
+                if (position.effect().collects()) {
+                    return Optional.empty();
+                }
+            } else if (position.effect().collects()) {
+                collected.merge(position.amount().get().currency(), position.minor(), Long::sum);
+            } else if (position.effect().is(EffectKind.REFUNDED)
+                    || position.effect().is(EffectKind.REFUND_REVERSED)) {
+                refunded.merge(position.amount().get().currency(), -position.minor(), Long::sum);
+            }
+        }
+        return balance.counted().reversed().stream()
+                .filter(position -> position.effect().is(EffectKind.REFUNDED)
+                        && position.amount()
+                                .map(Money::currency)
+                                .filter(currency -> refunded.getOrDefault(currency, 0L)
+                                        > collected.getOrDefault(currency, Long.MAX_VALUE))
+                                .isPresent())
+                .map(Position::source)
+                .findFirst();
+    }
+}

@@ -1,0 +1,201 @@
+package tallygate.gateway.mysql.payment;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Gap;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.payment.BookingResult;
+import tallygate.gateway.payment.GapReports;
+import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.OpenGap;
+import tallygate.gateway.task.TaskId;
+
+/** The {@code ledger_gap} table. Booking writes its rows, and {@link #update} ties them to discrepancies. */
+public final class MySqlGapReports implements GapReports {
+
+    private static final int BATCH = 500;
+
+    private static final String INSERT = """
+        INSERT INTO ledger_gap (account, event_id, cause, endpoint, event_type, task_id, biz_id, amount_minor, currency)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+        ON DUPLICATE KEY UPDATE task_id = task_id
+        """;
+
+    private static final String DELETE = "DELETE FROM ledger_gap WHERE account = ? AND event_id = ?";
+    private static final String TIE = "UPDATE ledger_gap SET discrepancy_id = ? WHERE account = ? AND event_id = ?";
+
+    private static final String GAPS =
+            "SELECT account, event_id, cause, endpoint, event_type, task_id, biz_id, amount_minor, currency FROM"
+                    + " ledger_gap ";
+
+    private static final String DUE = GAPS
+            + "WHERE discrepancy_id = 0 AND created_at <= UTC_TIMESTAMP(3) - INTERVAL ? SECOND ORDER BY created_at"
+            + " LIMIT ?";
+    private static final String LATEST = GAPS + "WHERE discrepancy_id = ? ORDER BY created_at DESC LIMIT 1";
+
+    private static final String REPORTS =
+            "SELECT id, source, reference, statement, status, resolution FROM discrepancy d ";
+    private static final String BY_KEY = REPORTS + "WHERE source = ? AND reference = ? AND kind = ?";
+    private static final String LOCK = REPORTS + "WHERE id = ? FOR UPDATE";
+
+    /** The event that they name has no gap any more. */
+    private static final String OUTDATED = REPORTS + """
+        WHERE status IN ({discrepancy.open}, {discrepancy.in_work}) AND kind = ? AND statement = ?
+          AND NOT EXISTS (SELECT 1 FROM ledger_gap g WHERE g.task_id = d.task_id AND g.discrepancy_id = d.id)
+        LIMIT ?
+        """;
+
+    private record Reported(
+            long id, String account, String reference, boolean isOfGaps, boolean isResolved, String resolution) {
+
+        static Reported read(Row row) throws SQLException {
+            return new Reported(
+                    row.getLong("id"),
+                    row.text("source"),
+                    row.text("reference"),
+                    row.getString("statement").equals(LedgerFindings.FOUND_BY_GAP),
+                    row.getLong("status") == DiscrepancyStatus.RESOLVED.code(),
+                    row.getString("resolution"));
+        }
+
+        boolean isHarmless() {
+            return isResolved && resolution.strip().toLowerCase(Locale.ROOT).startsWith(HARMLESS);
+        }
+    }
+
+    private final Transactor transactor;
+    private final DiscrepancyWriter discrepancies;
+
+    public MySqlGapReports(Transactor transactor, DiscrepancyWriter discrepancies) {
+        this.transactor = transactor;
+        this.discrepancies = discrepancies;
+    }
+
+    /** Runs in the booking's transaction. */
+    static void write(JdbcSession session, List<BookingResult> results) throws SQLException {
+        for (BookingResult result : results) {
+            for (Fact fact : result.closedGaps()) {
+                session.update(DELETE, IdColumns.column(fact.account()), IdColumns.column(fact.eventId()));
+            }
+            for (OpenGap gap : result.openedGaps()) {
+                session.update(
+                        INSERT,
+                        IdColumns.column(gap.account()),
+                        IdColumns.column(gap.eventId()),
+                        gap.cause().name(),
+                        IdColumns.column(gap.endpoint()),
+                        IdColumns.column(gap.type()),
+                        gap.task(),
+                        IdColumns.column(gap.order()),
+                        gap.amountMinor(),
+                        gap.currency());
+            }
+        }
+    }
+
+    @Override
+    public boolean update() {
+        List<OpenGap> due = transactor.list("find gaps", MySqlGapReports::gap, DUE, GRACE.toSeconds(), BATCH);
+        Map<List<String>, List<OpenGap>> groups =
+                due.stream().collect(Collectors.groupingBy(gap -> List.of(gap.account(), gap.group())));
+        for (List<OpenGap> group : groups.values()) {
+            transactor.transaction("report gaps", session -> report(session, group));
+        }
+        List<Reported> outdated = transactor.list(
+                "find closed gaps",
+                Reported::read,
+                OUTDATED,
+                LedgerFindings.UNBOOKED,
+                LedgerFindings.FOUND_BY_GAP,
+                BATCH);
+        for (Reported report : outdated) {
+            transactor.transaction("report closed gaps", session -> refresh(session, report.id()));
+        }
+        return due.size() == BATCH;
+    }
+
+    private boolean report(JdbcSession session, List<OpenGap> gaps) throws SQLException {
+        OptionalLong discrepancy = open(session, gaps.getLast());
+        for (OpenGap gap : gaps) {
+            // These are the columns' own values, so they are not encoded again.
+            byte[] account = gap.account().getBytes(StandardCharsets.UTF_8);
+            byte[] event = gap.eventId().getBytes(StandardCharsets.UTF_8);
+            if (discrepancy.isPresent()) {
+                session.update(TIE, discrepancy.getAsLong(), account, event);
+            } else {
+                session.update(DELETE, account, event);
+            }
+        }
+        return discrepancy.isPresent();
+    }
+
+    /** Gaps that come after an operator has resolved their group start a new one. Empty if the type is harmless. */
+    private OptionalLong open(JdbcSession session, OpenGap gap) throws SQLException {
+        for (int number = 1; ; number++) {
+            String reference = number == 1 ? gap.group() : gap.group() + " #" + number;
+            Optional<Reported> known = session.prepare(
+                            BY_KEY,
+                            IdColumns.column(gap.account()),
+                            IdColumns.column(reference),
+                            LedgerFindings.UNBOOKED)
+                    .first(Reported::read);
+            if (gap.cause() == Gap.Cause.UNKNOWN_TYPE
+                    && known.filter(Reported::isHarmless).isPresent()) {
+                return OptionalLong.empty();
+            }
+            if (known.isEmpty() || known.get().isOfGaps()) {
+                DiscrepancyStore.Opened opened =
+                        discrepancies.opener().open(session, LedgerFindings.of(gap, reference));
+                if (!(opened instanceof DiscrepancyStore.Opened.Settled)) {
+                    return OptionalLong.of(opened.id());
+                }
+            }
+        }
+    }
+
+    /** Locks the discrepancy first, so that no other node ties a gap to it meanwhile. */
+    private boolean refresh(JdbcSession session, long id) throws SQLException {
+        Reported report = session.prepare(LOCK, id).first(Reported::read).orElseThrow();
+        if (report.isResolved() || !report.isOfGaps()) {
+            return false;
+        }
+        Optional<OpenGap> latest = session.prepare(LATEST, id).first(MySqlGapReports::gap);
+        if (latest.isPresent()) {
+            discrepancies.opener().open(session, LedgerFindings.of(latest.get(), report.reference()));
+            return false;
+        }
+        return discrepancies
+                .resolver()
+                .resolve(
+                        session,
+                        report.account(),
+                        report.reference(),
+                        LedgerFindings.UNBOOKED,
+                        "The ledger now explains every such event.");
+    }
+
+    private static OpenGap gap(Row row) throws SQLException {
+        return new OpenGap(
+                row.text("account"),
+                row.text("event_id"),
+                Gap.Cause.valueOf(row.getString("cause")),
+                row.text("endpoint"),
+                row.text("event_type"),
+                new TaskId(row.getLong("task_id")),
+                row.text("biz_id"),
+                row.optionalLong("amount_minor"),
+                row.getString("currency"));
+    }
+}

@@ -1,0 +1,20 @@
+package tallygate.gateway.payment;
+
+import java.time.Duration;
+
+/** Keeps the {@link LedgerFindings#UNBOOKED} discrepancies in step with the gaps that booking has stored. */
+public interface GapReports {
+
+    /** The event that books the money is usually a few seconds behind the one that announces it. */
+    Duration GRACE = Duration.ofSeconds(20);
+
+    /** A resolution that starts with this word silences an unknown type on its endpoint, until the discrepancy is reopened. */
+    String HARMLESS = "harmless";
+
+    /**
+     * Reports the gaps that have outlasted {@link #GRACE}, and resolves the discrepancies that have none left.
+     *
+     * @return whether there may be more
+     */
+    boolean update();
+}

@@ -1,0 +1,23 @@
+package tallygate.gateway.payment;
+
+import java.util.OptionalLong;
+import tallygate.gateway.ledger.Gap;
+import tallygate.gateway.task.TaskId;
+
+/** A {@link Gap} as it is stored until the ledger closes it. */
+public record OpenGap(
+        String account,
+        String eventId,
+        Gap.Cause cause,
+        String endpoint,
+        String type,
+        TaskId task,
+        String order,
+        OptionalLong amountMinor,
+        String currency) {
+
+    /** What the gaps of one discrepancy have in common. */
+    public String group() {
+        return cause == Gap.Cause.EXCESS_REFUND ? "excess " + eventId : endpoint + " " + type;
+    }
+}

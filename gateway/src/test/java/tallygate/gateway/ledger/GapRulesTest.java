@@ -1,0 +1,127 @@
+package tallygate.gateway.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static tallygate.gateway.ledger.FactBuilder.effect;
+import static tallygate.gateway.ledger.FactBuilder.notice;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import tallygate.callback.Announcement;
+import tallygate.callback.Announcement.Direction;
+import tallygate.callback.PaymentFacts.Mode;
+import tallygate.gateway.ledger.Fact.Admission.State;
+import tallygate.gateway.ledger.Fact.Source;
+import tallygate.gateway.ledger.OrderReference.Tier;
+
+class GapRulesTest {
+
+    private static List<Fact> facts(FactBuilder... facts) {
+        return Stream.of(facts).map(FactBuilder::build).toList();
+    }
+
+    private static List<String> gaps(FactBuilder... builders) {
+        List<Fact> facts = facts(builders);
+        return GapRules.of(facts, Balance.of(facts)).values().stream()
+                .map(gap -> gap.fact().eventId() + " " + gap.cause())
+                .toList();
+    }
+
+    private static List<Entry> entries(FactBuilder... builders) {
+        return EntryRules.enter(Balance.of(facts(builders)), List.of());
+    }
+
+    private static FactBuilder paid() {
+        return effect("paid:p", 1000);
+    }
+
+    private static FactBuilder out(String reference, boolean isDispute, long total) {
+        return notice("n").announces(new Announcement(Direction.OUT, reference, isDispute, total));
+    }
+
+    @Test
+    void anUnknownTypeStaysAGapUntilItIsVoided() {
+        assertThat(gaps(paid(), notice("n").announces(Announcement.UNKNOWN))).containsExactly("n UNKNOWN_TYPE");
+        assertThat(gaps(paid(), notice("n").announces(Announcement.UNKNOWN).state(State.VOIDED, "")))
+                .isEmpty();
+    }
+
+    @Test
+    void onlyTheNamedMovementMatches() {
+        assertThat(gaps(paid(), out("d1", true, 0), effect("charged-back:d2", 100)))
+                .containsExactly("n MONEY_OUT");
+        assertThat(gaps(paid(), out("d1", true, 0), effect("chargeback-reversed:d1", 100)))
+                .containsExactly("n MONEY_OUT");
+        assertThat(gaps(paid(), out("d1", true, 0), effect("charged-back:d1", 100)))
+                .isEmpty();
+    }
+
+    @Test
+    void aHeldMovementMatchesNothing() {
+        assertThat(gaps(paid(), out("r", false, 0), effect("refunded:r", 100).state(State.HELD, "")))
+                .containsExactly("n MONEY_OUT");
+    }
+
+    @Test
+    void refundsMustAddUpToTheAnnouncedTotal() {
+        assertThat(gaps(paid(), out("*", false, 300), effect("charged-back:d", 300)))
+                .containsExactly("n MONEY_OUT");
+        assertThat(gaps(paid(), out("*", false, 300), effect("refunded:1", 100)))
+                .containsExactly("n MONEY_OUT");
+        assertThat(gaps(paid(), out("*", false, 300), effect("refunded:1", 100), effect("refunded:2", 200)))
+                .isEmpty();
+    }
+
+    @Test
+    void aPendingRefundAndAnOlderPaymentExplainATotal() {
+        assertThat(gaps(paid(), out("*", false, 300), notice("pending").order("", Tier.MODIFICATION, 1)))
+                .isEmpty();
+        assertThat(gaps(out("*", false, 300), effect("refunded:2", 200))).isEmpty();
+    }
+
+    @Test
+    void moneyThatComesBackIsReportedIfItsPaymentIsUnknown() {
+        FactBuilder won = effect("chargeback-reversed:d", 100)
+                .reverses("charged-back:d")
+                .announces(new Announcement(Direction.IN, "d", true, 0));
+
+        assertThat(gaps(won)).containsExactly("chargeback-reversed:d MONEY_IN");
+        assertThat(gaps(won, effect("charged-back:d", 100))).isEmpty();
+    }
+
+    @Test
+    void refundsBeyondThePaymentAreReported() {
+        assertThat(gaps(
+                        paid(),
+                        effect("refunded:1", 600).at(1),
+                        effect("refunded:2", 600).at(2)))
+                .containsExactly("refunded:2 EXCESS_REFUND");
+        assertThat(gaps(paid(), effect("refunded:1", 1000), effect("charged-back:d", 1000)))
+                .isEmpty();
+        assertThat(gaps(effect("refunded:1", 600), effect("refunded:2", 600))).isEmpty();
+    }
+
+    @Test
+    void anOpeningFactSuppliesOrderAndTargetButIsNotEntered() {
+        FactBuilder old = paid().order("A").source(Source.OPENING);
+        FactBuilder dispute = effect("charged-back:d", 400).source(Source.OPENING);
+
+        assertThat(entries(old, dispute, effect("chargeback-reversed:d").reverses("charged-back:d")))
+                .singleElement()
+                .satisfies(entry -> {
+                    assertThat(entry.order()).isEqualTo("A");
+                    assertThat(entry.amount().minor()).isEqualTo(400);
+                });
+        assertThat(entries(old, paid().id("notified"))).hasSize(1);
+    }
+
+    @Test
+    void aRefundOfAHeldTestPaymentIsATest() {
+        FactBuilder sandbox = paid().mode(Mode.TEST).state(State.HELD, "");
+
+        assertThat(entries(sandbox, effect("refunded:1", 100))).singleElement().matches(Entry::isTest);
+        assertThat(entries(sandbox, paid().id("real"), effect("refunded:1", 100)))
+                .hasSize(2)
+                .noneMatch(Entry::isTest);
+    }
+}

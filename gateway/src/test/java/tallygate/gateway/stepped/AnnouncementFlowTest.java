@@ -1,0 +1,119 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+
+@Tag("mysql")
+class AnnouncementFlowTest {
+
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+        routes:
+          orders:
+            handler: { kind: http, url: "RECEIVER/orders" }
+        """;
+
+    private static final String DISPUTE = "charge.dispute.created";
+
+    private SteppedGateway gateway;
+    private int events;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    private void send(String type, String object) throws Exception {
+        String json = "{'id':'evt_%d','type':'%s','data':{'object':{'amount':1000,'currency':'eur',%s}}}"
+                .formatted(++events, type, object);
+        assertThat(gateway.stripe("shop", json.replace('\'', '"'))).isEqualTo(200);
+        gateway.runUntilIdle();
+    }
+
+    private List<String> open() throws SQLException {
+        gateway.advance(Duration.ofSeconds(30));
+        return gateway.column("SELECT reference FROM discrepancy WHERE kind = 'unbooked-event' AND status = 0");
+    }
+
+    private void resolve(String resolution) {
+        DiscrepancyStore store = gateway.stores().discrepancies();
+        DiscrepancyRow row = store.list(DiscrepancyQuery.unsettled(1)).getFirst();
+        store.move(row.id(), row.version(), new DiscrepancyMove.Resolve(resolution), new Actor("ann", "test"));
+    }
+
+    @Test
+    void anAnnouncementIsReportedUntilTheEventThatBooksItArrives() throws Exception {
+        send("charge.refunded", "'id':'ch_1','payment_intent':'pi_1'");
+        send(DISPUTE, "'id':'dp_2','charge':'ch_2','status':'needs_response'");
+        send(DISPUTE, "'id':'dp_3','charge':'ch_3','status':'needs_response'");
+        send(DISPUTE, "'id':'dp_4','charge':'ch_4','status':'warning_needs_response'");
+        assertThat(open()).containsExactlyInAnyOrder("shop charge.refunded", "shop " + DISPUTE);
+
+        send("refund.created", "'id':'re_1','status':'pending','payment_intent':'pi_1'");
+        send("charge.dispute.funds_withdrawn", "'id':'dp_3','charge':'ch_3'");
+        assertThat(open()).containsExactly("shop " + DISPUTE);
+        assertThat(gateway.column("SELECT detail FROM discrepancy WHERE status = 0"))
+                .singleElement()
+                .asString()
+                .contains("evt_2");
+
+        send("charge.dispute.funds_withdrawn", "'id':'dp_2','charge':'ch_2'");
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void eventsThatArriveTogetherRaiseNothing() throws Exception {
+        send(DISPUTE, "'id':'dp_1','charge':'ch_1','status':'needs_response'");
+        gateway.advance(Duration.ofSeconds(10));
+        send("charge.dispute.funds_withdrawn", "'id':'dp_1','charge':'ch_1'");
+
+        assertThat(open()).isEmpty();
+        assertThat(gateway.number("SELECT COUNT(*) FROM discrepancy")).isZero();
+    }
+
+    @Test
+    void anUnknownTypeIsReportedAgainUntilItIsMarkedHarmless() throws Exception {
+        send("novelty.settled", "'id':'n_1'");
+        send("novelty.settled", "'id':'n_2'");
+        assertThat(open()).containsExactly("shop novelty.settled");
+
+        resolve("booked by hand");
+        assertThat(open()).isEmpty();
+        send("novelty.settled", "'id':'n_3'");
+        send("novelty.settled", "'id':'n_4'");
+        assertThat(open()).containsExactly("shop novelty.settled #2");
+
+        resolve("Harmless: only informs");
+        send("novelty.settled", "'id':'n_5'");
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void announcedMoneyIsNeverHarmless() throws Exception {
+        send("charge.refunded", "'id':'ch_1','payment_intent':'pi_1'");
+        assertThat(open()).hasSize(1);
+        resolve("harmless");
+
+        send("charge.refunded", "'id':'ch_2','payment_intent':'pi_2'");
+        assertThat(open()).containsExactly("shop charge.refunded #2");
+    }
+}
