@@ -235,6 +235,14 @@ statements:
     date-order: auto                           # auto, day-first, month-first
     decimal-separator: auto                    # auto, point, comma
     non-payment-kinds: []                      # unknown row types that hold no payments or refunds
+    journal:                                   # account names for the workbook
+      balance: "1012"
+      bank: "1002"
+      sales: "6001"
+      refunds: "6001"
+      disputes: "6711"
+      fees: "6603"
+      other: "1221"
   stripe-eu:                                   # an endpoint's account
     format: csv
     zone: Europe/Berlin
