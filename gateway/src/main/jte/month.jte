@@ -46,7 +46,7 @@
 <table><tbody>
 @for(var line : settled.lines().entrySet())
 !{var isSum = List.of("opening", "net", "closing").contains(line.getKey()); var hasRows = line.getValue().isPresent() && !List.of("opening", "funds", "unexplained", "closing").contains(line.getKey());}
-<tr class="${isSum ? "sum" : null}"><th scope="row">${text.get("settled." + line.getKey())}</th><td class="right nowrap">@if(hasRows)<a href="${rows}${line.getKey()}">${listings.money(line.getValue(), currency)}</a>@else${listings.money(line.getValue(), currency)}@endif</td></tr>
+<tr class="${isSum ? "subtotal" : null}"><th scope="row">${text.get("settled." + line.getKey())}</th><td class="right nowrap">@if(hasRows)<a href="${rows}${line.getKey()}">${listings.money(line.getValue(), currency)}</a>@else${listings.money(line.getValue(), currency)}@endif</td></tr>
 @endfor
 </tbody></table>
 <p class="note">${listings.say(balance.sentence())}</p>
@@ -58,7 +58,7 @@
 </div>
 @if(!changes.rows.isEmpty())@template.rows(context, changes, true)@endif
 @if(!later.rows.isEmpty())@template.rows(context, later, true)@endif
-@template.rows(context, differences, true)
+@if(!differences.rows.isEmpty())@template.rows(context, differences, true)@endif
 @if(!accepted.rows.isEmpty())@template.rows(context, accepted, true)@endif
 @if(!report.currencies().isEmpty())
 <section class="card" aria-label="${text.get("comparison")}"><header><h2>${text.get("comparison")}</h2></header>

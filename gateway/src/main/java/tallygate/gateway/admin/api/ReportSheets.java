@@ -312,7 +312,11 @@ public record ReportSheets(PeriodReports reports, Language language) {
     private List<Object> payout(Payout payout) {
         List<Object> cells = new ArrayList<>(List.of(payout.id(), payout.day(), payout.currency()));
         Settled.PARTS.forEach(category -> cells.add(Amounts.scaled(payout.part(category), payout.currency())));
-        Stream.of(Optional.of(payout.carried()), Optional.of(payout.expected()), payout.amount(), payout.difference())
+        Stream.of(
+                        Optional.of(payout.carried()),
+                        Optional.of(payout.expected()).filter(_ -> payout.hasRows() || payout.isWithdrawal()),
+                        payout.amount(),
+                        payout.difference().filter(_ -> payout.hasRows()))
                 .forEach(amount -> cells.add(amount.isEmpty() ? "" : Amounts.scaled(amount.get(), payout.currency())));
         Collections.addAll(
                 cells,

@@ -229,7 +229,7 @@ public record BookListings(PageContext context, Messages text) {
                                         .orElse("–")),
                                 Cell.of(say(one.finding().sentence()))))
                         .toList(),
-                "no-discrepancies");
+                "no-rows");
     }
 
     Listing payouts(String account, List<Payout> payouts) {
@@ -242,7 +242,13 @@ public record BookListings(PageContext context, Messages text) {
                                 address(account, payout),
                                 Cell.of(payout.id(), payout.record().bankReference()),
                                 Cell.of(payout.day().toString()),
-                                Cell.of(payout.isWithdrawal() ? "–" : money(payout.expected(), payout.currency())),
+                                Cell.of(
+                                        payout.isWithdrawal()
+                                                ? "–"
+                                                : money(
+                                                        Optional.of(payout.expected())
+                                                                .filter(_ -> payout.hasRows()),
+                                                        payout.currency())),
                                 Cell.of(money(payout.amount(), payout.currency())),
                                 Cell.withIcon(
                                         switch (payout.status()) {

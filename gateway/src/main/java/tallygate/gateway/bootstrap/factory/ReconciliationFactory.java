@@ -68,7 +68,12 @@ public final class ReconciliationFactory {
                 runtime.alerts(),
                 this::schedule,
                 () -> config.get().mode() == Mode.PRODUCTION);
-        return new Reconciliation(stores.reconciliation(), recovery(writer), providerClients(), notifier);
+        return new Reconciliation(
+                stores.reconciliation(),
+                stores.payments(ConfiguredBookingContext.of(config, bindings), newIds),
+                recovery(writer),
+                providerClients(),
+                notifier);
     }
 
     public StatementFetcher fetcher(String writer) {

@@ -30,6 +30,7 @@ import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.task.StoreException;
 
@@ -147,7 +148,7 @@ public final class ReconcileMixin {
             return Exit.DATA;
         } catch (IOException e) {
             return Terminal.failToRead(err, e);
-        } catch (StoreException | EmbeddedException e) {
+        } catch (StoreException | EmbeddedException | Reconciliation.OlderNodeException e) {
             return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         } finally {
             out().flush();

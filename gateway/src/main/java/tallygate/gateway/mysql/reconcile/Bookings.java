@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -36,22 +33,17 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Looks up what an account has booked. The ledger supplies amount and order, and a task only the state of the delivery. Tasks
- * stand in for effects without an entry: those whose amount is not known yet, and those of an earlier version until the ledger
- * has entered them.
+ * Looks up what an account has booked. The ledger supplies effect, amount and order, and a task only the state of the delivery.
  */
 final class Bookings {
     private static final Logger log = LoggerFactory.getLogger(Bookings.class);
 
-    /** The key of a correction, with the reference and kind of its effect. */
-    private static final Pattern CORRECTION = Pattern.compile("[^:]*:(.*):([a-z-]+)-correction-\\d+", Pattern.DOTALL);
-
     private static final MultiRowSql EFFECTS_OF_ORDERS = MultiRowSql.of("""
-        SELECT effect_key, overlong FROM ledger_entry FORCE INDEX (k_order) WHERE account = ? AND order_id IN ((…))
+        SELECT effect_key, corrects, overlong FROM ledger_entry FORCE INDEX (k_order) WHERE account = ? AND order_id IN ((…))
         """, "?");
 
     /**
-     * @param entry the standing entry; empty for a task that stands in, and for a voided effect
+     * @param entry the standing entry; empty for an effect that is voided, held or without an amount yet
      * @param isIgnored the main route does not select the event
      */
     record Booking(LocalPayment local, Optional<Entry> entry, boolean isIgnored) {
@@ -63,12 +55,11 @@ final class Bookings {
 
     private final JdbcSession session;
     private final String source;
-    private final BookedTasks tasks;
+    private final Set<String> damaged = new HashSet<>();
 
     Bookings(JdbcSession session, String source) {
         this.session = session;
         this.source = source;
-        this.tasks = new BookedTasks(session, source);
     }
 
     /** By effect key without the account, including voided effects. */
@@ -76,16 +67,17 @@ final class Bookings {
         List<EffectKey> keys = effects.stream().distinct().map(EffectKey::parse).toList();
         Map<String, Payment> payments =
                 payments(keys.stream().map(EffectKey::lookupKey).toList());
-        Map<Long, LocalPayment> carriers = carriers(payments.values());
+        Map<TaskId, LocalPayment> carriers = carriers(payments.values());
         Map<String, Booking> found = new HashMap<>();
-        List<String> withoutEntry = new ArrayList<>();
         for (EffectKey key : keys) {
+            if (damaged.contains(key.lookupKey())) {
+                found.put(
+                        key.toString(),
+                        new Booking(LocalPayment.voided(new TaskId(1), key.toString()), Optional.empty(), false));
+            }
             booking(payments.getOrDefault(key.lookupKey(), Payment.EMPTY), key, carriers)
-                    .ifPresentOrElse(
-                            booking -> found.put(key.toString(), booking), () -> withoutEntry.add(key.toString()));
+                    .ifPresent(booking -> found.put(key.toString(), booking));
         }
-        tasks.byEffects(withoutEntry)
-                .forEach((effect, task) -> found.put(effect, new Booking(task, Optional.empty(), false)));
         found.values().removeIf(booking -> !booking.counts());
         return found;
     }
@@ -99,21 +91,12 @@ final class Bookings {
                 session,
                 EFFECTS_OF_ORDERS,
                 IdColumns.columns(wanted),
-                row -> effects.add(effectOf(row)),
+                row -> effects.add(correctedEffectOf(row)),
                 IdColumns.column(source));
-        List<LocalPayment> ofOrders = tasks.byOrders(wanted);
-        ofOrders.stream()
-                .map(LocalPayment::effect)
-                .filter(effect -> !effect.isEmpty())
-                .forEach(effects::add);
-        Stream<LocalPayment> booked = byEffects(
-                        effects.stream().map(Bookings::corrected).toList())
-                .values()
-                .stream()
+        Stream<LocalPayment> booked = byEffects(effects).values().stream()
                 .map(Booking::local)
                 .filter(local -> !local.isVoided() && wanted.contains(local.bizId()));
-        return Stream.concat(
-                        booked, ofOrders.stream().filter(task -> task.effect().isEmpty()))
+        return Stream.concat(booked, BookedTasks.withoutEffect(session, source, wanted).stream())
                 .distinct()
                 .sorted(BookedTasks.OLDEST_FIRST)
                 .collect(Collectors.groupingBy(LocalPayment::bizId));
@@ -122,16 +105,19 @@ final class Bookings {
     /** For each id, what is booked on the payment that it belongs to. */
     Map<String, List<LocalPayment>> byPayments(Collection<String> ids) throws SQLException {
         Map<String, Payment> payments = payments(ids);
-        Map<Long, LocalPayment> carriers = carriers(payments.values());
-        Map<String, List<LocalPayment>> found = new HashMap<>(tasks.byPayments(ids.stream()
-                .filter(id -> payments.getOrDefault(id, Payment.EMPTY).entries().isEmpty())
-                .toList()));
-        payments.forEach((id, payment) -> found.putIfAbsent(
+        Map<TaskId, LocalPayment> carriers = carriers(payments.values());
+        Map<String, List<LocalPayment>> found = new HashMap<>();
+        payments.forEach((id, payment) -> found.put(
                 id,
-                EntryRules.standing(payment.entries()).keySet().stream()
+                Stream.concat(
+                                EntryRules.standing(payment.entries()).keySet().stream(),
+                                payment.facts().stream()
+                                        .flatMap(fact -> fact.report().stream())
+                                        .map(Report::effect))
                         .flatMap(effect -> booking(payment, effect, carriers).stream())
                         .filter(Booking::counts)
                         .map(Booking::local)
+                        .filter(local -> !local.isVoided())
                         .distinct()
                         .toList()));
         return found;
@@ -142,13 +128,12 @@ final class Bookings {
         return EffectKeys.effect(LongIds.text(row, "effect_key"));
     }
 
-    /** The effect that a correction's key names; any other key is its own effect. */
-    static String corrected(String key) {
-        Matcher correction = CORRECTION.matcher(key);
-        return correction.matches() ? correction.group(2) + ":" + correction.group(1) : key;
+    /** The effect of a row of {@code ledger_entry}: for a correction, the one that it corrects. */
+    static String correctedEffectOf(Row row) throws SQLException {
+        return row.has("corrects") ? EffectKeys.effect(row.text("corrects")) : effectOf(row);
     }
 
-    /** A damaged payment is left out, so that its tasks stand in for it. */
+    /** A damaged payment counts as voided, so that its rows are reported and not recovered. */
     private Map<String, Payment> payments(Collection<String> keys) throws SQLException {
         List<String> distinct =
                 keys.stream().filter(key -> !key.isEmpty()).distinct().toList();
@@ -157,11 +142,8 @@ final class Bookings {
         } catch (IllegalArgumentException e) {
             Map<String, Payment> readable = new HashMap<>();
             if (distinct.size() == 1) {
-                log.warn(
-                        "account={} payment={} is reconciled by its tasks: {}",
-                        source,
-                        distinct.getFirst(),
-                        e.getMessage());
+                damaged.addAll(distinct);
+                log.warn("account={} payment={} cannot be reconciled: {}", source, distinct.getFirst(), e.getMessage());
             } else {
                 readable.putAll(payments(distinct.subList(0, distinct.size() / 2)));
                 readable.putAll(payments(distinct.subList(distinct.size() / 2, distinct.size())));
@@ -170,21 +152,31 @@ final class Bookings {
         }
     }
 
-    private Map<Long, LocalPayment> carriers(Collection<Payment> payments) throws SQLException {
-        return tasks.byIds(payments.stream()
-                .flatMap(payment -> payment.entries().stream().flatMap(entry -> payment.taskOf(entry).stream()))
-                .distinct()
-                .toList());
+    private Map<TaskId, LocalPayment> carriers(Collection<Payment> payments) throws SQLException {
+        return BookedTasks.byIds(
+                session,
+                payments.stream()
+                        .flatMap(payment -> Stream.concat(
+                                payment.entries().stream().flatMap(entry -> payment.taskOf(entry).stream()),
+                                payment.facts().stream()
+                                        .flatMap(fact -> fact.report().stream())
+                                        .map(Report::effect)
+                                        .filter(effect -> payment.entries().stream()
+                                                .noneMatch(
+                                                        entry -> entry.effect().equals(effect)))
+                                        .map(effect -> firstTask(payment, effect))))
+                        .distinct()
+                        .toList());
     }
 
-    private static Optional<Booking> booking(Payment payment, EffectKey effect, Map<Long, LocalPayment> carriers) {
+    private static Optional<Booking> booking(Payment payment, EffectKey effect, Map<TaskId, LocalPayment> carriers) {
         Map<EffectKey, Entry> standing = EntryRules.standing(payment.entries());
         Entry own = standing.get(effect);
         if (own == null) {
             return isVoided(payment, effect)
                     ? Optional.of(new Booking(
                             LocalPayment.voided(lastTask(payment), effect.toString()), Optional.empty(), false))
-                    : Optional.empty();
+                    : withoutEntry(payment, effect, carriers);
         }
         // A capture that repeats its payment is entered with 0. A statement row for it lists that payment.
         Entry entry = own.amount().minor() != 0 || !effect.collects()
@@ -195,7 +187,7 @@ final class Bookings {
                         .findFirst()
                         .orElse(own);
         // Only finished tasks expire.
-        Optional<LocalPayment> carrier = payment.taskOf(entry).map(task -> carriers.get(task.value()));
+        Optional<LocalPayment> carrier = payment.taskOf(entry).map(carriers::get);
         // An authorisation moves no money, so only its event has its amount.
         Optional<Money> amount = effect.sign() != 0
                 ? Optional.of(entry.amount())
@@ -216,6 +208,32 @@ final class Bookings {
                 false,
                 Optional.of(entry.time()));
         return Optional.of(new Booking(local, Optional.of(entry), isIgnored(payment, entry.effect())));
+    }
+
+    /** An effect that is held, or whose amount is not known yet, stands by the task of its first event. */
+    private static Optional<Booking> withoutEntry(Payment payment, EffectKey effect, Map<TaskId, LocalPayment> tasks) {
+        return reports(payment, effect)
+                .findFirst()
+                .flatMap(fact -> Optional.ofNullable(tasks.get(firstTask(payment, effect)))
+                        .map(task -> {
+                            Optional<Money> amount = fact.report().flatMap(Report::amount);
+                            var local = new LocalPayment(
+                                    task.id(),
+                                    task.endpoint(),
+                                    task.bizId(),
+                                    effect.toString(),
+                                    task.transaction(),
+                                    amount.stream().mapToLong(Money::minor).findAny(),
+                                    amount.map(Money::currency).orElse(""),
+                                    task.status(),
+                                    false);
+                            return new Booking(
+                                    local,
+                                    Optional.empty(),
+                                    payment.members().stream()
+                                            .anyMatch(member -> member.task().equals(task.id())
+                                                    && member.scope().equals(Payment.IGNORED)));
+                        }));
     }
 
     private static Stream<Fact> reports(Payment payment, EffectKey effect) {

@@ -24,7 +24,6 @@ final class DayTasks {
     private static final Duration MARGIN = Duration.ofHours(1);
 
     private static final int PAGE = 5_000;
-    private static final String HISTORY_ENTERED = "SELECT 1 FROM ledger_history WHERE is_complete";
 
     private static final String ENTRIES = """
         SELECT occurred_at, effect_key, IF(account = ?, task_id, 0) AS own_task FROM ledger_entry FORCE INDEX (PRIMARY)
@@ -55,8 +54,7 @@ final class DayTasks {
 
     static List<Slice> slices(JdbcSession session, String source, StatementFormat.Day day) throws SQLException {
         byte[] account = IdColumns.column(source);
-        // Until the history of an earlier version is entered, the ledger does not point to every late task.
-        long last = isHistoryEntered(session) ? TaskIds.firstOf(day.to().plus(MARGIN)) : Long.MAX_VALUE;
+        long last = TaskIds.firstOf(day.to().plus(MARGIN));
         List<Slice> slices = new ArrayList<>();
         for (DayCounts.Range range : DayCounts.ranges(
                 TaskIds.firstOf(day.from().minus(MARGIN)),
@@ -77,10 +75,6 @@ final class DayTasks {
                     on.prepare(query.byIds().exactly(ids.size()), ids.toArray()).addAll(account, day.from(), day.to()));
         }
         return slices;
-    }
-
-    static boolean isHistoryEntered(JdbcSession session) throws SQLException {
-        return session.prepare(HISTORY_ENTERED).exists();
     }
 
     private static void addCarriers(

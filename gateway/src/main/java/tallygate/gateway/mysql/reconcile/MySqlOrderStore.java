@@ -46,14 +46,6 @@ public final class MySqlOrderStore implements OrderStore {
            AND MAX(e.delta_minor > 0 AND (t.id IS NULL OR t.status = {task.success}))
         """, "?");
 
-    /** The same for tasks of an earlier version that the ledger has not entered yet. */
-    private static final MultiRowSql ELSEWHERE_IN_HISTORY = MultiRowSql.of("""
-        SELECT biz_id AS order_id, source AS account, provider_txn_id AS txn, id AS first_task
-          FROM async_task FORCE INDEX (k_biz)
-         WHERE source <> ? AND LOCATE('@', source) = 0 AND status = {task.success} AND payment_flags & {flag.ledger} = 0 AND biz_id IN ((…))
-           AND (LOCATE(CONCAT(source, ':paid:'), effect_key) = 1 OR LOCATE(CONCAT(source, ':captured:'), effect_key) = 1)
-        """, "?");
-
     private static final String ADD_UNVERIFIED = """
         INSERT INTO unverified_order (order_no, source, paid_at)
         VALUES (?, ?, COALESCE(CAST(? AS DATETIME(3)), UTC_TIMESTAMP(3)))
@@ -163,9 +155,6 @@ public final class MySqlOrderStore implements OrderStore {
                     new Elsewhere(row.text("account"), row.text("txn"), row.getLong("first_task")),
                     BinaryOperator.minBy(Comparator.comparingLong(Elsewhere::task)));
             AccountKeys.forEach(session, ELSEWHERE, source, orders, keepEarliest);
-            if (!DayTasks.isHistoryEntered(session)) {
-                AccountKeys.forEach(session, ELSEWHERE_IN_HISTORY, source, orders, keepEarliest);
-            }
             return found;
         });
     }

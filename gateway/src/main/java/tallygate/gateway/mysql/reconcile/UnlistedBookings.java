@@ -2,13 +2,11 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.mysql.jdbc.Batches;
@@ -19,7 +17,6 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 
 /** Finds a day's entries that no statement row lists. Each step is a query of bounded size. */
@@ -35,7 +32,7 @@ final class UnlistedBookings {
 
     /** Covers all accounts, so that a page is bounded. */
     private static final String ENTRIES = """
-        SELECT e.occurred_at, e.effect_key, e.overlong,
+        SELECT e.occurred_at, e.effect_key, e.corrects, e.overlong,
                e.account = ? AND e.kind IN %s AND e.delta_minor <> 0
                AND (SELECT 1 FROM statement_row r FORCE INDEX (k_task) WHERE r.task_id = e.task_id AND %s LIMIT 1) IS NULL AS is_candidate
           FROM ledger_entry e FORCE INDEX (PRIMARY)
@@ -44,18 +41,10 @@ final class UnlistedBookings {
          LIMIT %d
         """.formatted(KINDS, LISTS.formatted("e.kind"), PAGE);
 
-    private static final DayTasks.Query TASKS_WITHOUT_ENTRY =
-            DayTasks.Query.of("""
-                SELECT t.effect_key, t.overlong FROM async_task t FORCE INDEX (PRIMARY)
-                 WHERE (…) AND t.payment_flags & %1$d <> %1$d AND %2$s
-                   AND SUBSTRING_INDEX(SUBSTRING(t.effect_key, LENGTH(t.source) + 2), ':', 1) IN %3$s
-                   AND NOT EXISTS (SELECT 1 FROM statement_row r FORCE INDEX (k_task) WHERE r.task_id = t.id)
-                """.formatted(Flag.LEDGER.bit() | Flag.BOOKED.bit(), CertificateSql.IN_DAY, KINDS));
-
     private static final MultiRowSql LISTINGS =
             MultiRowSql.of("SELECT task_id, kind FROM statement_row FORCE INDEX (k_task) WHERE task_id IN ((…))", "?");
 
-    private record Scanned(Instant time, byte[] column, String key, boolean isCandidate) {}
+    private record Scanned(Instant time, byte[] column, String key, String effect, boolean isCandidate) {}
 
     private final Transactor transactor;
     private final String source;
@@ -68,7 +57,7 @@ final class UnlistedBookings {
     }
 
     void forEach(Consumer<List<LocalPayment>> batches) {
-        var last = new Scanned(day.from(), new byte[0], "", false);
+        var last = new Scanned(day.from(), new byte[0], "", "", false);
         for (int read = PAGE; read == PAGE; ) {
             List<Scanned> page = transactor.list(
                     "entries of a day",
@@ -79,23 +68,9 @@ final class UnlistedBookings {
                     day.to(),
                     last.time(),
                     last.column());
-            Set<String> keys =
-                    page.stream().filter(Scanned::isCandidate).map(Scanned::key).collect(Collectors.toSet());
-            // Of an effect's entries only the standing one counts.
-            batches.accept(unlisted(
-                    keys,
-                    booking -> booking.entry()
-                            .filter(entry -> keys.contains(entry.key().toString()))
-                            .isPresent()));
+            batches.accept(unlisted(page.stream().filter(Scanned::isCandidate).toList()));
             read = page.size();
             last = page.isEmpty() ? last : page.getLast();
-        }
-        for (DayTasks.Slice slice :
-                transactor.read("tasks of a day", session -> DayTasks.slices(session, source, day))) {
-            List<String> keys = transactor.read(
-                    "tasks without an entry",
-                    session -> slice.prepare(session, TASKS_WITHOUT_ENTRY).list(Bookings::effectOf));
-            batches.accept(unlisted(keys, booking -> booking.entry().isEmpty()));
         }
     }
 
@@ -104,16 +79,21 @@ final class UnlistedBookings {
                 row.instant("occurred_at"),
                 row.getBytes("effect_key"),
                 Bookings.effectOf(row),
+                Bookings.correctedEffectOf(row),
                 row.getBoolean("is_candidate"));
     }
 
-    private List<LocalPayment> unlisted(Collection<String> keys, Predicate<Bookings.Booking> wanted) {
+    private List<LocalPayment> unlisted(List<Scanned> entries) {
+        Set<String> keys = entries.stream().map(Scanned::key).collect(Collectors.toSet());
         return transactor.read("unlisted bookings", session -> {
             Map<TaskId, LocalPayment> found = new HashMap<>();
             for (Bookings.Booking booking : new Bookings(session, source)
-                    .byEffects(keys.stream().map(Bookings::corrected).toList())
+                    .byEffects(entries.stream().map(Scanned::effect).toList())
                     .values()) {
-                if (wanted.test(booking)
+                // Of an effect's entries only the standing one counts.
+                if (booking.entry()
+                                .filter(entry -> keys.contains(entry.key().toString()))
+                                .isPresent()
                         && !booking.isIgnored()
                         && booking.local().mustBeListed()) {
                     found.put(booking.local().id(), booking.local());

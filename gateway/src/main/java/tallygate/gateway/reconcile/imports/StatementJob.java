@@ -7,6 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.Progress;
+import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Period;
@@ -91,11 +92,15 @@ public final class StatementJob implements Progress {
     public Optional<Sentence> error() {
         return failure.map(cause -> cause instanceof BadStatementException refusal
                 ? refusal.reason()
-                : imported.filter(done -> !done.dryRun())
-                        .map(done -> Sentence.of(
-                                "job.run-failed", done.file(), done.days().sentence()))
-                        .orElseGet(() ->
-                                Sentence.of(status.phase() == Phase.IMPORTING ? "job.import-failed" : "job.failed")));
+                : cause instanceof Reconciliation.OlderNodeException
+                        ? Reconciliation.OlderNodeException.REASON
+                        : imported.filter(done -> !done.dryRun())
+                                .map(done -> Sentence.of(
+                                        "job.run-failed",
+                                        done.file(),
+                                        done.days().sentence()))
+                                .orElseGet(() -> Sentence.of(
+                                        status.phase() == Phase.IMPORTING ? "job.import-failed" : "job.failed")));
     }
 
     void finish(Optional<Throwable> cause) {

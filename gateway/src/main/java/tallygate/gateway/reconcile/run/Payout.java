@@ -51,6 +51,11 @@ public record Payout(
         return record.currency();
     }
 
+    /** False for a withdrawal, a manual payout, and one whose rows are not imported. */
+    public boolean hasRows() {
+        return parts.keySet().stream().anyMatch(category -> category != Category.FEES) || total().signum() != 0;
+    }
+
     /** What a withdrawal took from the balance. */
     public BigDecimal carried() {
         return Amounts.scaled(

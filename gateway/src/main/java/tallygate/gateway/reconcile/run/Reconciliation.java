@@ -3,6 +3,9 @@ package tallygate.gateway.reconcile.run;
 import java.time.LocalDate;
 import java.util.List;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.payment.LedgerState;
+import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.OrderStore;
@@ -22,6 +25,7 @@ import tallygate.gateway.task.AccountOpenings;
 public final class Reconciliation {
 
     private final Stores stores;
+    private final PaymentStore payments;
     private final Recovery recovery;
     private final ProviderClients providerClients;
     private final Listener listener;
@@ -49,8 +53,14 @@ public final class Reconciliation {
         void testRowsFound(Account account, LocalDate day, long rows);
     }
 
-    public Reconciliation(Stores stores, Recovery recovery, ProviderClients providerClients, Listener listener) {
+    public Reconciliation(
+            Stores stores,
+            PaymentStore payments,
+            Recovery recovery,
+            ProviderClients providerClients,
+            Listener listener) {
         this.stores = stores;
+        this.payments = payments;
         this.recovery = recovery;
         this.providerClients = providerClients;
         this.listener = listener;
@@ -64,6 +74,7 @@ public final class Reconciliation {
     /** Reconciles the days as one run and returns a report for each. */
     public List<RunReport> run(Account account, Period period, boolean dryRun, Progress progress)
             throws InterruptedException {
+        awaitLedger();
         return new ReconciliationRun(
                         stores,
                         account,
@@ -72,5 +83,29 @@ public final class Reconciliation {
                         listener,
                         providerClients.tools().clock().instant())
                 .execute(dryRun, progress);
+    }
+
+    /** A run reads only the ledger, so it first helps to enter the tasks of an earlier version. */
+    private void awaitLedger() throws InterruptedException {
+        for (LedgerState state = payments.enterHistory();
+                state != LedgerState.COMPLETE;
+                state = payments.enterHistory()) {
+            if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
+                throw new OlderNodeException();
+            }
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+    }
+
+    /** A node of a version without the ledger is running, so that nothing is booked. */
+    public static final class OlderNodeException extends IllegalStateException {
+        public static final Sentence REASON = Sentence.of("job.older-node");
+        private static final long serialVersionUID = 1L;
+
+        OlderNodeException() {
+            super(REASON.english());
+        }
     }
 }

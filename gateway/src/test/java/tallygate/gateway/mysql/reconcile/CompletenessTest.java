@@ -61,17 +61,20 @@ class CompletenessTest extends ReconcileRig {
         return row(payment, "45.00", "charge", "ch_" + payment);
     }
 
-    private void callback(String source, String effect, String reference, long minor) {
-        rig().execute("""
-            INSERT INTO async_task (source, endpoint, provider, route, biz_type, biz_id, event_id, provider_txn_id, payment_ref,
-                                    amount_minor, currency, occurred_at, effect_key, status, payload)
-            VALUES ('%1$s', 'shop', 'stripe', 'orders', 'payment', CONCAT('PG-', RIGHT('%3$s', 1)), '%2$s',
-                    SUBSTRING_INDEX('%2$s', ':', -1), '%3$s', %4$d, 'EUR', '2026-05-02 09:00:00', '%1$s:%2$s', 2, '{}')
-            """.formatted(source, effect, reference, minor));
+    private void callback(String kind, String id, int payment, long minor) {
+        book(
+                recovery("webhooks"),
+                "evt_" + kind + id,
+                kind,
+                id,
+                payment,
+                "PG-" + payment,
+                minor,
+                "2026-05-02T09:00:00Z");
     }
 
     private void paidCallback(int payment) {
-        callback("shop", "paid:pi_" + payment, "ch_" + payment, 4500);
+        callback("paid", "pi_" + payment, payment, 4500);
     }
 
     private RunReport reconcile(Account account, LocalDate day, byte[] content, boolean replace) throws Exception {
@@ -185,15 +188,21 @@ class CompletenessTest extends ReconcileRig {
 
     @Test
     void countsAPaymentOnceWhenItFeedsSeveralRoutes() throws Exception {
-        callback("shop@analytics", "paid:pi_1", "ch_1", 4500);
         paidCallback(1);
+        rig().execute("""
+            INSERT INTO async_task (source, endpoint, route, biz_id, event_id, provider_txn_id, amount_minor, currency,
+                   occurred_at, effect_key, status, payment_flags)
+            SELECT 'shop@analytics', endpoint, 'analytics', biz_id, event_id, provider_txn_id, amount_minor, currency,
+                   occurred_at, 'shop@analytics:paid:pi_1', status, payment_flags
+              FROM async_task
+            """);
         assertThat(reconcile(MANUAL, HEADER + charge(1)).isComplete()).isTrue();
     }
 
     @Test
     void matchesEachTaskOnceWhenTheExportNamesOnlyTheCharge() throws Exception {
         paidCallback(1);
-        callback("shop", "refunded:re_1", "pi_1", 1000);
+        callback("refunded", "re_1", 1, 1000);
         String refund = "txn_2,refund,ch_1,-10.00,eur,2026-05-02 10:00\n";
         assertThat(reconcile(RECOVERING, BALANCE + refund).isComplete()).isTrue();
         assertThat(reconcile(RECOVERING, BALANCE + refund + refund.replace("txn_2", "txn_3"))
@@ -217,10 +226,10 @@ class CompletenessTest extends ReconcileRig {
     @Test
     void failedRefundIsCompleteOnlyWithItsReversal() throws Exception {
         paidCallback(1);
-        callback("shop", "refunded:re_1", "pi_1", 1000);
+        callback("refunded", "re_1", 1, 1000);
         String file = HEADER + charge(1) + row(1, "-10", "refund", "re_1") + row(1, "10", "refund_failure", "re_1");
         assertThat(reconcile(MANUAL, file).isComplete()).isFalse();
-        callback("shop", "refund-reversed:re_1", "pi_1", 1000);
+        callback("refund-reversed", "re_1", 1, 1000);
         assertThat(reconcile(MANUAL, file).isComplete()).isTrue();
     }
 
@@ -247,8 +256,9 @@ class CompletenessTest extends ReconcileRig {
 
     @Test
     void recoversTheCapturedAmountAndItsRefundDespiteAProcessingNotice() throws Exception {
-        callback("shop", "processing:pi_1", "ch_1", 4500);
-        rig().execute("UPDATE async_task SET effect_key = NULL");
+        rig().execute("INSERT INTO async_task (source, endpoint, route, biz_id, event_id, provider_txn_id, status)"
+                + " VALUES ('shop', 'shop', 'orders', 'PG-1', 'evt_processing', 'pi_1', 2)");
+
         reconcile(
                 RECOVERING,
                 HEADER

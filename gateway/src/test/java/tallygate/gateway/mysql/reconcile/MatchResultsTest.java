@@ -112,7 +112,7 @@ class MatchResultsTest extends ReconcileRig {
         task("paid:420001", "PG-1", 8_800, 2, "2026-05-02 01:12:44");
         onePaid();
         assertThat(discrepancies()).containsExactly("paid-elsewhere paid:420001");
-        rig().execute("UPDATE async_task SET id = 999 WHERE source = 'wechat-shop'");
+        rig().execute("UPDATE ledger_entry SET task_id = ~0 >> 1 WHERE account = 'stripe-eu'");
         run(DAY, Account.RecoveryMode.NEVER);
         assertThat(discrepancies()).as("ours was first").isEmpty();
     }

@@ -4,18 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -25,8 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tallygate.callback.PaymentEvent;
-import tallygate.callback.PaymentFacts;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.operations.ApprovalStore;
@@ -74,8 +69,8 @@ class MonthEndTest extends ReconcileRig {
     }
 
     @BeforeEach
-    void useTheLedger() {
-        ledgerIsComplete(true);
+    void openTheAccount() {
+
         rig().execute("INSERT INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('shop',"
                 + " '1970-01-01', '2026-01-01')");
     }
@@ -100,37 +95,7 @@ class MonthEndTest extends ReconcileRig {
     }
 
     private void book(Recovery recovery, String event, String kind, String id, int payment, long minor, String time) {
-        byte[] content = "{}".getBytes(StandardCharsets.UTF_8);
-        recovery.recover(
-                "shop",
-                STRIPE.endpoints().getFirst(),
-                new PaymentEvent(
-                        event,
-                        kind,
-                        "payment",
-                        "A-" + payment,
-                        id,
-                        "",
-                        OptionalLong.of(minor),
-                        "EUR",
-                        "",
-                        Optional.of(Instant.parse(time)),
-                        Optional.of(new PaymentEvent.Effect(kind, id)),
-                        new byte[32],
-                        content,
-                        "",
-                        new PaymentFacts(
-                                "pi_" + payment,
-                                List.of("ch_" + payment),
-                                false,
-                                PaymentFacts.Basis.INCREMENT,
-                                "",
-                                0,
-                                PaymentFacts.Mode.UNKNOWN,
-                                "",
-                                "")),
-                "test");
-        rig().execute("UPDATE async_task SET status = 2, attempts = 1, lease_epoch = 1 WHERE status = 0");
+        book(recovery, event, kind, id, payment, "A-" + payment, minor, time);
     }
 
     private void bookTheMonth() {
@@ -531,6 +496,10 @@ class MonthEndTest extends ReconcileRig {
         bookTheMonth();
         rig().execute("UPDATE payment SET state = '{}' WHERE payment_key = 'shop:pi_3'");
 
-        assertThat(closeMonth().isComplete()).isTrue();
+        assertThat(closeMonth().completeDays()).isEqualTo(7);
+        assertThat(discrepancies()).containsExactly("callback-missing paid:pi_3");
+        assertThat(rig().number("SELECT COUNT(*) FROM async_task"))
+                .as("nothing is recovered")
+                .isEqualTo(7);
     }
 }

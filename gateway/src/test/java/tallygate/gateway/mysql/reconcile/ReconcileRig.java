@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
@@ -21,12 +22,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.QueryTools;
 import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.imports.StatementImport;
@@ -63,8 +66,6 @@ abstract class ReconcileRig {
     void empty() {
         rig().empty();
         opened.clear();
-        // Tasks that a test inserts directly are like those of an earlier version.
-        ledgerIsComplete(false);
     }
 
     void ledgerIsComplete(boolean isComplete) {
@@ -108,10 +109,16 @@ abstract class ReconcileRig {
         return reconciliation().run(account(recovering), day, false);
     }
 
+    /** Its first run enters the tasks that the test has inserted. */
     Reconciliation reconciliation() {
+        rig().execute("UPDATE ledger_history SET is_complete = FALSE, last_task_id = 0");
         Recovery recovery = recovery("reconcile");
         return new Reconciliation(
-                rig().stores().reconciliation(), recovery, new OneAnswer(answer), new RecordingListener());
+                rig().stores().reconciliation(),
+                rig().stores().payments(BookingContext.NONE, ids::next),
+                recovery,
+                new OneAnswer(answer),
+                new RecordingListener());
     }
 
     final List<String> capped = new ArrayList<>();
@@ -209,5 +216,48 @@ abstract class ReconcileRig {
                 .map(row -> row.finding().kind() + " " + row.finding().reference())
                 .sorted()
                 .toList();
+    }
+
+    /** Books and delivers a Stripe event of the account "shop". */
+    void book(
+            Recovery recovery,
+            String event,
+            String kind,
+            String id,
+            int payment,
+            String order,
+            long minor,
+            String time) {
+        byte[] content = "{}".getBytes(StandardCharsets.UTF_8);
+        recovery.recover(
+                "shop",
+                SampleAccounts.target("shop", "stripe"),
+                new PaymentEvent(
+                        event,
+                        kind,
+                        "payment",
+                        order,
+                        id,
+                        "",
+                        OptionalLong.of(minor),
+                        "EUR",
+                        "",
+                        Optional.of(Instant.parse(time)),
+                        Optional.of(new PaymentEvent.Effect(kind, id)),
+                        new byte[32],
+                        content,
+                        "",
+                        new PaymentFacts(
+                                "pi_" + payment,
+                                List.of("ch_" + payment),
+                                false,
+                                PaymentFacts.Basis.INCREMENT,
+                                "",
+                                0,
+                                PaymentFacts.Mode.UNKNOWN,
+                                "",
+                                "")),
+                "test");
+        rig().execute("UPDATE async_task SET status = 2, attempts = 1, lease_epoch = 1 WHERE status = 0");
     }
 }

@@ -28,6 +28,7 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
@@ -44,6 +45,8 @@ class InquiryProcessorTest {
     @BeforeEach
     void empty() {
         change("DELETE FROM async_task");
+        change("DELETE FROM payment");
+        change("DELETE FROM ledger_entry");
         change("DELETE FROM provider_question");
         change("DELETE FROM discrepancy");
         change("UPDATE reconcile_mark SET last_id = 0, next_step_time = UTC_TIMESTAMP(3)");
@@ -104,6 +107,15 @@ class InquiryProcessorTest {
                 + " UTC_TIMESTAMP(3) - INTERVAL " + minutes + " MINUTE) DIV 1000) << 22) | 7, 'shop', 'shop', 'stripe',"
                 + " 'orders', 'payment', 'PG-1', 'evt_" + transaction + "', '" + type + "', '" + transaction
                 + "', 2, UTC_TIMESTAMP(3) - INTERVAL " + minutes + " MINUTE)");
+    }
+
+    private void paymentIsBooked() {
+        change("INSERT INTO async_task (source, endpoint, route, event_id, effect_key, provider_txn_id, amount_minor,"
+                + " currency, status) VALUES ('shop', 'shop', 'orders', 'e2', 'shop:paid:pi_1', 'pi_1', 8800,"
+                + " 'EUR', 2)");
+        change("UPDATE ledger_history SET is_complete = FALSE, last_task_id = 0");
+        stores.payments(BookingContext.NONE, new TaskIds(14, 0, Clock.systemUTC())::next)
+                .enterHistory();
     }
 
     private void stripeSays(String status) {
@@ -181,8 +193,7 @@ class InquiryProcessorTest {
     @Test
     void skipsPaymentsThatHaveFinished() throws Exception {
         callback("payment_intent.processing", "pi_1", 6);
-        change("INSERT INTO async_task (source, endpoint, event_id, effect_key, provider_txn_id) VALUES ('shop',"
-                + " 'shop', 'e2', 'shop:paid:pi_1', 'pi_1')");
+        paymentIsBooked();
         round();
         assertThat(stripe.inquiries()).isEmpty();
         assertThat(inquiry()).isEmpty();
@@ -243,8 +254,7 @@ class InquiryProcessorTest {
     void keepsTheDiscrepancyWhenOnlyTheStatementLacksThePayment() throws Exception {
         bankMiss();
         stripeSays("succeeded");
-        change("INSERT INTO async_task (source, endpoint, event_id, effect_key) VALUES ('shop', 'shop', 'e2',"
-                + " 'shop:paid:pi_1')");
+        paymentIsBooked();
         round();
         assertThat(discrepancies()).containsExactly("bank-miss paid:pi_1");
         assertThat(text("SELECT COUNT(*) FROM async_task")).as("nothing twice").isEqualTo("1");
