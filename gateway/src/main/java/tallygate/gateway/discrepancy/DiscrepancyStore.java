@@ -64,6 +64,9 @@ public interface DiscrepancyStore {
      */
     boolean explain(String source, String reference, String kind, String how);
 
+    /** Whether an operator has resolved it. */
+    boolean isAccepted(String source, String reference, String kind);
+
     Optional<DiscrepancyRow> find(long id);
 
     List<DiscrepancyRow> list(DiscrepancyQuery query);

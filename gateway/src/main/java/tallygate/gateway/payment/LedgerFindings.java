@@ -25,6 +25,7 @@ public final class LedgerFindings {
     /** Marks the discrepancies that the ledger resolves once their gaps have closed. */
     public static final String FOUND_BY_GAP = "announcement";
 
+    private static final String UNKNOWN_TYPE_TEXT = "ledger.unknown-type";
     private static final int NAMED_MAX = 3;
 
     private LedgerFindings() {}
@@ -85,7 +86,7 @@ public final class LedgerFindings {
                 ? Sentence.verbatim(gap.eventId())
                 : Sentence.of("ledger.event-of-order", gap.eventId(), gap.order());
         String key = switch (gap.cause()) {
-            case UNKNOWN_TYPE -> "ledger.unknown-type";
+            case UNKNOWN_TYPE -> UNKNOWN_TYPE_TEXT;
             case MONEY_IN -> "ledger.announced-in";
             case MONEY_OUT -> "ledger.announced-out";
             case EXCESS_REFUND -> "ledger.excess-refund";
@@ -105,6 +106,11 @@ public final class LedgerFindings {
                 Optional.empty(),
                 detail,
                 DiscrepancyFinding.Delivery.UNAVAILABLE);
+    }
+
+    /** Whether an operator can end such findings with {@link GapReports#HARMLESS}. */
+    public static boolean isOfUnknownType(DiscrepancyFinding finding) {
+        return finding.sentence().key().equals(UNKNOWN_TYPE_TEXT);
     }
 
     static DiscrepancyFinding withdrawn(PaymentTask voided, String order, List<String> siblings) {

@@ -35,6 +35,11 @@ final class MemoryDiscrepancies implements DiscrepancyStore {
     }
 
     @Override
+    public boolean isAccepted(String source, String reference, String kind) {
+        return false;
+    }
+
+    @Override
     public Optional<DiscrepancyRow> find(long id) {
         return Optional.empty();
     }

@@ -49,7 +49,7 @@ record GooglePlayVoidedPurchases(GooglePlayApi api, List<String> packageNames) i
         try {
             JsonValue list = api.get(app, resource, tools);
             if (list instanceof JsonValue.Nothing) {
-                return new Failed("Google Play has no list of voided purchases for " + app, true, Optional.empty());
+                return new Failed("Google Play has no list of voided purchases for " + app, false, Optional.empty());
             }
             List<ListedEvent> events = new ArrayList<>();
             for (JsonValue voided : list.member("voidedPurchases").elements()) {

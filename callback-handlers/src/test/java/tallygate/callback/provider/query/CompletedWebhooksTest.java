@@ -106,6 +106,14 @@ class CompletedWebhooksTest {
     }
 
     @Test
+    void addsShippingToAMercadoPagoPayment() throws InterruptedException {
+        BoundProvider provider = mercadoPago("\"status\":\"approved\",\"shipping_amount\":9.5");
+
+        assertThat(bookings(confirm(provider, signed(provider, "payment.created", "11"))))
+                .containsExactly("paid:11 10000 of 11");
+    }
+
+    @Test
     void booksNothingForAnUnpaidMercadoPagoPayment() throws InterruptedException {
         BoundProvider provider = mercadoPago("\"status\":\"authorized\"");
         assertThat(bookings(confirm(provider, signed(provider, "payment.created", "11"))))

@@ -27,6 +27,8 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.payment.GapReports;
+import tallygate.gateway.payment.LedgerFindings;
 
 /** Lists, assigns and resolves reconciliation discrepancies. */
 public final class DiscrepancyPages {
@@ -207,6 +209,14 @@ public final class DiscrepancyPages {
                         text.get("deliver.button"),
                         version(discrepancy),
                         Field.text(text.get("deliver.reason"), "reason"));
+        }
+        if (LedgerFindings.isOfUnknownType(discrepancy.finding())) {
+            list.form(
+                    context.text("discrepancy.harmless-label"),
+                    "/discrepancies/" + discrepancy.id() + "/resolve",
+                    context.text("discrepancy.harmless"),
+                    version(discrepancy),
+                    Field.preset("", "reason", GapReports.HARMLESS));
         }
         return list.form(
                         context.text("discrepancy.assign-me"),

@@ -161,6 +161,15 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     }
 
     @Override
+    public boolean isAccepted(String source, String reference, String kind) {
+        return transactor
+                .transaction("find discrepancy", session -> byKey(session, source, reference, kind))
+                .filter(row -> row.status() == DiscrepancyStatus.RESOLVED
+                        && !row.resolvedBy().equals(RECONCILE.name()))
+                .isPresent();
+    }
+
+    @Override
     public Optional<DiscrepancyRow> find(long id) {
         return transactor.read("find discrepancy", session -> find(session, id));
     }

@@ -99,6 +99,10 @@ public final class InquiryProcessor {
 
     private void process(Leased leased) throws InterruptedException {
         Inquiry inquiry = leased.inquiry();
+        if (isAccepted(inquiry)) {
+            answered(leased, "accepted", "an operator has resolved the discrepancy");
+            return;
+        }
         Optional<StateQuery> query = providerClients.state(inquiry.endpoint());
         if (query.isEmpty()) {
             retryLater(
@@ -117,6 +121,12 @@ public final class InquiryProcessor {
             case Found.Failed(String why, boolean _, Optional<Duration> notBefore) ->
                 retryLater(leased, "no-answer", why, notBefore.orElse(Duration.ZERO));
         }
+    }
+
+    /** The operator may have booked the missing movement by hand, so recovering it would book it twice. */
+    private boolean isAccepted(Inquiry inquiry) {
+        return inquiry.reason() == Inquiry.Reason.CALLBACK_MISSING
+                && stores.discrepancies().isAccepted(inquiry.source(), inquiry.reference(), inquiry.kind());
     }
 
     private void handleStatus(Leased leased, Standing standing, List<PaymentEvent> events) {

@@ -22,9 +22,11 @@ import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
@@ -258,6 +260,43 @@ class InquiryProcessorTest {
         round();
         assertThat(discrepancies()).containsExactly("bank-miss paid:pi_1");
         assertThat(text("SELECT COUNT(*) FROM async_task")).as("nothing twice").isEqualTo("1");
+    }
+
+    @Test
+    void doesNotRecoverWhatAnOperatorHasAccepted() throws Exception {
+        var inquiry = new Inquiry(
+                "shop",
+                Inquiry.Reason.CALLBACK_MISSING,
+                "paid:pi_1",
+                "shop",
+                "pi_1",
+                "PG-1",
+                OptionalLong.empty(),
+                "",
+                Optional.empty());
+        long id = stores.discrepancies()
+                .open(new DiscrepancyFinding(
+                        inquiry.kind(),
+                        "shop",
+                        "paid:pi_1",
+                        "bill",
+                        OptionalLong.empty(),
+                        "PG-1",
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        "",
+                        "missing"))
+                .id();
+        int version = stores.discrepancies().find(id).orElseThrow().version();
+        stores.discrepancies()
+                .move(id, version, new DiscrepancyMove.Resolve("booked by hand"), new Actor("ann", "test"));
+        stores.inquiries().open(inquiry, Duration.ZERO, Duration.ofDays(1));
+        stripeSays("succeeded");
+
+        round();
+
+        assertThat(text("SELECT COUNT(*) FROM async_task")).isEqualTo("0");
+        assertThat(stores.inquiries().countOpen()).isZero();
     }
 
     @Test
