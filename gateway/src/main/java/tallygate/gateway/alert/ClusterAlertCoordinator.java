@@ -22,6 +22,9 @@ import tallygate.gateway.alert.ChannelNotifier.SentBatch;
 final class ClusterAlertCoordinator {
     private static final long EXCHANGE_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
 
+    /** Longer than the leader's lease, so that a node with an alert takes the lead from one without. */
+    private static final long QUIET_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
+
     /** Bounds the unsaved records. Losing one only repeats a notification. */
     private static final int UNWRITTEN_MAX = 1_000;
 
@@ -59,7 +62,7 @@ final class ClusterAlertCoordinator {
         } else {
             seenWhileSettling.addAll(own.keySet());
         }
-        if (!hasExchanged || now - exchangedNanos >= EXCHANGE_INTERVAL_NANOS) {
+        if (!hasExchanged || now - exchangedNanos >= (isQuiet(own) ? QUIET_INTERVAL_NANOS : EXCHANGE_INTERVAL_NANOS)) {
             hasExchanged = true;
             exchangedNanos = now;
             exchange(own, notifiers, now);
@@ -79,6 +82,14 @@ final class ClusterAlertCoordinator {
                 write();
             }
         }
+    }
+
+    private boolean isQuiet(Map<String, ActiveAlert> own) {
+        return own.isEmpty()
+                && unwritten.isEmpty()
+                && cluster.filter(found ->
+                                found.active().isEmpty() && found.sent().isEmpty())
+                        .isPresent();
     }
 
     /** The alerts that any channel has received and not seen resolved. */

@@ -39,6 +39,7 @@ import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.ReconciliationFactory;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.bootstrap.factory.WorkRouteFactory;
+import tallygate.gateway.bootstrap.jobs.ActivityWatch;
 import tallygate.gateway.bootstrap.jobs.BookingJobs;
 import tallygate.gateway.bootstrap.jobs.MaintenanceJobs;
 import tallygate.gateway.http.HttpListener;
@@ -67,6 +68,7 @@ public final class Gateway {
     private static final Logger log = LoggerFactory.getLogger(Gateway.class);
     private static final Duration EVENT_LOOP_LAG_MAX = Duration.ofSeconds(10);
 
+    private final ActivityWatch activity;
     private final AlertModule alerts;
     private final RuntimeContext runtime;
     private final MySqlStores stores;
@@ -93,7 +95,8 @@ public final class Gateway {
 
     private Gateway(Loading.Loaded loaded, EndpointBindings bindings, MySqlStores stores, RuntimeContext base) {
         GatewayConfig config = loaded.config();
-        this.alerts = new AlertModule(config.alerts(), base);
+        this.activity = new ActivityWatch(base);
+        this.alerts = new AlertModule(config.alerts(), base.withJobRunner(activity.backoff()));
         RuntimeContext runtime = alerts.runtimeWithAlerts();
         this.loaded = loaded;
         this.bindings = bindings;
@@ -200,6 +203,7 @@ public final class Gateway {
         maintenance = jobs;
         alerts.open(stores, lease.incarnation());
         jobs.start(lease.incarnation());
+        activity.start(stores.nodes());
     }
 
     /** Records that a startup attempt failed, so that an outage is reported before the gateway has ever opened. */
@@ -392,6 +396,7 @@ public final class Gateway {
      */
     public void drain() throws InterruptedException {
         isDraining = true;
+        activity.close();
         Duration wait = loaded.config().server().drain().shutdownWait();
         Duration all = loaded.config().server().drain().delay().plus(wait).plusSeconds(1);
         TimeLeft ingestBudget = new TimeLeft(runtime.nanos(), all);

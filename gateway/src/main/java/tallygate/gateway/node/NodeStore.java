@@ -63,4 +63,12 @@ public interface NodeStore {
 
     /** All nodes that were alive within the last day, live ones first. */
     List<NodeRow> nodes();
+
+    /**
+     * @param hasUnfinishedWork a task, saga or bulk job is running or waits for its time; held ones do not count
+     * @param lastAuditId changes with every operator's action
+     */
+    record Activity(boolean hasUnfinishedWork, long lastAuditId) {}
+
+    Activity activity();
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.task.StoreException;
@@ -36,6 +37,8 @@ public final class BackgroundJob {
     private final AtomicLong successes = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private final AtomicInteger consecutiveFailures = new AtomicInteger();
+    private volatile @Nullable IdleBackoff idleBackoff;
+    private volatile boolean isResting;
     private volatile boolean isRunning;
     private volatile long runStartNanos;
     private volatile long lastSuccessNanos;
@@ -77,6 +80,18 @@ public final class BackgroundJob {
 
     /** Runs the job as soon as possible, unless it is backing off. */
     public void wake() {
+        signal();
+        IdleBackoff idle = idleBackoff;
+        if (idle != null) {
+            idle.jobWoken();
+        }
+    }
+
+    void backOffWith(IdleBackoff idle) {
+        idleBackoff = idle;
+    }
+
+    void signal() {
         if (wakeUps.availablePermits() == 0) {
             wakeUps.release();
         }
@@ -85,7 +100,7 @@ public final class BackgroundJob {
     /** Ends the job after the current run. */
     public void stop() {
         stopped.countDown();
-        wake();
+        signal();
     }
 
     /** Ends the job and interrupts the current run. */
@@ -103,8 +118,9 @@ public final class BackgroundJob {
         return name;
     }
 
+    /** Zero while the job rests on an idle node. */
     public Duration sinceRunStarted() {
-        return since(runStartNanos);
+        return isResting ? Duration.ZERO : since(runStartNanos);
     }
 
     Duration sinceLastSuccess() {
@@ -147,7 +163,10 @@ public final class BackgroundJob {
 
     NextRun runOnce() {
         runStartNanos = nanos.getAsLong();
+        isResting = false;
         isRunning = true;
+        IdleBackoff idle = idleBackoff;
+        boolean isIdle = idle != null && !idle.isAwakeFor(Duration.ZERO);
         try {
             NextRun next = task.run();
             if (next.hasFailed()) {
@@ -157,7 +176,9 @@ public final class BackgroundJob {
                 consecutiveFailures.set(0);
                 successes.incrementAndGet();
             }
-            return next;
+            NextRun paced = idle != null && isIdle ? idle.whileIdle(name, next) : next;
+            isResting = !paced.equals(next);
+            return paced;
         } catch (Throwable e) {
             if (!isStopped()) {
                 recordFailure();

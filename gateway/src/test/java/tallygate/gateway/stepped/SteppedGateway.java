@@ -106,10 +106,11 @@ public final class SteppedGateway implements AutoCloseable {
                 configFile(),
                 """
                 mode: development
-                data-dir: data
+                data-dir: "%s"
                 server: { callbacks: { bind: "127.0.0.1:0" }, drain: { delay: 0s } }
                 database: { url: "%s", username: %s, password: "%s" }
                 """.formatted(
+                                        folder.resolve("data").toAbsolutePath(),
                                         database.settings().url(),
                                         database.settings().username(),
                                         database.settings().password())

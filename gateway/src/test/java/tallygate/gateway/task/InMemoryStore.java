@@ -295,4 +295,9 @@ public final class InMemoryStore
     public synchronized List<NodeRow> nodes() {
         return nodes.nodes();
     }
+
+    @Override
+    public Activity activity() {
+        return nodes.activity();
+    }
 }

@@ -21,6 +21,11 @@ final class MemoryNodes implements NodeStore {
         this.clock = clock;
     }
 
+    @Override
+    public Activity activity() {
+        throw new UnsupportedOperationException("this store knows no tasks");
+    }
+
     void server(String identity) {
         server = identity;
     }

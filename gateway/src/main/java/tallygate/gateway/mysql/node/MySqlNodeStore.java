@@ -36,6 +36,16 @@ public final class MySqlNodeStore implements NodeStore {
                 StoreException.Kind.TRANSIENT, "join: lost " + MAX_ATTEMPTS + " races for a node number; retry");
     }
 
+    @Override
+    public Activity activity() {
+        return transactor
+                .first(
+                        "activity",
+                        row -> new Activity(row.getBoolean("has_work"), row.getLong("last_audit_id")),
+                        NodeSql.ACTIVITY)
+                .orElseThrow();
+    }
+
     private static Optional<NodeLease> tryJoin(JdbcSession session, Registration registration, Duration term)
             throws SQLException {
         int node;

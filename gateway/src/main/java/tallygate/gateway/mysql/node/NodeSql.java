@@ -16,6 +16,17 @@ public final class NodeSql {
            FOR UPDATE
         """;
 
+    /** Held tasks are due in the far future. Among many of them it gives up and reports work. */
+    static final String ACTIVITY = """
+        SELECT (SELECT COUNT(*) = 100 OR COALESCE(MIN(next_retry_time) < UTC_TIMESTAMP(3) + INTERVAL 1 DAY, FALSE)
+                  FROM (SELECT next_retry_time FROM async_task WHERE status = {task.pending} LIMIT 100) pending)
+               OR EXISTS (SELECT 1 FROM async_task WHERE status = {task.processing})
+               OR EXISTS (SELECT 1 FROM async_task WHERE link_due < UTC_TIMESTAMP(3) + INTERVAL 1 DAY)
+               OR EXISTS (SELECT 1 FROM saga_instance WHERE status IN ({saga.created}, {saga.running}, {saga.compensating}))
+               OR EXISTS (SELECT 1 FROM bulk_job WHERE status = {job.runs}) AS has_work,
+               (SELECT COALESCE(MAX(id), 0) FROM audit_log) AS last_audit_id
+        """;
+
     static final String NEXT = "SELECT COALESCE(MAX(node), -1) + 1 FROM node";
 
     static final String ADD = """

@@ -1,0 +1,102 @@
+package tallygate.gateway.bootstrap.jobs;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tallygate.gateway.node.NodeStore;
+import tallygate.gateway.payment.LedgerMonitor;
+import tallygate.gateway.runtime.IdleBackoff;
+import tallygate.gateway.runtime.IdleBackoff.Rest;
+import tallygate.gateway.runtime.JobScheduler;
+import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.selection.UnselectedPaymentsJob;
+
+/** Looks at the database with one statement on behalf of all pollers, which rest until it or this node has work. */
+public final class ActivityWatch implements AutoCloseable {
+    /** How long the work of another node, an operator or the shop's own INSERT can wait on an idle node. */
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    private static final Duration AFTER_WORK = Duration.ofSeconds(3);
+
+    /** An action such as a key's revocation goes on in steps for a while. */
+    private static final Duration AFTER_ACTION = Duration.ofSeconds(30);
+
+    /** {@link NodeStore#activity} shows whatever these jobs would find, so their own runs are only a safeguard. */
+    private static final List<String> COVERED = List.of(
+            "work-claimer",
+            "work-patrol",
+            "work-lanes",
+            "work-probe",
+            "work-backlog",
+            "work-readings",
+            "payment-linking",
+            "booking-delay",
+            "saga-claimer",
+            "saga-alerts",
+            "saga-timeouts",
+            "bulk-retry",
+            "key-revocation",
+            "outage-follow-up",
+            "audit-chain",
+            "audit-anchor",
+            "task-alerts",
+            "approved-deliveries");
+
+    private static final Rest COVERED_REST = new Rest(Duration.ofMillis(150), Duration.ofMinutes(2));
+
+    /** These also have work that it does not show. */
+    private static final Map<String, Rest> SLOWED = Map.of(
+            "ledger-history", new Rest(Duration.ofSeconds(1), Duration.ofMinutes(1)),
+            "ledger-check", new Rest(LedgerMonitor.INTERVAL, Duration.ofMinutes(1)),
+            "ledger-sweep", new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
+            "unselected-payments", new Rest(UnselectedPaymentsJob.INTERVAL, Duration.ofSeconds(30)),
+            "payment-inquiry", new Rest(InquiryJob.INTERVAL, Duration.ofSeconds(30)),
+            "ledger-gaps", new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
+            "retention", new Rest(RetentionJob.INTERVAL, Duration.ofMinutes(2)));
+
+    private final IdleBackoff backoff;
+    private final JobScheduler jobs;
+    private long lastAuditId = -1;
+
+    public ActivityWatch(RuntimeContext runtime) {
+        Map<String, Rest> rests = new HashMap<>(SLOWED);
+        COVERED.forEach(job -> rests.put(job, COVERED_REST));
+        this.backoff = new IdleBackoff(runtime.jobRunner(), rests, runtime.nanos());
+        this.jobs = runtime.newScheduler();
+    }
+
+    /** The runner for the node's other jobs. */
+    public IdleBackoff backoff() {
+        return backoff;
+    }
+
+    public void start(NodeStore nodes) {
+        backoff.keepAwake(AFTER_ACTION);
+        jobs.schedule("activity-watch", INTERVAL, () -> look(nodes));
+    }
+
+    private void look(NodeStore nodes) {
+        if (backoff.isAwakeFor(INTERVAL.multipliedBy(2))) {
+            return;
+        }
+        NodeStore.Activity activity;
+        try {
+            activity = nodes.activity();
+        } catch (RuntimeException e) {
+            backoff.keepAwake(AFTER_ACTION);
+            throw e;
+        }
+        if (activity.lastAuditId() != lastAuditId) {
+            lastAuditId = activity.lastAuditId();
+            backoff.keepAwake(AFTER_ACTION);
+        } else if (activity.hasUnfinishedWork()) {
+            backoff.keepAwake(AFTER_WORK);
+        }
+    }
+
+    @Override
+    public void close() {
+        jobs.close();
+    }
+}
