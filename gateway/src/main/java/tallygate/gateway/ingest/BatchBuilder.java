@@ -10,7 +10,6 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.NewTask.Start;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
 
 /** Builds batches from queued events: sorts by key, merges duplicates and reserves worker capacity. */
 final class BatchBuilder {
@@ -88,7 +87,7 @@ final class BatchBuilder {
         PaymentInfo payment = pending.row.routed().payment();
         boolean isPayment =
                 !pending.row.routed().effectKey().isEmpty() || !payment.ids().isEmpty();
-        if (payment.has(Flag.IGNORED) || (isPayment && handOver.booksPayments())) {
+        if (payment.isIgnored() || (isPayment && handOver.booksPayments())) {
             return new Start.Due();
         }
         return reserveCapacity(pending.route()) ? new Start.Leased() : new Start.Due();

@@ -53,7 +53,7 @@ record TaskFactory(Endpoint endpoint, Instant at, Duration memory, String hold) 
             int bytes = request.body().length / (sharesRequest ? count : 1)
                     + event.content().length / (sharesContent ? count : 1);
             for (EventRouting.Routed routed : endpoint.routing().route(endpoint.account(), event, origin)) {
-                (routed.payment().has(Flag.ADDITIONAL_ROUTE) ? additional : rows)
+                (routed.payment().isOnAdditionalRoute() ? additional : rows)
                         .add(new PendingEvent.Row(routed, request, hold(routed), false, bytes));
             }
         }

@@ -14,7 +14,6 @@ import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -67,7 +66,7 @@ public final class DeliveryPreparer {
     /** A reversal takes its amount from its target, so there is nothing to ask. */
     private static boolean needsAmount(LeasedTask task) {
         return !task.payment().isBooked(task.amountMinor())
-                && !task.payment().has(Flag.SIBLING)
+                && !task.payment().isSibling()
                 && task.payment().reverses().isEmpty()
                 && EffectKeys.kind(task.effectKey()).isPresent();
     }
@@ -76,8 +75,8 @@ public final class DeliveryPreparer {
     private static boolean needsOrder(LeasedTask task) {
         return task.bizId().isEmpty()
                 && !task.payment().paymentId().isEmpty()
-                && !task.payment().has(Flag.SIBLING)
-                && !task.payment().has(Flag.FOLLOW_UP)
+                && !task.payment().isSibling()
+                && !task.payment().isFollowUp()
                 && EffectKeys.kind(task.effectKey())
                         .filter(kind -> kind.sign() < 0 || kind.isReversal())
                         .isPresent();
@@ -206,8 +205,7 @@ public final class DeliveryPreparer {
     }
 
     private static boolean lacksRequest(LeasedTask task) {
-        return task.payment().has(Flag.SHARED_REQUEST)
-                && task.request().target().isEmpty();
+        return task.payment().sharesRequest() && task.request().target().isEmpty();
     }
 
     private static Prepared park(String reason, Duration delay) {

@@ -54,8 +54,12 @@ final class FactSet {
             return;
         }
         Fact fact = completed(known, task);
+        // Version 0.3.0 let a repetition hold the fact, so its release must still admit it.
+        boolean isReleased = known.admission().state() == State.HELD
+                && task.progress().trigger() == PaymentTask.Trigger.RECHECK
+                && !task.isHeld();
         // Whether an event is held or rejected is decided on its main route.
-        if (!known.isVoided() && !isRepetition && !task.info().isOnAdditionalRoute()) {
+        if (!known.isVoided() && (!isRepetition || isReleased) && !task.info().isOnAdditionalRoute()) {
             Admission before = known.admission();
             fact = fact.with(new Admission(state(task, before.state()), before.carrierEvent()));
         }

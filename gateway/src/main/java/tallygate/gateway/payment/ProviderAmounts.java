@@ -15,7 +15,6 @@ import tallygate.gateway.provider.ProviderClient;
 import tallygate.gateway.provider.ProviderClient.Reply;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.PaymentInfo.Flag;
 
 /** Gets the amounts and orders that stored events lack from an endpoint's provider. */
 public final class ProviderAmounts {
@@ -99,7 +98,7 @@ public final class ProviderAmounts {
     private static Optional<PaymentEvent> match(LeasedTask task, String transactionId, List<PaymentEvent> events) {
         List<PaymentEvent> priced = events.stream()
                 .filter(event -> event.amountMinor().orElse(-1) >= 0
-                        && isRunningTotal(event) == task.payment().has(Flag.RUNNING_TOTAL))
+                        && isRunningTotal(event) == (task.payment().basis() == PaymentFacts.Basis.RUNNING_TOTAL))
                 .toList();
         Optional<String> key = Optional.of(EffectKeys.effect(task.effectKey()));
         return priced.stream()

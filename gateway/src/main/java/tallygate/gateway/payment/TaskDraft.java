@@ -114,9 +114,12 @@ final class TaskDraft {
         info = info.without(Flag.SIBLING);
     }
 
+    /** A task that went out without its effect stays under its event's key, or a retry would use up that of the entry. */
     void releaseKey() {
         effectKey = "";
-        info = info.without(Flag.BOOKED).without(Flag.ALREADY_COUNTED).without(Flag.WITHHELD);
+        info = info.with(Flag.WITHHELD, wasSentWithoutEffect())
+                .without(Flag.BOOKED)
+                .without(Flag.ALREADY_COUNTED);
         isUndecided = true;
     }
 

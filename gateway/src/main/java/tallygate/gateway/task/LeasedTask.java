@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.LedgerEffect;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.signature.RawRequest;
 
 /**
@@ -45,13 +44,12 @@ public record LeasedTask(
 
     /** The effect key that the receiver may book under; empty for a delivered sibling and while the effect is withheld. */
     public String carriedEffectKey() {
-        boolean withheld = payment().has(Flag.WITHHELD) && !payment().has(Flag.BOOKED);
-        return withheld || payment().isDeliveredSibling() ? "" : effectKey();
+        return payment().withholdsEffect() || payment().isDeliveredSibling() ? "" : effectKey();
     }
 
     /** What the receiver books. */
     public Optional<LedgerEffect> effect() {
-        if (payment().has(Flag.SIBLING) || !payment().isBooked(amountMinor())) {
+        if (payment().isSibling() || !payment().isBooked(amountMinor())) {
             return Optional.empty();
         }
         String paymentId = payment().ids().isEmpty() && EffectKeys.collects(effectKey())

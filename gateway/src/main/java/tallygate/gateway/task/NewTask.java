@@ -70,14 +70,13 @@ public record NewTask(
 
     /** Whether the event belongs to a payment, so that the ledger decides what its task delivers. */
     public boolean needsBooking() {
-        return !payment.has(PaymentInfo.Flag.FOLLOW_UP)
-                && (!effectKey.isEmpty() || !payment.ids().isEmpty() || payment.has(PaymentInfo.Flag.ANNOUNCES));
+        return !payment.isFollowUp() && (!effectKey.isEmpty() || !payment.ids().isEmpty() || payment.announcesMoney());
     }
 
     /** Whether the event is no test and reports a movement of money, or might have. */
     public boolean mayMoveMoney() {
-        return !payment.has(PaymentInfo.Flag.TEST)
-                && (payment.has(PaymentInfo.Flag.ANNOUNCES)
+        return !payment.isTest()
+                && (payment.announcesMoney()
                         || EffectKeys.kind(effectKey)
                                 .filter(kind -> kind.sign() != 0)
                                 .isPresent());

@@ -79,7 +79,7 @@ public record PaymentInfo(
         }
     }
 
-    /** The bits are stored in {@code async_task.payment_flags} and never change. */
+    /** The bits are stored in {@code async_task.payment_flags} and never change. Other classes read them through named methods. */
     public enum Flag {
         /** Absent on a shop's own tasks and on events that were stored before payments were tracked. */
         TRACKED(1),
@@ -205,6 +205,26 @@ public record PaymentInfo(
 
     public boolean isTest() {
         return has(Flag.TEST);
+    }
+
+    public boolean announcesMoney() {
+        return has(Flag.ANNOUNCES);
+    }
+
+    public boolean deliversEveryEvent() {
+        return has(Flag.EVERY_EVENT);
+    }
+
+    public boolean isHeldIfAccountIsLive() {
+        return has(Flag.HOLD_IF_LIVE);
+    }
+
+    public boolean sharesRequest() {
+        return has(Flag.SHARED_REQUEST);
+    }
+
+    public boolean sharesContent() {
+        return has(Flag.SHARED_CONTENT);
     }
 
     public boolean forwardsOriginal() {

@@ -3,7 +3,6 @@ package tallygate.gateway.task;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
-import tallygate.gateway.task.PaymentInfo.Flag;
 
 /**
  * A task as shown to operators, without its payload.
@@ -35,7 +34,7 @@ public record TaskRow(
 
     /** The status for operators: {@code ignored}, the carrier's for a sibling that is not delivered, or the task's own. */
     public String displayStatus() {
-        return payment().has(Flag.IGNORED)
+        return payment().isIgnored()
                 ? "ignored"
                 : carrierStatus.orElse(status).name().toLowerCase(Locale.ROOT);
     }

@@ -5,7 +5,6 @@ import tallygate.callback.Delivery;
 import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskRow;
 
@@ -51,6 +50,6 @@ public final class DeliveryFactory {
                 task.content(),
                 task.effect(),
                 task.carriedEffectKey().isEmpty() ? task.effectKey() : "",
-                task.payment().has(Flag.TEST));
+                task.payment().isTest());
     }
 }

@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -34,7 +33,7 @@ final class JustStored {
 
     private static Stream<TaskId> unbooked(List<TaskRow> tasks) {
         return tasks.stream()
-                .filter(task -> task.payment().has(Flag.AWAITS_BOOKING)
+                .filter(task -> task.payment().awaitsBooking()
                         && task.status() == TaskStatus.PENDING
                         && task.waitReason() == WaitReason.NONE
                         && task.lastError().isEmpty())

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.task.DuplicateCount;
 import tallygate.gateway.task.LastOutcome;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.WaitReason;
@@ -101,7 +100,7 @@ public record TaskView(
                 copies.map(Copies::of),
                 approval,
                 task.carrierStatus().isPresent(),
-                task.payment().has(Flag.TEST));
+                task.payment().isTest());
     }
 
     private static Optional<String> nonEmpty(String text) {

@@ -2,11 +2,14 @@ package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
@@ -20,17 +23,22 @@ final class TaskAmounts {
     private static final int ORDERS_MAX = 3;
     private static final int ORDER_LENGTH_MAX = 100;
     private static final MultiRowSql STATED = MultiRowSql.of(
-            "SELECT biz_id, amount_minor, currency FROM async_task WHERE id IN ((…)) AND amount_minor IS NOT NULL",
+            "SELECT biz_id, amount_minor, currency, payment_flags, payment_facts FROM async_task WHERE id IN ((…)) AND"
+                    + " amount_minor IS NOT NULL",
             "?");
 
     private TaskAmounts() {}
 
-    /** The amounts that the tasks' events state. Empty for tasks without one. */
+    /** The amounts that the tasks' events state, once per movement. Empty for tasks without one. */
     static LocalizedText summary(JdbcSession session, List<TaskId> tasks) throws SQLException {
         List<Money> amounts = new ArrayList<>();
         List<String> orders = new ArrayList<>();
+        Set<String> movements = new HashSet<>();
         Batches.forEach(session, STATED, tasks, row -> {
-            amounts.add(new Money(row.getLong("amount_minor"), row.getString("currency")));
+            String effect = PaymentColumns.read(row).ledger().effect();
+            if (effect.isEmpty() || movements.add(effect)) {
+                amounts.add(new Money(row.getLong("amount_minor"), row.getString("currency")));
+            }
             orders.add(row.text("biz_id"));
         });
         return amounts.isEmpty()

@@ -12,7 +12,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
@@ -62,9 +61,8 @@ public final class BatchRequests {
 
     /** The task as its own row stores it. */
     public static NewTask withoutRequest(NewTask task) {
-        byte[] content = task.payment().has(Flag.SHARED_CONTENT)
-                ? new byte[0]
-                : task.event().content();
+        byte[] content =
+                task.payment().sharesContent() ? new byte[0] : task.event().content();
         return task.withPayload(reduced(task.request(), content), content);
     }
 
@@ -85,7 +83,7 @@ public final class BatchRequests {
         NewTask first = tasks.getFirst();
         String batchId = first.payment().batchId();
         Optional<byte[]> content = Optional.of(first.event().content())
-                .filter(bytes -> first.payment().has(Flag.SHARED_CONTENT)
+                .filter(bytes -> first.payment().sharesContent()
                         && !Arrays.equals(bytes, first.request().body()));
         PayloadCipher.Ciphertext ciphertext =
                 cipher.encrypt(PayloadCipher.pack(first.request(), content), aad(batchId));
@@ -100,7 +98,7 @@ public final class BatchRequests {
 
     /** Completes what a task's row holds. Returns it unchanged if there is no shared request, or it was erased. */
     public TaskContent restore(TaskContent own, PaymentInfo payment) throws SQLException, UnreadableException {
-        if (!payment.has(Flag.SHARED_REQUEST)) {
+        if (!payment.sharesRequest()) {
             return own;
         }
         return load(payment.batchId())

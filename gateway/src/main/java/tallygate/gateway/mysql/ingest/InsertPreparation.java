@@ -14,7 +14,6 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.PaymentInfo.Flag;
 
 /** Adjusts the few tasks whose insert depends on what is already stored. An ordinary event costs no statement here. */
 final class InsertPreparation {
@@ -45,7 +44,7 @@ final class InsertPreparation {
         Map<String, List<NewTask>> batches = new HashMap<>();
         for (NewTask given : RenamedAccounts.match(database, tasks)) {
             NewTask task = matchUntracked(applyEnvironment(given));
-            if (task.payment().has(Flag.SHARED_REQUEST)) {
+            if (task.payment().sharesRequest()) {
                 batches.computeIfAbsent(task.payment().batchId(), _ -> new ArrayList<>())
                         .add(task);
                 task = BatchRequests.withoutRequest(task);
@@ -58,10 +57,10 @@ final class InsertPreparation {
 
     private NewTask applyEnvironment(NewTask task) {
         String account = task.payment().account(task.source());
-        if (task.payment().has(Flag.LIVE)) {
+        if (task.payment().mode() == PaymentFacts.Mode.LIVE) {
             liveAccounts.mark(database, account);
         }
-        return task.payment().has(Flag.HOLD_IF_LIVE) && liveAccounts.isLive(database, account)
+        return task.payment().isHeldIfAccountIsLive() && liveAccounts.isLive(database, account)
                 ? task.held(
                         "test event on an account that receives live events; set the endpoint's environment to allow"
                                 + " it")
@@ -91,8 +90,8 @@ final class InsertPreparation {
         }
         // Earlier versions stored no effect keys for every-event routes, so their payments look missing to
         // reconciliation.
-        if (task.payment().has(Flag.RECONSTRUCTED)
-                && task.payment().has(Flag.EVERY_EVENT)
+        if (task.payment().isRecovered()
+                && task.payment().deliversEveryEvent()
                 && !event.providerTxnId().isEmpty()
                 && exists(WITHOUT_EFFECT, IdColumns.column(task.source()), IdColumns.column(event.providerTxnId()))) {
             return task.held(

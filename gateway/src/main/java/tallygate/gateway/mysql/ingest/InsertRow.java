@@ -19,7 +19,6 @@ import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.PaymentInfo;
-import tallygate.gateway.task.PaymentInfo.Flag;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -54,7 +53,7 @@ record InsertRow(
     private static final int KEY_PADDING_MAX = 256;
 
     static InsertRow of(NewTask given, int lane, long owner, Duration lease) {
-        boolean isIgnored = given.payment().has(Flag.IGNORED);
+        boolean isIgnored = given.payment().isIgnored();
         if (given.start() instanceof NewTask.Start.Held held) {
             NewTask task = given.needsBooking() ? given.awaitingBooking() : given;
             // The ledger counts ignored events too, so an operator must decide about their money.
@@ -180,7 +179,7 @@ record InsertRow(
         PaymentInfo payment = task.payment();
         List<String> otherIds = PaymentColumns.otherIds(payment, task.event().providerTxnId());
         // A held event is not in the booking lane, but the ledger must know of it.
-        boolean needsRecheck = waitReason == WaitReason.HELD && payment.has(Flag.AWAITS_BOOKING);
+        boolean needsRecheck = waitReason == WaitReason.HELD && payment.awaitsBooking();
         to.add(payment.flags())
                 .addBlob(PaymentColumns.facts(payment))
                 .addBlob(otherIds.isEmpty() ? null : IdColumns.column(otherIds.getFirst()))

@@ -57,7 +57,7 @@ final class LockedLedger {
     Optional<Difference> check() throws SQLException {
         try {
             return check(payments.payment(key));
-        } catch (IllegalArgumentException | ArithmeticException e) {
+        } catch (RuntimeException e) {
             return Optional.of(
                     new Difference(key, order, List.of(Sentence.of("check.damaged", String.valueOf(e.getMessage())))));
         }
@@ -149,7 +149,7 @@ final class LockedLedger {
             return Optional.of(payments.payment(key))
                     .filter(_ -> payments.exists(key))
                     .filter(PaymentCheck::isSound);
-        } catch (IllegalArgumentException | ArithmeticException _) {
+        } catch (RuntimeException _) {
             return Optional.empty();
         }
     }

@@ -187,7 +187,7 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
                                     .flatMap(id -> Stream.ofNullable(tasks.get(id)))
                                     .toList())
                     .isEmpty();
-        } catch (IllegalArgumentException | ArithmeticException _) {
+        } catch (RuntimeException _) {
             return false;
         }
     }

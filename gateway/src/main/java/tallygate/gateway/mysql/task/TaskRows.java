@@ -74,7 +74,7 @@ public final class TaskRows {
                 LongIds.text(row, "biz_id"),
                 LongIds.text(row, "event_id"),
                 LongIds.text(row, "event_type"),
-                payment.has(Flag.IGNORED) ? "" : payment.publicKey(effectKey),
+                payment.isIgnored() ? "" : payment.publicKey(effectKey),
                 row.optionalLong("amount_minor"),
                 row.getString("currency"),
                 payment);
@@ -87,7 +87,7 @@ public final class TaskRows {
                 row.taskId("id"),
                 subject,
                 LongIds.text(row, "provider_txn_id"),
-                effectOf == 0 || payment.has(Flag.IGNORED) ? Optional.empty() : Optional.of(new TaskId(effectOf)),
+                effectOf == 0 || payment.isIgnored() ? Optional.empty() : Optional.of(new TaskId(effectOf)),
                 TaskStatus.of(row.getInt("status")),
                 history,
                 row.instant("next_retry_time"),

@@ -161,7 +161,7 @@ public final class Recovery {
     private NewTask.Start start(EventRouting.Routed routed, boolean canBeSigned) {
         String hold = HoldRules.reason(routed, clock.instant(), dedupMemory);
         boolean lacksWebhook =
-                routed.payment().has(Flag.ORIGINAL_FORMAT) && !routed.payment().has(Flag.IGNORED) && !canBeSigned;
+                routed.payment().forwardsOriginal() && !routed.payment().isIgnored() && !canBeSigned;
         if (hold.isEmpty() && lacksWebhook) {
             return new NewTask.Start.Held("recovered by reconciliation, but this route needs the original callback");
         }

@@ -60,6 +60,7 @@ class MoneySimulationTest {
     /** Histories that few seeds reach. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
+        a reversal that is sent again without its effect | FAILED_CAPTURE | SAGA | false | SEND 1, SEND 11, CLAIM 3, SEND 7, RESPOND 13, RESPOND, CLAIM 3, RESPOND 14
         a reversal whose task expires before its target comes | CHECKOUT | HTTP | false | SEND 11, SEND 26, DELIVER_ALL, EXPIRE
         an assignment while the event is still queued | CHECKOUT | HTTP | false | SEND_UNBOOKED 11, ASSIGN
         an untried payment is resolved, and reported again | CHECKOUT | HTTP | true | SEND 11, RESOLVE, BOOK_DUE
