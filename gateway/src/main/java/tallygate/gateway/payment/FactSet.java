@@ -50,7 +50,9 @@ final class FactSet {
         Fact known = facts.get(task.event().id());
         if (known == null) {
             Fact fact = withOwnKey(task.fact());
-            put(fact.with(new Admission(wasCancelledUntried(task) ? State.VOIDED : state(task, State.ADMITTED), "")));
+            put(fact.with(new Admission(
+                    wasCancelledUntried(task) ? State.VOIDED : state(task, State.ADMITTED),
+                    excludedTestPayment(fact))));
             return;
         }
         Fact fact = completed(known, task);
@@ -64,6 +66,26 @@ final class FactSet {
             fact = fact.with(new Admission(state(task, before.state()), before.carrierEvent()));
         }
         put(fact);
+    }
+
+    /** A refund that states no mode shares the fate of its payment, if that is a test which does not count. */
+    private String excludedTestPayment(Fact fact) {
+        if (fact.mode() != PaymentFacts.Mode.UNKNOWN
+                || fact.source() != Fact.Source.WEBHOOK
+                || fact.report()
+                        .filter(report -> report.effect().sign() < 0 && !report.isFinal())
+                        .isEmpty()) {
+            return "";
+        }
+        List<Fact> payments = facts.values().stream()
+                .filter(other -> other.report()
+                        .filter(report -> report.effect().collects())
+                        .isPresent())
+                .toList();
+        boolean isExcluded = payments.stream()
+                .allMatch(payment -> payment.mode() == PaymentFacts.Mode.TEST
+                        && payment.admission().state() != State.ADMITTED);
+        return isExcluded && !payments.isEmpty() ? payments.getFirst().eventId() : "";
     }
 
     /** Applies what operators have recorded on the tasks. A void also covers the events that have arrived since. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,7 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 
+@Tag("ci")
 @Tag("mysql")
 class AnnouncementFlowTest {
 
@@ -105,6 +107,23 @@ class AnnouncementFlowTest {
         resolve("Harmless: only informs");
         send("novelty.settled", "'id':'n_5'");
         assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aRefundOfAHeldTestPaymentStaysOutOfTheLiveBooks() throws Exception {
+        String payment =
+                "{'id':'evt_%1$s','livemode':%1$s,'type':'payment_intent.succeeded','data':{'object':{'id':'pi_%1$s','amount_received':1000,'currency':'eur','metadata':{'order_id':'%2$s'}}}}";
+        gateway.stripe("shop", payment.formatted(true, "REAL").replace('\'', '"'));
+        gateway.runUntilIdle()
+                .stripe("shop", payment.formatted(false, "SANDBOX").replace('\'', '"'));
+        gateway.runUntilIdle();
+
+        send("refund.created", "'id':'re_1','status':'succeeded','payment_intent':'pi_false'");
+
+        assertThat(open()).isEmpty();
+        assertThat(gateway.number("SELECT COUNT(*) FROM ledger_entry")).isOne();
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("REAL", 1000L));
+        assertThat(gateway.command("ledger", "verify").exit()).isZero();
     }
 
     @Test
