@@ -268,6 +268,7 @@ statements:
       fee-words: ["fee"]
       # net-currency: Payout currency
       # subscription: Subscription
+      # balance: Balance
       payout-words: ["payout"]
       unit: major
       currency: EUR

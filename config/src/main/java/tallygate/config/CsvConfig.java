@@ -63,7 +63,8 @@ public record CsvConfig(
                     "test",
                     "merchant",
                     "net-currency",
-                    "subscription")
+                    "subscription",
+                    "balance")
             .map(CsvConfig::column)
             .toList();
 
@@ -108,7 +109,11 @@ public record CsvConfig(
     private static Key<String> column(String name) {
         Key<String> key =
                 Key.of(name, Kinds.line(200), Words.of("csv.column." + name)).orAbsent(Words.of("csv.column.default"));
-        return List.of("net-currency", "subscription").contains(name) ? key.since("0.3.0") : key;
+        return switch (name) {
+            case "net-currency", "subscription" -> key.since("0.3.0");
+            case "balance" -> key.since("0.4.0");
+            default -> key;
+        };
     }
 
     private static Key<List<String>> words(String name) {

@@ -167,7 +167,12 @@ class ReconcileIT {
                 HttpRequest.BodyPublishers.ofString("{\"version\": 0, \"reason\": \"delivered by hand\"}"),
                 "application/json");
         assertResult(reconcile("show"), 0, "nothing is open");
-        assertResult(run(), 1, "new discrepancies 0");
+        assertResult(run(), 0, "1 accepted", "new discrepancies 0");
+        api(
+                "POST",
+                "/api/v1/discrepancies/" + open.path(0).path("id").asText() + "/reopen",
+                HttpRequest.BodyPublishers.ofString("{\"version\": 1, \"reason\": \"not delivered after all\"}"),
+                "application/json");
     }
 
     private void certificates() throws Exception {

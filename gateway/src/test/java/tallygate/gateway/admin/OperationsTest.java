@@ -160,7 +160,7 @@ class OperationsTest {
     void overviewAndTaskPageNameWhatHoldsARouteBack() {
         Browser viewer = rig.signIn("vera", Role.VIEWER);
         assertThat(body(viewer.get("/")))
-                .contains("Not reconciled", "No webhooks yet", "No deliveries yet")
+                .contains("accounts are reconciled up to date", "No webhooks yet", "No deliveries yet")
                 .doesNotContain("<li class=\"good\"");
         rig.counted("tallygate.verify.failures", 12, "reason", "signature-mismatch");
         assertThat(body(viewer.get("/"))).contains("Webhooks rejected: 12", "Invalid signature");

@@ -154,7 +154,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
                         }),
                 sheet(
                         "payouts",
-                        "payout:28 day:12 currency:10 collected:14 refunded:14 disputed:14 fees:12 other:12 carried:16"
+                        "payout:28 day:12 currency:10 collected:14 refunded:14 disputed:14 fees:12 other:12 carried:26"
                                 + " expected:14 paid-out:14 difference:12 status:12 note:90 bank-reference:24",
                         () -> report.payouts().iterator(),
                         this::payout),

@@ -247,7 +247,11 @@ public final class StatementFetcher {
     private void reschedule(Feed feed, Leased leased, Duration delay, String resumeToken, String why) {
         Instant now = parts.tools().clock().instant();
         LocalDate oldest = LocalDate.ofInstant(now, feed.account().zone()).minusDays(feed.days() + 2L);
-        if (leased.item().day().isBefore(oldest) && leased.attempts() >= MAX_ATTEMPTS) {
+        // Not every account has the last supplement.
+        List<String> supplements = feed.source().supplements();
+        boolean isOptional = !supplements.isEmpty()
+                && supplements.getLast().equals(leased.item().report());
+        if ((isOptional || leased.item().day().isBefore(oldest)) && leased.attempts() >= MAX_ATTEMPTS) {
             parts.wanted().end(leased, Outcome.GIVEN_UP, "too old to retry; import it manually. Last error: " + why);
         } else {
             parts.wanted().reschedule(leased, delay, resumeToken, why);

@@ -40,6 +40,7 @@ public final class Balances {
     private final Map<String, List<Flow>> flows = new TreeMap<>();
     private final Set<LocalDate> covered;
     private final boolean isOfFunds;
+    private final List<Balance> steps;
 
     public Balances(Reconciliation.Stores stores, Account account, Period period) {
         this.period = period;
@@ -66,6 +67,7 @@ public final class Balances {
         } else {
             addRows(stores.reports(), account.source(), reach);
         }
+        steps = steps();
     }
 
     /** The period's balances and the nearest one on each side. */
@@ -168,16 +170,16 @@ public final class Balances {
     }
 
     /** From each stated balance to the next. */
-    List<Balance> steps() {
-        List<Balance> steps = new ArrayList<>();
+    private List<Balance> steps() {
+        List<Balance> found = new ArrayList<>();
         stated.forEach((currency, all) -> {
             for (int i = 1; i < all.size(); i++) {
                 StatedBalance from = all.get(i - 1);
                 StatedBalance to = all.get(i);
-                steps.add(balance(currency, Optional.of(from), Optional.of(to), from.start(), to.start()));
+                found.add(balance(currency, Optional.of(from), Optional.of(to), from.start(), to.start()));
             }
         });
-        return steps;
+        return found;
     }
 
     private Balance balance(
@@ -208,7 +210,7 @@ public final class Balances {
 
     /** Whether the day lies between two balances that agree. */
     boolean proves(String currency, LocalDate day) {
-        return steps().stream()
+        return steps.stream()
                 .anyMatch(step -> step.currency().equals(currency)
                         && step.status() == Balance.Status.AGREES
                         && !day.isBefore(step.opening().orElseThrow().start())
@@ -219,7 +221,7 @@ public final class Balances {
     void check(String source, DiscrepancyTracker tracker) {
         Set<String> checked = new HashSet<>();
         Set<String> found = new HashSet<>();
-        for (Balance step : steps()) {
+        for (Balance step : steps) {
             StatedBalance end = step.closing().orElseThrow();
             String reference = Findings.reference(end);
             checked.add(reference);

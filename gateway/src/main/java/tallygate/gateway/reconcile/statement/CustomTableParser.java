@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
@@ -109,8 +110,11 @@ final class CustomTableParser extends FlatReportParser {
 
     private Settlement settlement(Cells cells, RowKind kind, BigDecimal amount, Fee fee, String settled, String payout)
             throws BadRowException {
+        OptionalLong balance = cells.has(mapping.column("balance"))
+                ? OptionalLong.of(cells.toMinor(mapping.column("balance"), major(cells, "balance", settled), settled))
+                : OptionalLong.empty();
         if (cells.has(mapping.column("net"))) {
-            return new Settlement(Optional.of(major(cells, "net", settled)), settled, payout);
+            return new Settlement(Optional.of(major(cells, "net", settled)), settled, payout, balance);
         }
         if (kind == RowKind.TEST || (kind == RowKind.OTHER && payout.isEmpty())) {
             return Settlement.NOT_STATED;
@@ -120,7 +124,8 @@ final class CustomTableParser extends FlatReportParser {
                 Optional.of((isDebit ? amount.abs().negate() : amount)
                         .subtract(fee.amount().orElse(BigDecimal.ZERO))),
                 settled,
-                payout);
+                payout,
+                balance);
     }
 
     private RowKind kind(Cells cells, long amount) throws BadRowException {

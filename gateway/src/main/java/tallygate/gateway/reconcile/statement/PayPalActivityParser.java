@@ -21,17 +21,22 @@ final class PayPalActivityParser extends FlatReportParser {
     private final Columns header;
     private final String typeColumn;
     private final boolean hasStatus;
+    private final boolean isLanguageKnown;
     private final List<String> orderColumns;
     private Instant previous = Instant.MIN;
     private boolean isOldestFirst = true;
 
     static PayPalActivityParser of(Columns header, ReadContext context) throws BadStatementException {
-        return new PayPalActivityParser(byPosition(header).orElseGet(header::withFirstOfEachName), context);
+        Optional<Columns> byPosition = byPosition(header);
+        return new PayPalActivityParser(
+                byPosition.orElseGet(header::withFirstOfEachName), byPosition.isEmpty(), context);
     }
 
-    private PayPalActivityParser(Columns header, ReadContext context) throws BadStatementException {
+    private PayPalActivityParser(Columns header, boolean isLanguageKnown, ReadContext context)
+            throws BadStatementException {
         super(Column.DATE.in(header), Column.GROSS.in(header));
         this.header = header;
+        this.isLanguageKnown = isLanguageKnown;
         for (Column column : Column.values()) {
             names.put(column, column.in(header));
         }
@@ -96,7 +101,10 @@ final class PayPalActivityParser extends FlatReportParser {
                 ? OptionalLong.of(cells.minor(name(Column.BALANCE), currency))
                 : OptionalLong.empty();
         Instant time = time(cells);
-        boolean isUnchanged = isUnchanged(currency, balance, time);
+        BigDecimal net = gross.subtract(fee.amount().orElse(BigDecimal.ZERO));
+        OptionalLong change = change(currency, balance, time);
+        boolean statesImpact = isLanguageKnown && cells.has(name(Column.IMPACT));
+        boolean isUnchanged = hasStatus && !statesImpact && change.equals(OptionalLong.of(0));
         // Cart items repeat their payment's id and code.
         boolean isMemo = byName.equals("T1300")
                 || MEMO.contains(cells.keyword(name(Column.IMPACT)))
@@ -116,8 +124,12 @@ final class PayPalActivityParser extends FlatReportParser {
         String id = cells.requiredKey(name(Column.ID));
         // Where the words leave the kind open, the ledger decides it by the row's id.
         boolean isUndecided = kind == RowKind.UNKNOWN || (code.isEmpty() && !isMemo && byType == RowKind.OTHER);
+        // A pending or denied row may have moved the balance all the same.
         boolean movesBalance = !isMemo
-                && (kind == byType || cells.has(name(Column.IMPACT)) || (kind == RowKind.UNKNOWN && !isUnchanged));
+                && (kind == byType
+                        || statesImpact
+                        || change.equals(OptionalLong.of(Amounts.minor(net, currency)))
+                        || (kind == RowKind.UNKNOWN && !isUnchanged));
         if (kind == RowKind.PAYOUT && !isCredit) {
             cells.notePayout(id, currency, "", "Bank Reference ID");
         }
@@ -133,10 +145,7 @@ final class PayPalActivityParser extends FlatReportParser {
                 cells.text(
                         hasStatus && (kind != byType || kind.isPaymentOrRefund()) ? name(Column.STATUS) : typeColumn),
                 time,
-                movesBalance
-                        ? PayPalRows.settlement(
-                                kind, id, gross.subtract(fee.amount().orElse(BigDecimal.ZERO)), currency, balance)
-                        : Settlement.NOT_STATED,
+                movesBalance ? PayPalRows.settlement(kind, id, net, currency, balance) : Settlement.NOT_STATED,
                 StatementRow.Details.of("", hasAgreement || PayPalRows.isRecurring(code)));
     }
 
@@ -148,12 +157,12 @@ final class PayPalActivityParser extends FlatReportParser {
         return isCredit && namesOnlyAnOrder ? RowKind.UNKNOWN : RowKind.OTHER;
     }
 
-    /** Whether the row's balance is that of the row before it in time. */
-    private boolean isUnchanged(String currency, OptionalLong balance, Instant time) {
+    /** Of the balance since the row before, if that is the earlier one. */
+    private OptionalLong change(String currency, OptionalLong balance, Instant time) {
         isOldestFirst &= !time.isBefore(previous);
         previous = time;
         Long before = balance.isPresent() ? balances.put(currency, balance.getAsLong()) : null;
-        return isOldestFirst && before != null && before == balance.getAsLong();
+        return isOldestFirst && before != null ? OptionalLong.of(balance.getAsLong() - before) : OptionalLong.empty();
     }
 
     private static RowKind byStatus(RowKind byType, String status) {

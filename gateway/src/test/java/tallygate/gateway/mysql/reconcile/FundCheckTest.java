@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.SampleAccounts;
+import tallygate.gateway.reconcile.books.PeriodReports;
+import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.imports.StatementImport;
+import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
@@ -62,6 +65,25 @@ class FundCheckTest extends ReconcileRig {
         assertThat(rig().number("SELECT COUNT(*) FROM fund_row"))
                 .as("the same file again changes nothing")
                 .isEqualTo(2);
+    }
+
+    @Test
+    void givesThePeriodItsBalances() throws Exception {
+        onePaid();
+        String withdrawal =
+                StatementFixtures.wechatMoved("2026-05-02 10:00:00", "W1", "F3", "提现", "支出", "1000.00 87.94");
+        fund(DAY, List.of(PAID, FEE, withdrawal), "3", "1", "88.00", "2", "1000.06");
+        run();
+
+        Settled settled = new PeriodReports(
+                        rig().stores().reconciliation(), rig().stores().ledger())
+                .of(account(Account.RecoveryMode.NEVER), Period.of(DAY))
+                .settled()
+                .getFirst();
+
+        assertThat(settled.lines().values())
+                .map(amount -> amount.orElseThrow().toPlainString())
+                .containsExactly("1000.00", "88.00", "0.00", "0.00", "-0.06", "0.00", "87.94", "-1000.00", "87.94");
     }
 
     @Test

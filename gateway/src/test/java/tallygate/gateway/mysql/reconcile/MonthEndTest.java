@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -42,8 +44,10 @@ import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.run.Reconciliation;
+import tallygate.gateway.reconcile.statement.CsvMapping;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.TaskId;
@@ -350,6 +354,66 @@ class MonthEndTest extends ReconcileRig {
                 assertThat(round % 4).as("%s", rows).isIn(0, 3);
             }
         }
+    }
+
+    @Test
+    void aPayPalRowOfUnknownTypeIsMatchedByItsIdOrReportedIfItRefersToASale() throws Exception {
+        Recovery recovery = recovery("webhooks");
+        book(recovery, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
+        book(recovery, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
+
+        PeriodReport report =
+                close(reconciliation(), account(new StatementFormat.PayPal(), Account.RecoveryMode.STATEMENT), """
+                    Date,Time,TimeZone,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Reference Txn ID,Balance
+                    2026-05-02,09:00:00,GMT,Płatność,Zakończone,EUR,11.00,0.00,11.00,pi_1,,11.00
+                    2026-05-03,09:00:00,GMT,Autoryzacja,Zakończone,EUR,-5.00,0.00,-5.00,A1,,11.00
+                    2026-05-05,10:00:00,GMT,Zwrot,Zakończone,EUR,-3.00,0.00,-3.00,re_1,pi_1,8.00
+                    2026-05-06,10:00:00,GMT,Zwrot,Zakończone,EUR,-2.00,0.00,-2.00,re_2,pi_1,6.00
+                    2026-05-07,10:00:00,GMT,Karta,Zakończone,EUR,-1.00,0.00,-1.00,C1,,5.00
+                    """);
+
+        assertThat(discrepancies()).containsExactly("not-understood refunded:re_2");
+        assertThat(report.settled().getFirst().lines().values())
+                .map(amount -> amount.orElseThrow().intValueExact())
+                .containsExactly(0, 11, -3, 0, 0, -3, 5, 0, 5);
+    }
+
+    @Test
+    void aCustomTableIsCheckedByItsBalanceColumn() throws Exception {
+        var mapping = new CsvMapping(
+                Map.of("transaction", "Id", "time", "Time", "amount", "Amount", "kind", "Kind", "balance", "Balance"),
+                Map.of("Fee", RowKind.FEE),
+                CsvMapping.Unit.MAJOR,
+                "EUR",
+                StandardCharsets.UTF_8,
+                ',',
+                "",
+                ZoneOffset.UTC);
+
+        close(reconciliation(), account(new StatementFormat.Mapped(mapping), Account.RecoveryMode.NEVER), """
+            Id,Time,Kind,Amount,Balance
+            F1,2026-05-02T10:00:00Z,Fee,-1.00,99.00
+            F3,2026-05-02T12:00:00Z,Fee,-1.00,90.00
+            """);
+
+        assertThat(discrepancies()).containsExactly("balance-gap balance:2026-05-02:closing:column:EUR");
+    }
+
+    @Test
+    void aConvertedChargebackWithOnlyItsSettledAmountIsMatchedByItsCharge() throws Exception {
+        Recovery recovery = recovery("webhooks");
+        book(recovery, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
+        book(recovery, "charged-back", "du_1", 1, 1100, "2026-05-06T10:00:00Z");
+
+        PeriodReport report = close(reconciliation(), STRIPE, """
+            id,Type,Source,Amount,Fee,Net,Currency,Created (UTC),Available On (UTC),Description,Customer Facing Amount,Customer Facing Currency,Transfer
+            txn_1,charge,ch_1,9.50,0.50,9.00,gbp,2026-05-02 09:00,2026-05-04 00:00,,11.00,eur,
+            txn_2,adjustment,ch_1,-9.60,15.00,-24.60,gbp,2026-05-06 10:00,2026-05-06 10:00,Chargeback withdrawal,,,
+            """);
+
+        assertThat(report.isComplete()).isTrue();
+        assertThat(report.currencies().getFirst().difference(Category.DISPUTED)).isZero();
+        assertThat(report.settled().getFirst().figure(Category.DISPUTED)).contains(new BigDecimal("-9.60"));
     }
 
     private PeriodReport closeMonth() throws Exception {

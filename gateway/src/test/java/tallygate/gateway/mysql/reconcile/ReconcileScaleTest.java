@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Progress;
 import tallygate.gateway.reconcile.imports.StatementImport;
+import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
@@ -71,6 +72,7 @@ class ReconcileScaleTest extends ReconcileRig {
             }
         }
         insertTasks(payments, days);
+        Reconciliation reconciliation = reconciliation();
         ledgerIsComplete(true);
         Path file = statement(payments, days);
         Period period = new Period(DAY, DAY.plusDays(days - 1L));
@@ -87,7 +89,7 @@ class ReconcileScaleTest extends ReconcileRig {
         long imported = System.nanoTime();
         rig().execute("ANALYZE TABLE statement_row, async_task");
         long before = rowsRead();
-        List<RunReport> reports = reconciliation().run(account, period, false, Progress.NONE);
+        List<RunReport> reports = reconciliation.run(account, period, false, Progress.NONE);
         long read = rowsRead() - before;
 
         log.warn(
