@@ -31,10 +31,11 @@ public final class HarmlessWebhook {
         this.route = route;
         this.maker = bound.maker();
         this.now = now;
-        String id = EventRouting.TRIAL_PREFIX + now.toEpochMilli();
+        // Digits, because some providers write ids as JSON numbers.
+        String id = "99" + now.toEpochMilli();
         boolean isLive = bound.environment() != EndpointOptions.Environment.TEST;
         String content = Optional.ofNullable(SampleLifecycle.all().get(provider))
-                .map(samples -> samples.harmless(id, isLive, now))
+                .map(samples -> samples.harmless(EventRouting.TRIAL_PREFIX + id, isLive, now))
                 .orElse("");
         this.event = new SampleEvent("", id, 1, id, id, OptionalLong.of(1), "", content);
     }
