@@ -1,8 +1,10 @@
 @import tallygate.gateway.admin.console.view.PageContext
+@import tallygate.gateway.admin.console.view.Menu
 @import gg.jte.Content
 @param PageContext context
 @param String title
 @param Content content
+!{Menu menu = Menu.of(context);}
 <!doctype html>
 <html lang="${context.language()}" data-theme="${context.reader().preferences().theme()}" data-keys="${context.reader().preferences().hasKeys() ? "on" : "off"}">
 <head>
@@ -20,9 +22,9 @@
 <div class="frame">
 <header class="bar">
 <a class="mark" href="/"><svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 4v12M8 4v12M12 4v12M16 4v12M2 14 18 6"/></svg>Tallygate</a>
-<form class="seek" action="/tasks" method="get" role="search">
-<label class="hidden" for="q">${context.text("layout.search-by-order-event")}</label>
-<input id="q" name="q" type="search" maxlength="300" autocomplete="off" spellcheck="false" placeholder="${context.text("common.order-event-task-transaction")}"><kbd aria-hidden="true">/</kbd>
+<form class="seek" action="/payments" method="get" role="search">
+<label class="hidden" for="q">${context.text("layout.search")}</label>
+<input id="q" name="q" type="search" maxlength="300" autocomplete="off" spellcheck="false" placeholder="${context.text("payments.search")}"><kbd aria-hidden="true">/</kbd>
 </form>
 <div class="me">
 <button type="button" class="bare" data-help aria-label="${context.text("layout.keyboard-shortcuts")}"><kbd aria-hidden="true">?</kbd></button>
@@ -35,35 +37,11 @@
 </header>
 <nav class="menu" aria-label="${context.text("layout.main")}"><details open id="menu"><summary>${context.text("layout.menu")}</summary>
 <ul>
-@template.menu(context, "/", context.text("common.overview"), 0, false)
-@template.menu(context, "/payments", context.text("ledger.payments"), 0, false)
-@template.menu(context, "/alerts", context.text("alerts.title"), 0, false)
-@if(context.may("reconcile"))@template.menu(context, "/books", context.text("common.reconciliation"), 0, false)@endif
+@for(var section : menu.sections())@template.menu(context, section.path(), section.name(), section.count(), menu.isCurrent(section) ? "true" : null)@endfor
 </ul>
-<ul class="path">
-@template.menu(context, "/rejected", context.text("common.rejected"), 0, false)
-@template.menu(context, "/conflicts", context.text("common.conflicts"), context.waiting().conflicts(), true)
-@template.menu(context, "/tasks", context.text("common.tasks"), 0, false)
-@template.menu(context, "/failed", context.text("common.failed"), context.waiting().failed(), true)
-@template.menu(context, "/replay", context.text("replay.title"), 0, false)
-@template.menu(context, "/discrepancies", context.text("common.discrepancies"), context.waiting().discrepancies(), true)
-@template.menu(context, "/sagas", context.text("common.sagas"), context.waiting().deadLetters(), true)
-</ul>
-<ul>
-@template.menu(context, "/endpoints", context.text("common.endpoints"), 0, false)
-@template.menu(context, "/lanes", context.text("common.routes"), 0, false)
-@template.menu(context, "/approvals", context.text("common.approvals"), context.waiting().approvals(), false)
-@if(context.may("audit"))@template.menu(context, "/audit", context.text("common.audit"), 0, false)@endif
-@template.menu(context, "/api", context.text("common.api"), 0, false)
-</ul>
-@if(context.may("users") || context.may("configure"))<ul>
-@if(context.may("users"))@template.menu(context, "/users", context.text("common.users"), 0, false)
-@template.menu(context, "/tokens", context.text("common.tokens"), 0, false)@endif
-@if(context.may("configure"))@template.menu(context, "/privacy", context.text("common.privacy-keys"), 0, false)@endif
-@if(context.may("configure"))@template.menu(context, "/settings", context.text("layout.settings"), 0, false)@endif
-</ul>@endif
 </details></nav>
 <main id="main" tabindex="-1">
+@if(!menu.tabs().isEmpty())<nav aria-label="${context.text("menu.section")}"><ul class="section">@for(var tab : menu.tabs())@template.menu(context, tab.path(), tab.name(), tab.count(), menu.isCurrent(tab) ? "page" : null)@endfor</ul></nav>@endif
 ${content}
 </main>
 <footer class="foot"><span>${context.text("layout.times-in")} ${context.reader().preferences().zone()}</span><span>${context.text("layout.generated")} <time datetime="${context.now().toString()}">${context.time(context.now())}</time></span></footer>

@@ -1,5 +1,6 @@
 @import java.util.List
 @import tallygate.gateway.admin.console.view.PageContext
+@import tallygate.gateway.admin.console.view.PaymentWording
 @import tallygate.gateway.payment.LedgerRow
 @param PageContext context
 @param List<LedgerRow> entries
@@ -9,8 +10,8 @@
 <tbody>
 @for(LedgerRow entry : entries)
 <tr><th scope="row">${context.label("ledger-kind", entry.kind().code())}@if(!entry.corrects().isEmpty()) · ${context.text("ledger.correction")}@endif<small><time datetime="${entry.time().toString()}">${context.time(entry.time())}</time> · <bdi>${context.truncate(entry.account(), 64)}</bdi> · <bdi>${context.shortened(entry.paymentId())}</bdi></small></th>
-@if(showsOrder)<td data-label="${context.text("ledger.order")}"><bdi>${entry.order().isEmpty() ? "–" : context.shortened(entry.order())}</bdi></td>@endif
+@if(showsOrder)<td data-label="${context.text("ledger.order")}">@if(entry.order().isEmpty())–@else<a href="${PaymentWording.address(entry.order())}"><bdi>${context.shortened(entry.order())}</bdi></a>@endif</td>@endif
 <td class="right money" data-label="${context.text("ledger.amount")}">${context.money(entry.amount().minor(), context.truncate(entry.amount().currency(), 16))}</td>
-<td data-label="${context.text("ledger.delivery")}">!{String state = switch (entry.delivery()) { case DELIVERED -> "success"; case FAILED -> "failed"; case PENDING -> "pending"; case HELD -> "waits"; default -> "compensated"; };}@if(entry.task().isPresent() && entry.delivery() != LedgerRow.Delivery.EXPIRED)<a class="st ${state}" href="/tasks/${entry.task().get().toString()}">${context.label("ledger-delivery", entry.delivery().code())}</a>@else<span class="st ${state}">${context.label("ledger-delivery", entry.delivery().code())}</span>@endif</td></tr>
+<td data-label="${context.text("ledger.delivery")}">!{String state = PaymentWording.sign(entry.delivery());}@if(entry.task().isPresent() && entry.delivery() != LedgerRow.Delivery.EXPIRED)<a class="st ${state}" href="/tasks/${entry.task().get().toString()}">${context.label("ledger-delivery", entry.delivery().code())}</a>@else<span class="st ${state}">${context.label("ledger-delivery", entry.delivery().code())}</span>@endif</td></tr>
 @endfor
 </tbody></table></div>

@@ -1,15 +1,21 @@
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.console.view.OrderView
+@import java.util.Optional
+@import tallygate.gateway.admin.api.PaymentListApi
+@import tallygate.gateway.admin.console.view.PaymentWording
 @import tallygate.gateway.admin.api.TaskView
 @param PageContext context
 @param OrderView order
+@param Optional<PaymentListApi.Order> money
 @template.layout(context = context, title = order.title(context), content = @`
-<div class="lead"><div><p class="crumb"><a href="/tasks">${context.text("common.tasks")}</a> / ${context.text("order.by-order")}</p><h1><bdi>${context.truncate(order.title(context), 120)}</bdi></h1></div></div>
+<div class="lead"><div><p class="crumb"><a href="/tasks">${context.text("common.tasks")}</a>@if(money.isPresent()) / <a href="${PaymentWording.address(money.get().id())}">${context.text("order.by-order")}</a>@endif</p><h1><bdi>${context.truncate(order.title(context), 120)}</bdi></h1></div></div>
+!{boolean hasMoney = money.isPresent() && money.get().summary().isPresent();}
+@if(hasMoney)@template.orderHeadline(context, money.get())@endif
 @if(order.worse().isPresent())
 !{TaskView worse = order.worse().get();}
 <div class="say ${worse.status().equals("failed") ? "fault" : "wait"}" role="status"><h2>${worse.status().equals("failed") ? context.text("ledger.order-failed") : context.text("ledger.order-waits")}</h2><p><a href="/tasks/${worse.id()}"><bdi>${context.truncate(worse.eventType(), 60)}</bdi> → <bdi>${context.truncate(worse.route(), 64)}</bdi></a> <bdi>${context.truncate(worse.lastError().orElse(""), 300)}</bdi></p><p>${context.text("ledger.this-task", context.status(order.task().status()))}</p></div>
 @else
-<div class="say ${order.tone()}" role="status"><h2>${order.next(context)}</h2>@if(!order.nextDetail(context).isEmpty())<p><bdi>${context.truncate(order.nextDetail(context), 300)}</bdi></p>@endif</div>
+<div class="say ${hasMoney && order.tone().equals("good") ? "" : order.tone()}" role="status"><h2>${order.next(context)}</h2>@if(!order.nextDetail(context).isEmpty())<p><bdi>${context.truncate(order.nextDetail(context), 300)}</bdi></p>@endif</div>
 @endif
 <div class="two">
 <div>

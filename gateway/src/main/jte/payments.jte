@@ -2,11 +2,11 @@
 @import tallygate.gateway.admin.console.view.PaymentsView
 @param PageContext context
 @param PaymentsView view
-@template.layout(context = context, title = context.text("ledger.payments"), content = @`
-<div class="lead"><div><h1>${context.text("ledger.payments")}</h1><p>${context.text("ledger.period", view.query().from(), view.query().through(), view.query().zone().getId())} ${context.text("ledger.lead")}</p></div>
+@template.layout(context = context, title = context.text("payments.totals"), content = @`
+<div class="lead"><div><h1>${context.text("payments.totals")}</h1><p>${context.text("ledger.period", view.query().from(), view.query().through(), view.query().zone().getId())} ${context.text("ledger.lead")}</p></div>
 <a class="button" href="${view.query().address("/payments/entries")}">${context.text("ledger.entries")}</a><a class="button" href="${view.query().address("/payments.csv")}">${context.text("common.export-csv")}</a></div>
 @if(!view.isComplete())<div class="say wait" role="status"><h2>${context.text("ledger.incomplete")}</h2><p>${context.text("ledger.incomplete-hint")}</p></div>@endif
-<section class="card" aria-label="${context.text("tasks.search-filter")}"><form class="filter" method="get" action="/payments">
+<section class="card" aria-label="${context.text("tasks.search-filter")}"><form class="filter" method="get" action="/payments/totals">
 <input type="hidden" name="zone" value="${view.query().zone().getId()}">
 <label><span>${context.text("ledger.from")}</span><input type="date" name="from" value="${view.query().from().toString()}"></label>
 <label><span>${context.text("ledger.through")}</span><input type="date" name="through" value="${view.query().through().toString()}"></label>
@@ -23,13 +23,15 @@
 <div><dt>${context.text("order.net")}</dt><dd class="money">${context.money(summary.sums().net(), currency)}</dd></div>
 <div><dt class="key in-flow">${context.text("order.collected")}</dt><dd class="money">${context.money(summary.sums().collected(), currency)}</dd></div>
 <div><dt class="key out-flow">${context.text("order.refunded")}</dt><dd class="money">${context.money(summary.sums().refunded(), currency)}</dd></div>
-<div><dt class="key out-flow">${context.text("order.disputed")}</dt><dd class="money">${context.money(summary.sums().disputed(), currency)}</dd></div>
+<div><dt class="key dispute-flow">${context.text("order.disputed")}</dt><dd class="money">${context.money(summary.sums().disputed(), currency)}</dd></div>
 </dl>
+<p class="flows-scale small soft money">${context.money(summary.highest(), currency)}</p>
 <svg class="flows" viewBox="0 0 ${view.chartWidth()} 102" preserveAspectRatio="none" role="img" aria-label="${context.text("ledger.chart", currency)}">
-@for(var bar : summary.bars())<g><title>${bar.day().toString()}: ${context.money(bar.sums().net(), currency)}</title><rect class="in-flow" x="${bar.x()}" y="${summary.axis() - bar.inHeight() + 1}" width="8" height="${bar.inHeight()}"></rect><rect class="out-flow" x="${bar.x()}" y="${summary.axis() + 1}" width="8" height="${bar.outHeight()}"></rect></g>@endfor
+@for(var bar : summary.bars())<g><title>${bar.day().toString()}: ${context.money(bar.sums().net(), currency)}</title><rect class="in-flow" x="${bar.x()}" y="${summary.axis() - bar.inHeight() + 1}" width="8" height="${bar.inHeight()}"></rect><rect class="out-flow" x="${bar.x()}" y="${summary.axis() + 1}" width="8" height="${bar.outHeight()}"></rect><rect class="dispute-flow" x="${bar.x()}" y="${summary.axis() + 1}" width="8" height="${bar.disputeHeight()}"></rect></g>@endfor
 <line x1="0" x2="${view.chartWidth()}" y1="${summary.axis() + 1}" y2="${summary.axis() + 1}"></line>
 </svg>
-<p class="flows-axis small soft"><span>${view.query().from().toString()}</span><span>${view.query().through().toString()}</span></p>
+<p class="small soft money">${context.money(-summary.lowest(), currency)}</p>
+<p class="flows-axis small soft">@for(var day : view.axisDays())<span>${day.toString()}</span>@endfor</p>
 </div></section>
 @endfor
 @if(!view.lines().isEmpty())

@@ -38,6 +38,7 @@ import tallygate.gateway.admin.api.LedgerApi;
 import tallygate.gateway.admin.api.LedgerCheckApi;
 import tallygate.gateway.admin.api.Mentions;
 import tallygate.gateway.admin.api.OrdersApi;
+import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.admin.api.PaymentsApi;
 import tallygate.gateway.admin.api.PrivacyApi;
 import tallygate.gateway.admin.api.RejectedApi;
@@ -61,6 +62,7 @@ import tallygate.gateway.admin.console.LanePages;
 import tallygate.gateway.admin.console.LoginPages;
 import tallygate.gateway.admin.console.OidcPages;
 import tallygate.gateway.admin.console.OverviewPage;
+import tallygate.gateway.admin.console.PaymentListPages;
 import tallygate.gateway.admin.console.PaymentPages;
 import tallygate.gateway.admin.console.PrivacyPages;
 import tallygate.gateway.admin.console.ReconciliationPage;
@@ -281,21 +283,25 @@ public final class AdminModule {
                         endpoints::endpoints,
                         routeStatus,
                         this::coverage,
-                        alerts)
+                        alerts,
+                        stores.ledger())
                 .routes());
         routes.addAll(alerts.routes());
         routes.addAll(new AlertsPage(views, alerts).routes());
-        routes.addAll(new TaskPages(
-                        views,
-                        operations,
-                        stores.admin(),
-                        tasks,
-                        stores.probes(),
-                        orderLedger(),
-                        this::configSummary,
-                        routeStatus,
-                        mentions())
-                .routes());
+        var payments = new PaymentListApi(stores.paymentList(), orderLedger());
+        var taskPages = new TaskPages(
+                views,
+                operations,
+                stores.admin(),
+                tasks,
+                stores.probes(),
+                payments,
+                this::configSummary,
+                routeStatus,
+                mentions());
+        routes.addAll(taskPages.routes());
+        routes.addAll(payments.routes());
+        routes.addAll(new PaymentListPages(views, payments, operations, taskPages::namesATask).routes());
         routes.addAll(new RequestPages(
                         views,
                         stores.admin(),

@@ -204,6 +204,7 @@ public final class Gateway {
         alerts.open(stores, lease.incarnation());
         jobs.start(lease.incarnation());
         activity.start(stores.nodes());
+        stores.connectAll();
     }
 
     /** Records that a startup attempt failed, so that an outage is reported before the gateway has ever opened. */

@@ -43,6 +43,7 @@ import tallygate.gateway.mysql.operations.MySqlOperationsStore;
 import tallygate.gateway.mysql.operations.MySqlRetentionStore;
 import tallygate.gateway.mysql.operations.MySqlRevocationStore;
 import tallygate.gateway.mysql.operations.MySqlTaskImport;
+import tallygate.gateway.mysql.order.MySqlPaymentList;
 import tallygate.gateway.mysql.payment.BookingIntakeStore;
 import tallygate.gateway.mysql.payment.DiscrepancyWriter;
 import tallygate.gateway.mysql.payment.MySqlGapReports;
@@ -89,6 +90,7 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.RevocationStore;
+import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.BookingContext;
 import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.payment.LedgerCheckStore;
@@ -243,6 +245,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public LedgerStore ledger() {
         return new MySqlLedgerStore(pool);
+    }
+
+    public PaymentList paymentList() {
+        return new MySqlPaymentList(pool);
     }
 
     public ArrivalStore arrivals() {
@@ -445,6 +451,11 @@ public final class MySqlStores implements AutoCloseable {
      */
     public void addConnectionLossListener(Runnable listener) {
         connectionLossListeners.add(listener);
+    }
+
+    /** Opens the dedicated connections now, so that the first webhook does not wait for a handshake. */
+    public void connectAll() {
+        dedicated.forEach(DedicatedConnection::connect);
     }
 
     private DedicatedConnection openDedicated(String name, Duration socketTimeout) {

@@ -20,7 +20,7 @@ public interface OperationsStore {
             Optional<String> actor, Optional<String> action, Optional<String> object, long before, int limit) {}
 
     /** Counts of items that need an operator, capped at 1,000. */
-    record Waiting(int failed, int conflicts, int discrepancies, int deadLetters, int approvals) {}
+    record Waiting(int failed, int conflicts, int discrepancies, int deadLetters, int approvals, boolean hasSagas) {}
 
     FoundTasks search(TaskSearch search);
 

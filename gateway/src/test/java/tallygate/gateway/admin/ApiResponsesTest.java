@@ -47,7 +47,6 @@ class ApiResponsesTest {
 
     private static final Set<String> WITHOUT_OBJECT = new TreeSet<>(List.of(
             "/api/v1/endpoints/{endpoint}/keys/{key}/signed",
-            "/api/v1/orders/totals",
             "/api/v1/rejected/{id}",
             "/api/v1/rejected/{id}/payload",
             "/api/v1/replay",
@@ -135,6 +134,9 @@ class ApiResponsesTest {
     }
 
     private static String period(AdminRoute route) {
+        if (Set.of("/api/v1/order", "/api/v1/orders/totals").contains(route.pattern())) {
+            return "?orderId=order-evt_1";
+        }
         if (route.pattern().startsWith("/api/v1/books/")) {
             return "?month=2026-05";
         }

@@ -39,7 +39,7 @@ class ConsoleApiParityTest {
 
     /** Pages whose API counterpart has another path. */
     private static final Map<String, List<String>> OTHER_WORDS = Map.ofEntries(
-            Map.entry("GET /payments", List.of("GET /api/v1/ledger/totals")),
+            Map.entry("GET /payments/totals", List.of("GET /api/v1/ledger/totals")),
             Map.entry("GET /payments/entries", List.of("GET /api/v1/ledger/entries")),
             Map.entry("GET /payments.csv", List.of("GET /api/v1/ledger/export")),
             Map.entry("GET /tasks.csv", List.of("GET /api/v1/search")),

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import tallygate.gateway.admin.api.AlertsApi;
 import tallygate.gateway.admin.console.view.OverviewView;
 import tallygate.gateway.admin.console.view.PageContext;
+import tallygate.gateway.admin.console.view.Takings;
 import tallygate.gateway.admin.console.view.Trend;
 import tallygate.gateway.admin.console.view.Views;
 import tallygate.gateway.admin.web.AdminRequest;
@@ -23,6 +24,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.node.NodeStore;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.reconcile.books.Coverage;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.TaskCounts;
@@ -43,6 +45,7 @@ public final class OverviewPage {
     private final RouteStatusReader routeStatus;
     private final Supplier<List<Coverage>> coverage;
     private final AlertsApi alerts;
+    private final LedgerStore ledger;
     private double storedBefore;
     private long storedBeforeAt;
     private String perSecond = "0.0";
@@ -57,7 +60,9 @@ public final class OverviewPage {
             Supplier<List<EndpointService.EndpointUse>> endpoints,
             RouteStatusReader routeStatus,
             Supplier<List<Coverage>> coverage,
-            AlertsApi alerts) {
+            AlertsApi alerts,
+            LedgerStore ledger) {
+        this.ledger = ledger;
         this.alerts = alerts;
         this.routeStatus = routeStatus;
         this.coverage = coverage;
@@ -77,7 +82,11 @@ public final class OverviewPage {
     }
 
     private AdminResponse page(AdminRequest call) {
-        return views.page(call, "overview", Map.of("now", now(views.context(call))));
+        PageContext context = views.context(call);
+        return views.page(
+                call,
+                "overview",
+                Map.of("now", now(context), "takings", Takings.of(ledger, context.now(), context.zone())));
     }
 
     private AdminResponse live(AdminRequest call) {

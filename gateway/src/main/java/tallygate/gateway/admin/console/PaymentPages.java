@@ -26,7 +26,7 @@ public final class PaymentPages {
 
     public List<AdminRoute> routes() {
         return List.of(
-                AdminRoute.get("/payments", Permission.READ, this::totals),
+                AdminRoute.get("/payments/totals", Permission.READ, this::totals),
                 AdminRoute.get("/payments/entries", Permission.READ, this::entries),
                 AdminRoute.get("/payments.csv", Permission.READ, call -> ledger.export(query(call), call.actor())),
                 AdminRoute.post("/tasks/{id}/assign-order", Permission.OPERATE, this::assign)

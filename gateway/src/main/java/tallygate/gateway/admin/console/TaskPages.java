@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import tallygate.gateway.admin.api.Mentions;
+import tallygate.gateway.admin.api.PaymentListApi;
 import tallygate.gateway.admin.api.SearchApi;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.admin.api.TasksApi;
@@ -43,7 +44,7 @@ public final class TaskPages {
     private final AdminStore store;
     private final TasksApi tasksApi;
     private final ProbeStore probes;
-    private final OrderLedger orders;
+    private final PaymentListApi orders;
     private final Supplier<ConfigSummary> config;
     private final RouteStatusReader routeStatus;
     private final Mentions mentions;
@@ -54,7 +55,7 @@ public final class TaskPages {
             AdminStore store,
             TasksApi tasksApi,
             ProbeStore probes,
-            OrderLedger orders,
+            PaymentListApi orders,
             Supplier<ConfigSummary> config,
             RouteStatusReader routeStatus,
             Mentions mentions) {
@@ -116,6 +117,18 @@ public final class TaskPages {
         return views.page(call, "tasks", Map.of("list", list));
     }
 
+    /** Whether the text is exactly the order, event, transaction or id of some task. */
+    public boolean namesATask(String text) {
+        var search = new TaskSearch(
+                Optional.of(text),
+                config.get().accounts(),
+                TaskSearch.Filter.ANY,
+                TaskSearch.Span.EVER,
+                Optional.empty(),
+                1);
+        return !operations.search(search).tasks().isEmpty();
+    }
+
     private static boolean differs(Optional<String> given, String filter) {
         return !given.map(String::strip).orElse("").equals(filter);
     }
@@ -170,16 +183,18 @@ public final class TaskPages {
 
     private AdminResponse order(AdminRequest call, TaskRow task) {
         List<TaskRow> tasks = task.bizId().isEmpty() ? List.of(task) : operations.ofOrder(task.bizId());
+        Optional<PaymentListApi.Order> money =
+                Optional.of(task.bizId()).filter(id -> !id.isEmpty()).map(orders::order);
         OrderView order = new OrderView(
                 TaskView.of(task),
                 tasks.stream().map(TaskView::of).toList(),
                 operations.timeline(tasks, task.bizId()),
                 task.status() == TaskStatus.FAILED && probes.isProbing(task.id()),
-                task.bizId().isEmpty() ? OrderLedger.Account.NONE : orders.of(task.bizId()),
+                money.map(PaymentListApi.Order::ledger).orElse(OrderLedger.Account.NONE),
                 call.caller().may(Permission.PAYLOAD) ? tasksApi.attempts(task.id(), call.actor()) : List.of(),
                 task.status() == TaskStatus.PENDING ? routeStatus.find(task.route()) : Optional.empty(),
                 tasksApi.requiresApproval());
-        return views.page(call, "order", Map.of("order", order));
+        return views.page(call, "order", Map.of("order", order, "money", money));
     }
 
     /** A payload for display: masked, and truncated if very long. */

@@ -7,12 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.Table;
+import tallygate.gateway.privacy.DisplayText;
 import tallygate.gateway.reconcile.statement.Amounts;
 
 /** Reads and corrects the ledger through the management API. */
@@ -29,15 +31,41 @@ public final class LedgerCommand {
     private static String table(JsonNode response) {
         Table table = new Table().fields("day", "account", "currency");
         for (String sum : List.of("collected", "refunded", "disputed", "net")) {
-            table.column(
-                    sum,
-                    line -> Amounts.major(
-                                    line.path(sum + "Minor").asLong(),
-                                    line.path("currency").asText())
-                            .toPlainString());
+            table.column(sum, line -> major(line, sum + "Minor"));
         }
         return table.rows(response.path("totals"))
                 + (response.path("complete").asBoolean() ? "" : "\n" + message("ledger.incomplete"));
+    }
+
+    @Command(mixinStandardHelpOptions = true)
+    int order(
+            @Mixin AdminApiMixin gateway,
+            @Parameters(paramLabel = "ORDER", descriptionKey = "ledger-shown-order") String order) {
+        return gateway.run(
+                api -> api.get(AdminApiMixin.path("/api/v1/order", Map.of("orderId", Optional.of(order)))),
+                LedgerCommand::summary);
+    }
+
+    private static String summary(JsonNode order) {
+        var headline = new StringJoiner(" · ")
+                .add(order.path("state").asText() + (order.path("test").asBoolean() ? " (test)" : ""));
+        order.path("net")
+                .forEach(net -> headline.add("net " + net.path("currency").asText() + " " + major(net, "netMinor")));
+        order.path("deliveries")
+                .forEach(route -> headline.add(route.path("route").asText() + ": "
+                        + route.path("delivery").asText()));
+        Table entries = new Table();
+        entries.column("at", entry -> entry.path("occurredAt").asText());
+        entries.fields("account", "kind", "currency");
+        entries.column("amount", entry -> major(entry, "deltaMinor"));
+        return DisplayText.text(headline.toString())
+                + (order.path("entries").isEmpty() ? "" : "\n" + entries.rows(order.path("entries")))
+                + (order.path("complete").asBoolean() ? "" : "\n" + message("ledger.incomplete"));
+    }
+
+    private static String major(JsonNode line, String field) {
+        return Amounts.major(line.path(field).asLong(), line.path("currency").asText())
+                .toPlainString();
     }
 
     @Command(mixinStandardHelpOptions = true)

@@ -80,6 +80,18 @@ public final class DedicatedConnection implements Transactor, AutoCloseable {
         }
     }
 
+    /** Connects ahead of the first call. A failure is left for that call to meet. */
+    public void connect() {
+        lock.lock();
+        try {
+            open("connect");
+        } catch (StoreException e) {
+            log.debug("connection={} not opened ahead: {}", name, e.getMessage());
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private JdbcSession open(String what) {
         if (isClosed) {
             throw new StoreException(StoreException.Kind.UNAVAILABLE, what + ": the store is closed");

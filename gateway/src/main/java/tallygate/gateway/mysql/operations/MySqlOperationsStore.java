@@ -239,7 +239,8 @@ public final class MySqlOperationsStore implements OperationsStore {
                         number(session, OperationsSql.WAIT_CONFLICTS),
                         number(session, OperationsSql.WAIT_DISCREPANCIES),
                         number(session, OperationsSql.WAIT_DEAD),
-                        number(session, OperationsSql.WAIT_APPROVALS)));
+                        number(session, OperationsSql.WAIT_APPROVALS),
+                        session.prepare("SELECT 1 FROM saga_instance LIMIT 1").exists()));
     }
 
     @Override

@@ -147,7 +147,7 @@ class ConsoleKeyboardTest {
     @Tag("full")
     void withoutScriptTheEssentialsWork() {
         Page page = signedIn(PHONE, false, "boss");
-        assertThat(page.isVisible("nav.menu a[href='/failed']"))
+        assertThat(page.isVisible("nav.menu a[href='/tasks']"))
                 .as("the menu is open")
                 .isTrue();
         page.navigate("/tasks");

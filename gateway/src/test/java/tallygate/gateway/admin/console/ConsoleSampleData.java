@@ -219,6 +219,9 @@ final class ConsoleSampleData {
     Map<String, String> screens(TaskId hostile, Ids seen) {
         Map<String, String> screens = new LinkedHashMap<>();
         screens.put("overview", "/");
+        screens.put("payments", "/payments");
+        screens.put("totals", "/payments/totals");
+        screens.put("order", "/order?orderId=SO-20261116-0008841");
         screens.put("tasks", "/tasks");
         screens.put("tasks-failed", "/tasks?status=failed&route=orders");
         screens.put("tasks-none", "/tasks?q=nothing-has-this-id");

@@ -6,23 +6,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tallygate.gateway.admin.api.LedgerQuery;
 import tallygate.gateway.payment.DailyTotals;
 import tallygate.gateway.payment.Sums;
 
-/** The Payments page: a period's totals per currency, with a chart, and by day and account. */
+/** The Totals page: a period's totals per currency, with a chart, and by day and account. */
 public record PaymentsView(LedgerQuery query, List<DailyTotals.Line> lines, List<String> accounts, boolean isComplete) {
     private static final int CHART_HEIGHT = 100;
     private static final int DAY_WIDTH = 10;
 
     /** One day of a chart, in its coordinates. Money that came in rises from the axis, and money that left hangs below it. */
-    public record Bar(LocalDate day, int x, long inHeight, long outHeight, Sums sums) {}
+    public record Bar(LocalDate day, int x, long inHeight, long outHeight, long disputeHeight, Sums sums) {}
 
     /** @param axis the distance of the zero line from the top */
-    public record Summary(String currency, Sums sums, List<Bar> bars, long axis) {}
+    public record Summary(String currency, Sums sums, List<Bar> bars, long axis, long highest, long lowest) {}
 
     public int chartWidth() {
         return DAY_WIDTH * (daysFromStart(query.through()) + 1);
+    }
+
+    /** The first, middle and last day. */
+    public List<LocalDate> axisDays() {
+        return Stream.of(query.from(), query.from().plusDays(daysFromStart(query.through()) / 2), query.through())
+                .distinct()
+                .toList();
     }
 
     private int daysFromStart(LocalDate day) {
@@ -51,9 +59,15 @@ public record PaymentsView(LedgerQuery query, List<DailyTotals.Line> lines, List
                 DAY_WIDTH * daysFromStart(day) + 1,
                 (long) Math.ceil(in(sums) * scale),
                 (long) Math.ceil(out(sums) * scale),
+                (long) Math.ceil(Math.max(0, sums.disputed()) * scale),
                 sums)));
         return new Summary(
-                currency, days.values().stream().reduce(Sums.ZERO, Sums::plus), bars, Math.round(highest * scale));
+                currency,
+                days.values().stream().reduce(Sums.ZERO, Sums::plus),
+                bars,
+                Math.round(highest * scale),
+                highest,
+                lowest);
     }
 
     private static long in(Sums sums) {

@@ -19,7 +19,7 @@ import tallygate.signature.RawRequest;
 
 /** Renders the console's templates for the current user. */
 public final class Views {
-    static final OperationsStore.Waiting NOTHING_KNOWN = new OperationsStore.Waiting(0, 0, 0, 0, 0);
+    static final OperationsStore.Waiting NOTHING_KNOWN = new OperationsStore.Waiting(0, 0, 0, 0, 0, false);
 
     private final TemplateEngine engine = TemplateEngine.createPrecompiled(ContentType.Html);
     private final OperationsStore store;

@@ -1,0 +1,150 @@
+package tallygate.gateway.admin.api;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import tallygate.gateway.admin.web.AdminRequest;
+import tallygate.gateway.admin.web.AdminResponse;
+import tallygate.gateway.admin.web.AdminRoute;
+import tallygate.gateway.admin.web.Page;
+import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.identity.Permission;
+import tallygate.gateway.order.PaymentLine;
+import tallygate.gateway.order.PaymentList;
+import tallygate.gateway.order.PaymentSummary;
+import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.OrderLedger;
+
+/** The list of payments, and what became of one order. */
+public final class PaymentListApi {
+    private static final int TEXT_MAX = 300;
+
+    public record NetAmount(String currency, long netMinor) {}
+
+    public record RouteDelivery(String route, String delivery) {}
+
+    public record ListedPayment(
+            Instant occurredAt,
+            String account,
+            String provider,
+            String paymentId,
+            String orderId,
+            String state,
+            List<NetAmount> net,
+            List<RouteDelivery> deliveries) {
+        static ListedPayment of(PaymentLine line) {
+            PaymentSummary summary = line.summary();
+            return new ListedPayment(
+                    line.time(),
+                    line.account(),
+                    line.provider(),
+                    line.paymentId(),
+                    line.order(),
+                    summary.state().code(),
+                    netOf(summary),
+                    deliveriesOf(summary));
+        }
+    }
+
+    public record OrderSummary(
+            String orderId,
+            String state,
+            List<NetAmount> net,
+            List<RouteDelivery> deliveries,
+            boolean test,
+            boolean complete,
+            List<LedgerApi.LedgerEntry> entries) {}
+
+    /** @param summary empty if the order has no entry */
+    public record Order(String id, OrderLedger.Account ledger, Optional<PaymentSummary> summary) {
+        /** False while an amount is not known, or the tasks of an earlier version may be missing. */
+        public boolean isComplete() {
+            return ledger.isComplete() && ledger.totals().stream().allMatch(total -> total.unknownAmounts() == 0);
+        }
+
+        public boolean isTest() {
+            return !ledger.entries().isEmpty() && ledger.entries().getFirst().isTest();
+        }
+    }
+
+    private final PaymentList payments;
+    private final OrderLedger orders;
+
+    public PaymentListApi(PaymentList payments, OrderLedger orders) {
+        this.payments = payments;
+        this.orders = orders;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get("/api/v1/payments", Permission.READ, "payments.list", this::list)
+                        .query(
+                                "q",
+                                "part of an order number in any case, an amount such as 24.90, or the provider's"
+                                        + " payment id")
+                        .query("test", "true for test payments instead of live ones")
+                        .lists(ListedPayment.class),
+                AdminRoute.get("/api/v1/order", Permission.READ, "orders.summary", this::summary)
+                        .query("orderId", "the merchant's order number")
+                        .responseType(OrderSummary.class));
+    }
+
+    public static String text(AdminRequest call) {
+        String text = call.query("q").orElse("").strip();
+        if (text.length() > TEXT_MAX) {
+            throw ProblemException.badRequest("q", "payments.text-too-long", TEXT_MAX);
+        }
+        return text;
+    }
+
+    public static boolean isTest(AdminRequest call) {
+        return call.query("test").orElse("").equals("true");
+    }
+
+    public PaymentList.Found search(AdminRequest call, int limit) {
+        Optional<LedgerStore.Cursor> after = call.query("after").map(LedgerApi::cursor);
+        return payments.search(text(call), isTest(call), after, limit);
+    }
+
+    public Order order(AdminRequest call) {
+        return order(call.query("orderId")
+                .filter(id -> !id.isEmpty())
+                .orElseThrow(() -> ProblemException.badRequest("orderId", "error.required")));
+    }
+
+    public Order order(String id) {
+        OrderLedger.Account account = orders.of(id);
+        return new Order(id, account, payments.summary(id, account.entries()));
+    }
+
+    private AdminResponse list(AdminRequest call) {
+        PaymentList.Found found = search(call, call.limit());
+        return AdminResponse.ok(new Page<>(
+                found.lines().stream().map(ListedPayment::of).toList(),
+                found.next().map(LedgerStore.Cursor::text)));
+    }
+
+    private AdminResponse summary(AdminRequest call) {
+        Order order = order(call);
+        return AdminResponse.ok(new OrderSummary(
+                order.id(),
+                order.summary().map(summary -> summary.state().code()).orElse("none"),
+                order.summary().map(PaymentListApi::netOf).orElse(List.of()),
+                order.summary().map(PaymentListApi::deliveriesOf).orElse(List.of()),
+                order.isTest(),
+                order.isComplete(),
+                order.ledger().entries().stream().map(LedgerApi.LedgerEntry::of).toList()));
+    }
+
+    private static List<NetAmount> netOf(PaymentSummary summary) {
+        return summary.net().stream()
+                .map(money -> new NetAmount(money.currency(), money.minor()))
+                .toList();
+    }
+
+    private static List<RouteDelivery> deliveriesOf(PaymentSummary summary) {
+        return summary.deliveries().entrySet().stream()
+                .map(route -> new RouteDelivery(route.getKey(), route.getValue().code()))
+                .toList();
+    }
+}

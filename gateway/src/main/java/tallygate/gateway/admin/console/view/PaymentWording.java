@@ -1,0 +1,88 @@
+package tallygate.gateway.admin.console.view;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import tallygate.gateway.admin.api.PaymentListApi;
+import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.order.PaymentLine;
+import tallygate.gateway.order.PaymentState;
+import tallygate.gateway.order.PaymentSummary;
+import tallygate.gateway.payment.LedgerRow.Delivery;
+
+/** How the console words a payment or an order: "Charged back · net EUR 0.00 · delivered to games". */
+public final class PaymentWording {
+    private PaymentWording() {}
+
+    public static String address(String order) {
+        return "/order?orderId=" + LocalUrls.encode(order);
+    }
+
+    /** Empty for a payment with neither an order nor a task. */
+    public static String address(PaymentLine line) {
+        return line.order().isEmpty()
+                ? line.task().map(task -> "/tasks/" + task).orElse("")
+                : address(line.order());
+    }
+
+    public static String headline(PageContext context, PaymentListApi.Order order) {
+        if (order.summary().isEmpty()) {
+            return context.text(order.isComplete() ? "payments.none-for-order" : "payments.not-known-yet");
+        }
+        PaymentSummary summary = order.summary().get();
+        List<String> parts = new ArrayList<>();
+        if (order.isTest()) {
+            parts.add(context.text("ledger.test"));
+        }
+        parts.add(context.label("payment-state", summary.state().code()));
+        parts.add(context.text("payments.net", net(context, summary)));
+        summary.deliveries()
+                .forEach((route, delivery) ->
+                        parts.add(context.text("route-delivery." + delivery.code(), context.truncate(route, 64))));
+        if (summary.deliveries().isEmpty()) {
+            parts.add(context.text("payments.no-route"));
+        }
+        return String.join(" · ", parts);
+    }
+
+    public static String net(PageContext context, PaymentSummary summary) {
+        return summary.net().stream()
+                .map(money -> context.money(money.minor(), context.truncate(money.currency(), 16)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Good only if the money has come, has stayed, and every route has it. */
+    public static String tone(PaymentListApi.Order order) {
+        if (order.summary().isEmpty()) {
+            return order.isComplete() ? "" : "wait";
+        }
+        PaymentSummary summary = order.summary().get();
+        if (summary.deliveries().containsValue(Delivery.FAILED)
+                || sign(summary.state()).equals("failed")) {
+            return "fault";
+        }
+        if (!order.isComplete() || summary.deliveries().values().stream().anyMatch(Delivery::isOpen)) {
+            return "wait";
+        }
+        return summary.state() == PaymentState.PAID && !summary.deliveries().isEmpty() && !order.isTest() ? "good" : "";
+    }
+
+    public static String sign(PaymentState state) {
+        return switch (state) {
+            case PAID -> "success";
+            case AUTHORISED -> "pending";
+            case CHARGED_BACK, PARTLY_CHARGED_BACK -> "failed";
+            case REFUNDED, PARTLY_REFUNDED, REVERSED -> "compensated";
+        };
+    }
+
+    public static String sign(Delivery delivery) {
+        return switch (delivery) {
+            case DELIVERED -> "success";
+            case FAILED -> "failed";
+            case PENDING -> "pending";
+            case HELD -> "waits";
+            case RESOLVED, IGNORED, EXPIRED, NONE -> "compensated";
+        };
+    }
+}

@@ -1,0 +1,179 @@
+package tallygate.gateway.mysql.order;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.payment.MySqlLedgerStore;
+import tallygate.gateway.order.PaymentLine;
+import tallygate.gateway.order.PaymentSummary.Movement;
+import tallygate.gateway.payment.LedgerRow.Delivery;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
+
+/** Completes some entries to the payments that they belong to. */
+final class PaymentLineReader {
+    private static final int TASKS_PER_QUERY = 64;
+    private static final String TASKS = "SELECT id, route, status, wait_reason FROM async_task WHERE id IN ("
+            + String.join(", ", Collections.nCopies(TASKS_PER_QUERY, "?")) + ")";
+
+    /** A row of {@code ledger_entry}. */
+    record Hit(
+            Instant time,
+            String effectKey,
+            String account,
+            String provider,
+            String paymentId,
+            String order,
+            EffectKind kind,
+            Money amount) {}
+
+    private record Id(String account, String paymentId) {}
+
+    private record RouteDelivery(String route, Delivery delivery) {}
+
+    private final JdbcSession session;
+
+    PaymentLineReader(JdbcSession session) {
+        this.session = session;
+    }
+
+    /** One line per payment, in the order of the hits. */
+    List<PaymentLine> read(List<Hit> hits) throws SQLException {
+        Map<Id, List<Hit>> byPayment = hits.stream()
+                .collect(Collectors.groupingBy(
+                        hit -> new Id(hit.account(), hit.paymentId()), LinkedHashMap::new, Collectors.toList()));
+        Map<Id, Payment> payments = payments(byPayment.keySet());
+        Map<TaskId, RouteDelivery> tasks = tasks(payments.values().stream()
+                .flatMap(payment -> payment.carriers().stream())
+                .flatMap(carrier -> carrier.task().stream())
+                .distinct()
+                .toList());
+        Set<Payment> listed = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<PaymentLine> lines = new ArrayList<>();
+        byPayment.forEach((id, own) -> {
+            Payment payment = payments.get(id);
+            if (payment == null || payment.entries().isEmpty()) {
+                lines.add(fromRows(own));
+            } else if (listed.add(payment)) {
+                lines.add(line(own.getFirst(), payment, tasks));
+            }
+        });
+        return lines;
+    }
+
+    private Map<Id, Payment> payments(Set<Id> ids) throws SQLException {
+        Map<Id, Payment> payments = new HashMap<>();
+        for (var account : ids.stream()
+                .collect(Collectors.groupingBy(Id::account, Collectors.mapping(Id::paymentId, Collectors.toList())))
+                .entrySet()) {
+            load(account.getKey(), account.getValue(), payments);
+        }
+        return payments;
+    }
+
+    /** Leaves out a damaged payment, which the ledger's check reports, so that the others are still listed. */
+    private void load(String account, List<String> ids, Map<Id, Payment> into) throws SQLException {
+        try {
+            MySqlLedgerStore.payments(session, account, ids)
+                    .forEach((id, payment) -> into.put(new Id(account, id), payment));
+        } catch (IllegalArgumentException _) {
+            if (ids.size() > 1) {
+                load(account, ids.subList(0, ids.size() / 2), into);
+                load(account, ids.subList(ids.size() / 2, ids.size()), into);
+            }
+        }
+    }
+
+    private Map<TaskId, RouteDelivery> tasks(List<TaskId> ids) throws SQLException {
+        Map<TaskId, RouteDelivery> tasks = new HashMap<>();
+        for (int from = 0; from < ids.size(); from += TASKS_PER_QUERY) {
+            Object[] values = new Object[TASKS_PER_QUERY];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = ids.get(Math.min(from + i, ids.size() - 1)).value();
+            }
+            session.prepare(TASKS, values)
+                    .forEach(row -> tasks.put(
+                            new TaskId(row.getLong("id")),
+                            new RouteDelivery(
+                                    row.getString("route"),
+                                    delivery(TaskStatus.of(row.getInt("status")), row.getInt("wait_reason")))));
+        }
+        return tasks;
+    }
+
+    private static Delivery delivery(TaskStatus status, int waitReason) {
+        return switch (status) {
+            case PENDING, PROCESSING -> waitReason == WaitReason.HELD.code() ? Delivery.HELD : Delivery.PENDING;
+            case SUCCESS -> Delivery.DELIVERED;
+            case FAILED -> Delivery.FAILED;
+            case COMPENSATED -> Delivery.RESOLVED;
+        };
+    }
+
+    private static PaymentLine line(Hit hit, Payment payment, Map<TaskId, RouteDelivery> tasks) {
+        List<Entry> entries = payment.entries();
+        return new PaymentLine(
+                entries.stream().map(Entry::time).min(Comparator.naturalOrder()).orElseThrow(),
+                hit.account(),
+                hit.provider(),
+                hit.paymentId(),
+                entries.getLast().order(),
+                entries.stream()
+                        .map(entry -> new Movement(
+                                entry.key().kind().orElseThrow(),
+                                entry.amount(),
+                                entry.order(),
+                                deliveries(payment, entry, tasks)))
+                        .toList(),
+                payment.taskIds().reversed().stream().filter(tasks::containsKey).findFirst());
+    }
+
+    private static Map<String, Delivery> deliveries(Payment payment, Entry entry, Map<TaskId, RouteDelivery> tasks) {
+        Map<String, Delivery> routes = new HashMap<>();
+        for (Payment.Carrier carrier : payment.carriers()) {
+            if (carrier.key().equals(entry.key()) && !carrier.scope().equals(Payment.IGNORED)) {
+                carrier.task()
+                        .flatMap(task -> Optional.ofNullable(tasks.get(task)).or(() -> expired(payment, task)))
+                        .ifPresent(found -> routes.put(found.route(), found.delivery()));
+            }
+        }
+        return routes;
+    }
+
+    private static Optional<RouteDelivery> expired(Payment payment, TaskId task) {
+        return payment.members().stream()
+                .filter(member -> member.task().equals(task))
+                .map(member -> new RouteDelivery(member.route(), Delivery.EXPIRED))
+                .findFirst();
+    }
+
+    private static PaymentLine fromRows(List<Hit> rows) {
+        Hit first = Collections.min(rows, Comparator.comparing(Hit::time));
+        return new PaymentLine(
+                first.time(),
+                first.account(),
+                first.provider(),
+                first.paymentId(),
+                first.order(),
+                rows.stream()
+                        .map(row -> new Movement(row.kind(), row.amount(), row.order(), Map.of()))
+                        .toList(),
+                Optional.empty());
+    }
+}

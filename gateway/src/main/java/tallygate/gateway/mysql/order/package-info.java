@@ -1,0 +1,5 @@
+/** Lists and searches payments. */
+@NullMarked
+package tallygate.gateway.mysql.order;
+
+import org.jspecify.annotations.NullMarked;

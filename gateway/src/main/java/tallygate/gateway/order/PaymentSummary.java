@@ -1,0 +1,52 @@
+package tallygate.gateway.order;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.payment.LedgerRow.Delivery;
+import tallygate.gateway.payment.Sums;
+
+/**
+ * The result of some entries, those of a payment or of an order.
+ *
+ * @param net one amount per currency
+ * @param deliveries by route, the worst state of its deliveries
+ */
+public record PaymentSummary(PaymentState state, List<Money> net, SortedMap<String, Delivery> deliveries) {
+    /** One entry, with its delivery to each route that takes it. */
+    public record Movement(EffectKind kind, Money amount, String order, Map<String, Delivery> deliveries) {}
+
+    /** @param movements not empty */
+    public static PaymentSummary of(List<Movement> movements) {
+        SortedMap<String, Sums> sums = new TreeMap<>();
+        SortedMap<String, Delivery> deliveries = new TreeMap<>();
+        for (Movement movement : movements) {
+            sums.merge(
+                    movement.amount().currency(),
+                    Sums.ZERO.plus(movement.kind(), movement.amount().minor()),
+                    Sums::plus);
+            movement.deliveries()
+                    .forEach((route, delivery) ->
+                            deliveries.merge(route, delivery, BinaryOperator.minBy(Comparator.naturalOrder())));
+        }
+        List<PaymentState> states = sums.entrySet().stream()
+                .map(currency -> PaymentState.of(
+                        currency.getValue(),
+                        movements.stream()
+                                .anyMatch(movement -> movement.amount().minor() != 0
+                                        && movement.amount().currency().equals(currency.getKey()))))
+                .toList();
+        return new PaymentSummary(
+                Collections.min(states),
+                sums.entrySet().stream()
+                        .map(currency -> new Money(currency.getValue().net(), currency.getKey()))
+                        .toList(),
+                deliveries);
+    }
+}

@@ -1,0 +1,120 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** "Was it paid?", for a shop with two routes of which one refuses refunds. */
+@Tag("mysql")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PaymentListTest {
+    private SteppedGateway gateway;
+
+    @BeforeAll
+    void sell(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: games, additional-routes: [books] }]
+            routes:
+              games: { handler: { kind: http, url: "RECEIVER/games" } }
+              books: { handler: { kind: http, url: "RECEIVER/books" } }
+            """);
+        gateway.receiver()
+                .respond(
+                        "/books",
+                        call -> StubReceiver.Reply.of(
+                                call.json().at("/effect/kind").asText().equals("refunded") ? 422 : 204));
+        long amount = 2490;
+        for (String order : List.of("Web-1001", "Web-1002", "APP-7")) {
+            gateway.stripe("shop", gateway.payment(order, amount));
+            gateway.advance(Duration.ofSeconds(1));
+            amount += 1000;
+        }
+        moneyBack("charge.dispute.funds_withdrawn", "dispute", "Web-1001", 2490, "needs_response");
+        moneyBack("refund.created", "refund", "Web-1002", 500, "succeeded");
+        gateway.runUntilIdle();
+    }
+
+    private void moneyBack(String type, String object, String order, long amount, String status) throws Exception {
+        assertThat(gateway.stripe("shop", """
+            {"id":"evt_%2$s","type":"%1$s","created":%6$d,"data":{"object":{"id":"x_%2$s","object":"%2$s","payment_intent":"pi_%3$s",\
+            "amount":%4$d,"currency":"usd","status":"%5$s"}}}\
+            """.formatted(
+                        type, object, order, amount, status, gateway.now().getEpochSecond())))
+                .isEqualTo(200);
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        gateway.close();
+    }
+
+    private static String describe(JsonNode payment) {
+        return "%s %s %s %s"
+                .formatted(
+                        payment.path("orderId").asText(),
+                        payment.path("state").asText(),
+                        payment.at("/net/0/netMinor"),
+                        payment.path("deliveries").findValuesAsText("delivery"));
+    }
+
+    @Test
+    void listsEachPaymentOnceNewestFirstOverAnyNumberOfPages() {
+        List<String> listed = new ArrayList<>();
+        String after = "";
+        do {
+            JsonNode page = gateway.get("/api/v1/payments?limit=2" + after).json();
+            page.path("items").forEach(payment -> listed.add(describe(payment)));
+            after = page.hasNonNull("next") ? "&after=" + page.path("next").asText() : "";
+        } while (!after.isEmpty());
+
+        assertThat(listed)
+                .containsExactly(
+                        "APP-7 paid 4490 [delivered, delivered]",
+                        "Web-1002 partly-refunded 2990 [failed, delivered]",
+                        "Web-1001 charged-back 0 [delivered, delivered]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        web-100     | [Web-1002, Web-1001]
+        pp-7        | [APP-7]
+        1002        | [Web-1002]
+        24.90       | [Web-1001]
+        24,9        | [Web-1001]
+        5           | [Web-1002]
+        2490        | []
+        pi_APP-7    | [APP-7]
+        %25         | []
+        """)
+    void findsPartOfAnOrderInAnyCaseAnAmountOrAPayment(String text, String orders) {
+        assertThat(gateway.get("/api/v1/payments?q=" + text).json().findValuesAsText("orderId"))
+                .hasToString(orders);
+    }
+
+    @Test
+    void anOrderIsSummedUpInOneLine() throws Exception {
+        assertThat(describe(gateway.get("/api/v1/order?orderId=Web-1001").json()))
+                .isEqualTo("Web-1001 charged-back 0 [delivered, delivered]");
+        assertThat(gateway.get("/api/v1/order?orderId=other")
+                        .json()
+                        .path("state")
+                        .asText())
+                .isEqualTo("none");
+        var shown = gateway.command("ledger", "order", "Web-1002");
+        assertThat(shown.out())
+                .as(shown.err())
+                .startsWith("partly-refunded · net USD 29.90 · books: failed · games: delivered");
+    }
+}
