@@ -45,6 +45,7 @@ import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.StateChange;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -242,6 +243,50 @@ class BookingTest {
         assertThat(discrepancies("unbooked-event")).isZero();
         assertThatThrownBy(() -> rig.stores().approvals(false).request(new VoidEvent(paid), OPERATOR, "again"))
                 .hasMessageContaining("already voided");
+    }
+
+    @Test
+    void aReversalWaitsForTheRunningAttemptEvenIfAnotherEventComesMeanwhile() {
+        book(event("session", "paid:pay_1", 100).order("customer").rank(2));
+        LeasedTask running = claim().getFirst();
+        book(event("intent", "paid:pay_1", 100).order("A"));
+        book(event("refund", "refunded:1", 10));
+        assertThat(deliverAll()).containsExactly("-10 on A");
+
+        rig.work().apply(List.of(new TaskTransition.Fail(running.lease(), LastOutcome.REFUSED, "no such order")));
+        rig.execute("UPDATE async_task SET link_due = UTC_TIMESTAMP(3) WHERE link_due IS NOT NULL");
+        bookDue();
+
+        assertThat(deliverAll()).containsExactly("100 on A");
+    }
+
+    @Test
+    void aTaskThatIsResolvedBeforeItIsBookedCountsAndIsNotDelivered() {
+        TaskId paid = store(event("paid", "paid:pay_1", 100).order("A")).id();
+        rig.admin().change(new StateChange(paid, TaskStatus.PENDING, TaskStatus.COMPENSATED, OPERATOR, "by hand"));
+        bookDue();
+        book(event("sibling", "paid:pay_1", 100));
+
+        assertThat(deliverAll()).isEmpty();
+        assertThat(rig.stores().ledger().ofOrder("A"))
+                .extracting(LedgerRow::delivery)
+                .containsExactly(LedgerRow.Delivery.RESOLVED);
+    }
+
+    @Test
+    void aVoidLeavesAWebhookThatNamesAnotherAmountAndReportsALaterRepetition() {
+        TaskId forged = book(event("forged", "paid:pay_1", 900).order("A"));
+        TaskId genuine = book(event("genuine", "paid:pay_1", 100).order("A").second(1));
+        deliverAll();
+        rig.stores().approvals(false).request(new VoidEvent(forged), OPERATOR, "forged");
+        bookDue();
+        assertThat(deliverAll()).containsExactlyInAnyOrder("-900 on A", "100 on A");
+
+        rig.stores().approvals(false).request(new VoidEvent(genuine), OPERATOR, "forged too");
+        bookDue();
+        book(event("late", "paid:pay_1", 100).order("A").second(2));
+        assertThat(deliverAll()).containsExactly("-100 on A");
+        assertThat(discrepancies("unbooked-event")).isOne();
     }
 
     @Test

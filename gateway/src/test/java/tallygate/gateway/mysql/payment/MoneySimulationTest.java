@@ -72,7 +72,8 @@ class MoneySimulationTest {
         a forged event is rejected after an unknown outcome | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, FORGE, BOOK_QUEUE 1, CLAIM, RESPOND 5, REVOKE_KEY, BOOK_DUE
         an expired event comes again | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, EXPIRE, SEND 0, BOOK_DUE
         running totals across a rollback | RUNNING_TOTALS | HTTP | false | SEND 1, SEND 1, DELIVER_ALL, ROLL_BACK 1
-        a rollback and no later event | PARTIAL_CAPTURE | HTTP | false | SEND 1, SEND 1, DELIVER_ALL, ROLL_BACK 1, ENTER_HISTORY
+        a rollback and no later event | RUNNING_TOTALS | HTTP | false | SEND 1, SEND 1, SEND 1, DELIVER_ALL, ROLL_BACK 1
+        a task is resolved while its event is still queued | RUNNING_TOTALS | HTTP | false | SEND_UNBOOKED 1, RESOLVE, BOOK_QUEUE 1, BOOK_DUE
         a void before history has the payment | RUNNING_TOTALS | HTTP | false | ROLL_BACK 1, VOID
         a move after the route was renamed | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, RENAME_ROUTE, ASSIGN, BOOK_DUE
         a partial capture after its saga | PARTIAL_CAPTURE | SAGA | false | SEND 1, DELIVER_ALL
