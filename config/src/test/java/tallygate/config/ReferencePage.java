@@ -6,7 +6,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tallygate.config.key.Group;
 import tallygate.config.key.Key;
 import tallygate.config.key.KeyAliases;
@@ -17,9 +22,56 @@ import tallygate.config.text.Messages;
 
 /** Generates the configuration reference from the key definitions. */
 final class ReferencePage {
+    /** The groups and keys that most installations never set. A group's entry covers the groups below it. */
+    private static final List<String> TUNING = List.of(
+            "server.warm-up",
+            "server.callbacks.limits",
+            "server.drain",
+            "database.pool-size",
+            "database.writers",
+            "database.connect-timeout",
+            "database.statement-timeout",
+            "endpoints[].replay-window",
+            "endpoints[].body-bytes-max",
+            "routes.NAME.waiting",
+            "routes.NAME.run-max",
+            "routes.NAME.select-wait",
+            "routes.NAME.order-wait",
+            "routes.NAME.priority",
+            "routes.NAME.concurrency-least",
+            "routes.NAME.scan",
+            "routes.NAME.poison",
+            "routes.NAME.version",
+            "routes.NAME.retry.on-refused",
+            "routes.NAME.retry.on-unknown",
+            "routes.NAME.early",
+            "routes.NAME.biz-types.TYPE",
+            "routes.NAME.breaker",
+            "routes.NAME.probe",
+            "work",
+            "dedup.cache-bytes",
+            "retention.chunk-rows",
+            "retention.pause",
+            "statements.NAME.pool-bills",
+            "statements.NAME.recover-max",
+            "statements.NAME.fetch-after",
+            "statements.NAME.fetch-days",
+            "statements.NAME.discrepancies-max",
+            "asking",
+            "ingest",
+            "sagas.concurrency",
+            "sagas.definitions.NAME.steps[].timeout-floor",
+            "sagas.definitions.NAME.steps[].timeout-ceiling",
+            "sagas.definitions.NAME.steps[].timeout-factor");
+
+    /** Error messages show how to write a duration or size. The page shows it once, in its head. */
+    private static final Pattern UNIT_EXAMPLES = Pattern.compile("(, as |，写作 )(250ms.*?7d|512B.*?1GiB)");
+
     private final Language language;
     private final Messages messages;
-    private final StringBuilder page = new StringBuilder();
+    private final StringBuilder everyday = new StringBuilder();
+    private final StringBuilder tuning = new StringBuilder();
+    private final Set<String> unusedTuning = new TreeSet<>(TUNING);
     private final IdentityHashMap<Group, String> described = new IdentityHashMap<>();
 
     private ReferencePage(Language language) {
@@ -36,11 +88,18 @@ final class ReferencePage {
     }
 
     private String write() {
-        page.append(head("reference-head." + language.locale().getLanguage() + ".md"));
-        page.append("## ").append(messages.get("all-keys")).append("\n\n");
-        page.append(messages.get("aliases")).append("\n\n");
         group("", GatewayConfig.GROUP);
-        return page.toString();
+        if (!unusedTuning.isEmpty()) {
+            throw new IllegalStateException("Not a key or group: " + unusedTuning);
+        }
+        return head("reference-head." + language.locale().getLanguage() + ".md")
+                + "## %s\n\n%s\n\n%s".formatted(messages.get("everyday"), messages.get("aliases"), everyday)
+                + "## %s\n\n%s\n\n%s".formatted(messages.get("tuning"), messages.get("tuning-note"), tuning);
+    }
+
+    private boolean isTuning(String path) {
+        unusedTuning.remove(path);
+        return TUNING.stream().anyMatch(entry -> path.equals(entry) || path.startsWith(entry + "."));
     }
 
     private static String head(String name) {
@@ -52,20 +111,30 @@ final class ReferencePage {
     }
 
     private void group(String path, Group group) {
-        String title = path.isEmpty() ? messages.get("top-level") : "`" + path + "`";
-        page.append("### ").append(title).append("\n\n");
+        String heading = "### " + (path.isEmpty() ? messages.get("top-level") : "`" + path + "`") + "\n\n";
+        StringBuilder part = isTuning(path) ? tuning : everyday;
         String known = described.putIfAbsent(group, path);
         if (known != null) {
-            page.append(messages.get("same-keys", known)).append("\n\n");
+            part.append(heading).append(messages.get("same-keys", known)).append("\n\n");
             return;
         }
-        page.append(translate(group.words())).append("\n\n");
-        if (!group.keys().isEmpty()) {
-            page.append(messages.get("columns")).append("\n| --- | --- | --- | --- | --- | --- |\n");
-            group.keys().forEach(this::row);
-            page.append("\n");
+        Map<Boolean, String> rowsByTuning = group.keys().stream()
+                .collect(Collectors.partitioningBy(
+                        key -> isTuning(path + "." + key.name()), Collectors.mapping(this::row, Collectors.joining())));
+        String everydayTable = table(rowsByTuning.getOrDefault(false, ""));
+        String tuningTable = table(rowsByTuning.getOrDefault(true, ""));
+        part.append(heading).append(translate(group.words())).append("\n\n");
+        if (!isTuning(path) && !tuningTable.isEmpty()) {
+            everyday.append(messages.get("more-keys")).append("\n\n");
+            tuning.append(heading);
         }
+        everyday.append(everydayTable);
+        tuning.append(tuningTable);
         group.branches().forEach(branch -> branch(path, branch));
+    }
+
+    private String table(String rows) {
+        return rows.isEmpty() ? "" : messages.get("columns") + "\n| --- | --- | --- | --- | --- | --- |\n" + rows + "\n";
     }
 
     private void branch(String path, Group.Branch branch) {
@@ -85,19 +154,16 @@ final class ReferencePage {
         return name.equals("biz-types") ? "TYPE" : "NAME";
     }
 
-    private void row(Key<?> key) {
+    private String row(Key<?> key) {
         String reload = messages.get(key.reload() == Reload.LIVE ? "reload" : "restart");
         List<String> cells = List.of(
                 KeyAliases.standardName(key).map(alias -> "`" + alias + "`, ").orElse("") + "`" + key.name() + "`",
-                translate(key.kind().allowed()),
+                UNIT_EXAMPLES.matcher(translate(key.kind().allowed())).replaceAll(""),
                 fallback(key),
                 reload,
                 key.since(),
                 translate(key.words()));
-        page.append("| ")
-                .append(String.join(
-                        " | ", cells.stream().map(ReferencePage::cell).toList()))
-                .append(" |\n");
+        return cells.stream().map(ReferencePage::cell).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
     private String fallback(Key<?> key) {
