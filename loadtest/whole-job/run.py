@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Measures webhooks acknowledged, delivered and marked done per second. docs/en/load-testing.md has the method, capacity.md the results."""
+"""Measures webhooks acknowledged, delivered and marked done per second. docs/contributing/benchmarks.md has the method, docs/en/capacity.md the results."""
 import argparse
 import itertools
 import json

@@ -134,7 +134,9 @@ final class ReferencePage {
     }
 
     private String table(String rows) {
-        return rows.isEmpty() ? "" : messages.get("columns") + "\n| --- | --- | --- | --- | --- | --- |\n" + rows + "\n";
+        return rows.isEmpty()
+                ? ""
+                : messages.get("columns") + "\n| --- | --- | --- | --- | --- | --- |\n" + rows + "\n";
     }
 
     private void branch(String path, Group.Branch branch) {
