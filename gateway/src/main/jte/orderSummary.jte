@@ -26,7 +26,7 @@
 <td data-label="${context.text("ledger.delivery")}">@if(task.followsCarrier())<span class="soft">${context.text("payments.same-movement")}</span>@else
 @template.state(context, task)@if(List.of("failed", "pending").contains(task.status()))<small><bdi>${context.truncate(task.lastError().orElse(""), 200)}</bdi></small><small>${context.next(task)}</small>@endif
 @endif</td>
-@if(context.may("payload"))<td data-label="${context.text("payments.details")}"><span class="line"><a href="/tasks/${task.id()}/payload">${context.text("payments.webhook")}</a>@if(task.attempts() > 0)<a href="/tasks/${task.id()}/request">${context.text("payments.request")}</a><a href="/tasks/${task.id()}#attempts">${context.text("order.responses")}</a>@endif</span></td>@endif</tr>
+@if(context.may("payload"))<td data-label="${context.text("payments.details")}"><span class="line"><a href="/tasks/${task.id()}/payload">${context.text("payments.webhook")}</a>@if(task.attempts() > 0)<a href="/tasks/${task.id()}/request">${context.text("payments.request")}</a>@endif@if(task.lastError().isPresent() && task.attempts() > 0)<a href="/tasks/${task.id()}#attempts">${context.text("order.responses")}</a>@endif</span></td>@endif</tr>
 @endfor
 </tbody></table></div></section>
 @endif

@@ -2,8 +2,15 @@
 @import tallygate.gateway.admin.console.view.OverviewView
 @param PageContext context
 @param OverviewView now
+!{var todo = now.todo(context);}
+<section class="card" aria-labelledby="todo"><header><h2 id="todo">${context.text("overview.needs-attention")}</h2><span>${context.text("overview.most-urgent-first")}</span></header>
+@if(todo.isEmpty())<div class="void"><h3><span class="st success">${context.text("overview.no-open-items")}</span></h3><p>${context.text("overview.failures-discrepancies-expiring-keys")}</p></div>
+@else<ul class="todo">
+@for(var item : todo)<li><span class="g ${item.sign()}" aria-hidden="true"></span><h3>${context.truncate(item.title(), 120)}</h3><p><bdi>${context.truncate(item.text(), 400)}</bdi></p><div class="push line">@if(!item.retryAction().isEmpty())<form method="post" action="${item.retryAction()}"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/"><button class="main">${context.text("route.retry-now")}</button></form>@endif<a class="button" href="${item.href()}">${item.button()}</a></div></li>
+@endfor</ul>@endif
+</section>
 <ul class="trio">
-@for(var verdict : now.verdicts(context))
+@for(var verdict : now.verdictsBesides(todo, context))
 <li class="${verdict.tone()}"><h2><span class="g ${verdict.sign()}" aria-hidden="true"></span>${context.truncate(verdict.title(), 160)}</h2><p>${context.truncate(verdict.text(), 300)} @if(!verdict.link().isEmpty())<a href="${verdict.link()}">${verdict.linkText()}</a>@endif</p></li>
 @endfor
 </ul>
@@ -28,12 +35,6 @@
 @endfor</tbody></table></div></details>@endif
 </section>
 <div class="two left"><div>
-<section class="card" aria-labelledby="todo"><header><h2 id="todo">${context.text("overview.needs-attention")}</h2><span>${context.text("overview.most-urgent-first")}</span></header>
-@if(now.todo(context).isEmpty())<div class="void"><h3><span class="st success">${context.text("overview.no-open-items")}</span></h3><p>${context.text("overview.failures-discrepancies-expiring-keys")}</p></div>
-@else<ul class="todo">
-@for(var item : now.todo(context))<li><span class="g ${item.sign()}" aria-hidden="true"></span><h3>${context.truncate(item.title(), 120)}</h3><p><bdi>${context.truncate(item.text(), 400)}</bdi></p><div class="push line">@if(!item.retryAction().isEmpty())<form method="post" action="${item.retryAction()}"><input type="hidden" name="form" value="${context.formToken()}"><input type="hidden" name="back" value="/"><button class="main">${context.text("route.retry-now")}</button></form>@endif<a class="button" href="${item.href()}">${item.button()}</a></div></li>
-@endfor</ul>@endif
-</section>
 <section class="card" aria-labelledby="lanes-now"><header><h2 id="lanes-now">${context.text("overview.backlog-by-route")}</h2><span>${context.text("overview.counts-capped-at")}</span><a class="push" href="/lanes">${context.text("overview.all-routes")}</a></header>
 @if(now.lanes().isEmpty())<div class="void"><h3>${context.text("overview.no-backlog")}</h3><p>${context.text("overview.no-task-pending-processing")}</p></div>
 @else

@@ -12,7 +12,7 @@
 <section class="card" aria-label="${context.text("tasks.results")}">
 <form class="filter" method="get" action="/payments">
 <label class="grow"><span>${context.text("payments.search")}</span><input name="q" type="search" value="${text}" maxlength="300" autocomplete="off" spellcheck="false"></label>
-<label><span>${context.text("order.environment")}</span><select name="test"><option value="">${context.text("ledger.live")}</option><option value="true" selected="${isTest}">${context.text("ledger.test")}</option></select></label>
+<label><span>${context.text("order.environment")}</span><select name="test"><option value="false">${context.text("ledger.live")}</option><option value="true" selected="${isTest}">${context.text("ledger.test")}</option></select></label>
 <button class="main">${context.text("layout.search")}</button>
 </form>
 @if(lines.isEmpty())<div class="void"><h2>${context.text(next.isEmpty() ? "payments.empty" : "tasks.no-matches-so-far")}</h2><p>${context.text(next.isEmpty() ? "payments.empty-hint" : "payments.older-remain")}</p></div>
@@ -23,7 +23,7 @@
 @for(PaymentLine line : lines)
 !{var summary = line.summary(); String address = PaymentWording.address(line); String name = line.order().isEmpty() ? context.text("payments.no-order") : context.shortened(line.order());}
 <tr data-href="${address.isEmpty() ? null : address}" data-id="${context.truncate(line.order(), 255)}"><th scope="row">@if(address.isEmpty())<bdi>${name}</bdi>@else<a href="${address}"><bdi>${name}</bdi></a>@endif<small><bdi>${context.truncate(line.account(), 64)}</bdi> · <bdi>${context.shortened(line.paymentId())}</bdi></small></th>
-<td data-label="${context.text("common.status")}"><span class="st ${PaymentWording.sign(summary.state())}">${context.label("payment-state", summary.state().code())}</span></td>
+<td data-label="${context.text("common.status")}"><span class="st ${PaymentWording.sign(summary.state())}">${context.label("payment-state", summary.state().code())}</span>@if(isTest)<small>${context.text("ledger.test")}</small>@endif</td>
 <td class="right money" data-label="${context.text("order.net")}">${PaymentWording.net(context, summary)}</td>
 <td data-label="${context.text("ledger.delivery")}">@for(var route : summary.deliveries().entrySet())<div><span class="st ${PaymentWording.sign(route.getValue())}">${context.label("ledger-delivery", route.getValue().code())}</span> <bdi class="soft">${context.truncate(route.getKey(), 64)}</bdi></div>@else<span class="soft">${context.text("payments.no-route")}</span>@endfor</td>
 <td class="nowrap" data-label="${context.text("common.time")}"><time datetime="${line.time().toString()}">${context.time(line.time())}</time></td></tr>

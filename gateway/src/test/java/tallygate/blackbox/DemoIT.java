@@ -20,7 +20,7 @@ import tallygate.project.TestPorts;
 @Tag("smoke")
 class DemoIT {
     private static final Pattern DELIVERY =
-            Pattern.compile("\\[demo receiver] \\S+ order=(\\S+) effect=(\\S+) deltaMinor=(-?\\d+)");
+            Pattern.compile("\\[demo receiver] \\S+ order=(?!WEB-)(\\S+) effect=(\\S+) deltaMinor=(-?\\d+)");
 
     @Test
     void takesACheckoutPaymentWithARefundToItsReceiver(@TempDir Path folder) throws Exception {
@@ -31,7 +31,7 @@ class DemoIT {
                 "TALLYGATE__SERVER__CALLBACKS__BIND", "127.0.0.1:" + TestPorts.next(),
                 "TALLYGATE__SERVER__MANAGEMENT__BIND", "127.0.0.1:" + TestPorts.next());
         Path output = folder.resolve("output.txt");
-        var builder = new ProcessBuilder(RunningGateway.launcher().toString(), "serve")
+        var builder = new ProcessBuilder(RunningGateway.launcher().toString(), "serve", "--demo", "week")
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
@@ -63,6 +63,9 @@ class DemoIT {
                             .map(delivery -> delivery.group(1))
                             .distinct())
                     .hasSize(1);
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() ->
+                            assertThat(Files.readString(output)).containsPattern("order=WEB-\\d+ effect=charged-back"));
         } finally {
             serve.destroy();
             serve.waitFor();

@@ -101,9 +101,9 @@ public final class PaymentListApi {
         return call.query("test").orElse("").equals("true");
     }
 
-    public PaymentList.Found search(AdminRequest call, int limit) {
+    public PaymentList.Found search(AdminRequest call, boolean isTest, int limit) {
         Optional<LedgerStore.Cursor> after = call.query("after").map(LedgerApi::cursor);
-        return payments.search(text(call), isTest(call), after, limit);
+        return payments.search(text(call), isTest, after, limit);
     }
 
     public Order order(AdminRequest call) {
@@ -118,7 +118,7 @@ public final class PaymentListApi {
     }
 
     private AdminResponse list(AdminRequest call) {
-        PaymentList.Found found = search(call, call.limit());
+        PaymentList.Found found = search(call, isTest(call), call.limit());
         return AdminResponse.ok(new Page<>(
                 found.lines().stream().map(ListedPayment::of).toList(),
                 found.next().map(LedgerStore.Cursor::text)));

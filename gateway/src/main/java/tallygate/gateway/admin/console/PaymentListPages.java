@@ -49,7 +49,16 @@ public final class PaymentListPages {
         }
         String text = PaymentListApi.text(call);
         boolean isTest = PaymentListApi.isTest(call);
-        PaymentList.Found found = payments.search(call, ROWS);
+        PaymentList.Found found = payments.search(call, isTest, ROWS);
+        if (found.lines().isEmpty()
+                && found.next().isEmpty()
+                && call.query("test").isEmpty()
+                && call.query("after").isEmpty()) {
+            // A shop that is still trying things out has only test payments.
+            found = payments.search(call, true, ROWS);
+            isTest = !found.lines().isEmpty();
+        }
+        String environment = "&test=" + isTest;
         if (!text.isEmpty() && call.query("after").isEmpty()) {
             if (!found.lines().isEmpty()
                     && found.lines().stream().allMatch(line -> line.order().equals(text))) {
@@ -60,7 +69,7 @@ public final class PaymentListPages {
             }
         }
         String next = found.next()
-                .map(cursor -> "/payments?q=" + LocalUrls.encode(text) + (isTest ? "&test=true" : "") + "&after="
+                .map(cursor -> "/payments?q=" + LocalUrls.encode(text) + environment + "&after="
                         + LocalUrls.encode(cursor.text()))
                 .orElse("");
         return views.page(

@@ -30,6 +30,10 @@ final class Banner {
                 server.management().tls().isPresent());
     }
 
+    URI callbacks() {
+        return callbacks;
+    }
+
     void printAddresses() {
         out.println();
         out.println(message("serve.ready"));

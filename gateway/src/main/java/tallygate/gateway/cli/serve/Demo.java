@@ -1,15 +1,20 @@
 package tallygate.gateway.cli.serve;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Secrets;
 
 /** Writes the demo configuration: three endpoints whose keys are generated at the first start and then kept. */
 final class Demo {
 
+    private static final Logger log = LoggerFactory.getLogger(Demo.class);
     private static final int RSA_BITS = 2048;
 
     private final Path dataDir;
@@ -34,6 +39,18 @@ final class Demo {
     /** The configuration of the saga demo, which starts a saga for each payment. */
     Path sagaFile(String sagas) throws IOException {
         return write(yaml("{ kind: saga, saga: order-create }\n    events: [\"effect:paid\"]") + sagas);
+    }
+
+    /** A failure leaves the demo running, with fewer payments. */
+    void playWeek(URI callbacks, DemoDownstream receiver) {
+        try {
+            String secret = Files.readString(folder.resolve("stripe.secret")).strip();
+            new DemoWeek(callbacks.resolve("/callbacks/demo-stripe"), secret, Clock.systemUTC()).play(receiver);
+        } catch (IOException e) {
+            log.warn("The demo's week of payments is incomplete: {}", e.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private Path write(String yaml) throws IOException {
@@ -91,7 +108,6 @@ final class Demo {
             routes:
               demo:
                 handler: %s
-                effects: every-event
             """.formatted(ConfigFiles.scalar(dataDir.toAbsolutePath()), handler);
     }
 }

@@ -7,8 +7,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.privacy.DisplayText;
 
@@ -21,6 +27,7 @@ final class DemoDownstream implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     private final PrintWriter out;
+    private final Set<String> refusedOrders = ConcurrentHashMap.newKeySet();
 
     /** @param port 0 for any free one */
     DemoDownstream(int port, PrintWriter out) throws IOException {
@@ -36,6 +43,13 @@ final class DemoDownstream implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
+    /** Responds 503 to the deliveries of these orders for a while. */
+    void refuse(Collection<String> orders, Duration time) {
+        refusedOrders.addAll(orders);
+        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(refusedOrders::clear);
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX);
@@ -43,6 +57,10 @@ final class DemoDownstream implements AutoCloseable {
             if (event.has("effect") && event.path("bizId").asText().isEmpty()) {
                 // The effect comes again once its order is known; printing it now would look like a double booking.
                 exchange.sendResponseHeaders(425, -1);
+                return;
+            }
+            if (refusedOrders.contains(event.path("bizId").asText())) {
+                exchange.sendResponseHeaders(503, -1);
                 return;
             }
             String line = "%s order=%s effect=%s deltaMinor=%d %s"

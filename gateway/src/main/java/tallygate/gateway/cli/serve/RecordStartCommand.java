@@ -68,7 +68,7 @@ public final class RecordStartCommand extends BaseCommand implements Callable<In
                 serving.stop();
             }
         });
-        int exit = serving.run(Optional.of(file), false);
+        int exit = serving.run(Optional.of(file), Optional.empty());
         visits.interrupt();
         visits.join();
         if (exit == Exit.OK && visitor.served < CALLBACKS) {

@@ -13,7 +13,7 @@ public final class ServeCommand extends BaseCommand implements Callable<Integer>
     @Option(names = "--config", paramLabel = "FILE")
     private Optional<Path> config = Optional.empty();
 
-    @Option(names = "--demo", paramLabel = "saga")
+    @Option(names = "--demo", paramLabel = "week|saga")
     private Optional<DemoKind> demo = Optional.empty();
 
     @Option(names = "--paused")
@@ -21,11 +21,12 @@ public final class ServeCommand extends BaseCommand implements Callable<Integer>
 
     /** What the demo shows. */
     enum DemoKind {
+        WEEK,
         SAGA
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        return new ServerRunner(out(), err(), isPaused).run(config, demo.isPresent());
+        return new ServerRunner(out(), err(), isPaused).run(config, demo);
     }
 }

@@ -16,6 +16,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,7 @@ import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
+import tallygate.gateway.cli.serve.ServeCommand.DemoKind;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.ManagementToken;
@@ -81,13 +84,13 @@ final class ServerRunner {
         this.isPaused = isPaused;
     }
 
-    int run(Optional<Path> file, boolean showsSagas) throws InterruptedException {
+    int run(Optional<Path> file, Optional<DemoKind> demo) throws InterruptedException {
         Thread hook = Thread.ofPlatform().name("stop").unstarted(this::stopAndWait);
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             return file.isPresent()
-                    ? serve(new Origin(file.get(), false, Optional.empty()))
-                    : showsSagas ? serveSagaDemo() : serveDemo();
+                    ? serve(new Origin(file.get(), false, Optional.empty(), _ -> {}))
+                    : demo.equals(Optional.of(DemoKind.SAGA)) ? serveSagaDemo() : serveDemo(demo.isPresent());
         } catch (EmbeddedException | UncheckedIOException | IOException e) {
             return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         } finally {
@@ -112,17 +115,21 @@ final class ServerRunner {
         }
     }
 
-    private int serveDemo() throws IOException, InterruptedException {
+    private int serveDemo(boolean playsAWeek) throws IOException, InterruptedException {
         try (DemoDownstream downstream = new DemoDownstream(0, out)) {
-            Path file = new Demo(DEMO_DATA, new SecureRandom()).file(downstream.port());
-            return serve(new Origin(file, true, Optional.empty()));
+            var demo = new Demo(DEMO_DATA, new SecureRandom());
+            return serve(new Origin(demo.file(downstream.port()), true, Optional.empty(), callbacks -> {
+                if (playsAWeek) {
+                    demo.playWeek(callbacks, downstream);
+                }
+            }));
         }
     }
 
     private int serveSagaDemo() throws IOException, InterruptedException {
         try (SampleOrder sample = SampleOrder.listen()) {
             Path file = new Demo(DEMO_DATA, new SecureRandom()).sagaFile(sample.yaml());
-            return serve(new Origin(file, true, Optional.of(sample)));
+            return serve(new Origin(file, true, Optional.of(sample), _ -> {}));
         }
     }
 
@@ -167,7 +174,7 @@ final class ServerRunner {
     }
 
     /** Where the configuration came from, and what the demo adds. */
-    private record Origin(Path file, boolean isDemo, Optional<SampleOrder> sample) {}
+    private record Origin(Path file, boolean isDemo, Optional<SampleOrder> sample, Consumer<URI> whenReady) {}
 
     private int refuse(Path file, List<Problem> problems) {
         problems.forEach(problem -> err.println(file + ": " + problem));
@@ -220,6 +227,7 @@ final class ServerRunner {
             if (exit == Exit.OK && stopRequested.getCount() > 0) {
                 gateway.setWarmingUp(false);
                 Banner banner = new Banner(out, loaded.config(), gateway.callbackPort(), management.port());
+                origin.whenReady().accept(banner.callbacks());
                 banner.printAddresses();
                 printFirstPassword(admin, banner, origin.file(), stopRequested);
                 banner.printNextStep(origin.file(), origin.isDemo());

@@ -97,7 +97,7 @@ class ResendBrowserTest {
     }
 
     private static void retryAndResend(AdminRig rig, Page page, String url) {
-        page.click(".trio li:has-text('Failed tasks: 1') a");
+        page.click("main a[href='/failed']");
         page.click("main table a:has-text('List')");
         page.click("text=order-evt-1");
         assertThat(page.textContent("#attempts"))

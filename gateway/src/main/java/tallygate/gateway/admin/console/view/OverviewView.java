@@ -121,6 +121,13 @@ public record OverviewView(
                                 && route.obstacle(context).isPresent());
     }
 
+    /** The verdicts that the list of things to do does not already give. */
+    public List<Verdict> verdictsBesides(List<Todo> todo, PageContext context) {
+        return verdicts(context).stream()
+                .filter(verdict -> todo.stream().noneMatch(item -> item.title().equals(verdict.title())))
+                .toList();
+    }
+
     /** Most urgent first. */
     public List<Todo> todo(PageContext context) {
         List<Todo> todo = new ArrayList<>();
