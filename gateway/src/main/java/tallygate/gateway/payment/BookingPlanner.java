@@ -434,7 +434,7 @@ public final class BookingPlanner {
                     .flatMap(report -> standingEntry(report.effect()))
                     .flatMap(entry -> route.carrierId(entry.key()))
                     .map(members::get)
-                    .ifPresent(carrier -> facts.follow(sibling.fact.eventId(), carrier.eventId()));
+                    .ifPresent(carrier -> facts.follow(sibling.fact.eventId(), carrier.eventId(), false));
         }
     }
 

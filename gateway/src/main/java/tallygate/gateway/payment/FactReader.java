@@ -141,7 +141,9 @@ final class FactReader {
         // Version 0.1.0 stored the number of some refunds as their order.
         boolean isDoubtful = !info.isTracked() && tier == Tier.MODIFICATION && wasSent();
         return new OrderReference(
-                isDoubtful ? "" : row.order(), tier, info.ledger().orderRank());
+                isDoubtful || row.info().hasOrderOfPayment() ? "" : row.order(),
+                tier,
+                info.ledger().orderRank());
     }
 
     private Tier tier(List<String> ids) {

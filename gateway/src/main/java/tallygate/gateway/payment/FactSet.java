@@ -150,8 +150,12 @@ final class FactSet {
         facts.put(fact.eventId(), fact);
     }
 
-    /** Ties an undelivered sibling to its carrier, if it only repeats the carrier's amount. */
-    void follow(String eventId, String carrierEvent) {
+    /**
+     * Ties an undelivered sibling to its carrier, if it only repeats the carrier's amount.
+     *
+     * @param wasTied the tie was made earlier, when the carrier still counted
+     */
+    void follow(String eventId, String carrierEvent, boolean wasTied) {
         Fact sibling = Objects.requireNonNull(facts.get(eventId));
         Fact carrier = facts.get(carrierEvent);
         if (carrier != null
@@ -160,7 +164,7 @@ final class FactSet {
                         .flatMap(Report::amount)
                         .equals(carrier.report().flatMap(Report::amount))
                 && !sibling.isVoided()
-                && carrier.admission().state() == State.ADMITTED) {
+                && (wasTied || carrier.admission().state() == State.ADMITTED)) {
             facts.put(eventId, sibling.with(new Admission(sibling.admission().state(), carrierEvent)));
         }
     }

@@ -96,7 +96,9 @@ public final class PaymentCheck {
     private void checkVerdicts(List<PaymentTask> tasks) {
         var facts = new FactSet(payment.facts());
         for (PaymentTask task : tasks) {
-            if (!task.info().isFromEarlierVersion()) {
+            // A held recovered event stays held in the ledger when its webhook comes and ends its task.
+            boolean isSuperseded = task.info().isRecovered() && task.info().isSibling();
+            if (!task.info().isFromEarlierVersion() && !isSuperseded) {
                 facts.update(task, Payment.isRepetition(payment.members(), task));
             }
         }

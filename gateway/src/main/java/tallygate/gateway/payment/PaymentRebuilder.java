@@ -84,6 +84,17 @@ public final class PaymentRebuilder {
     private List<Fact> facts(List<Member> members, boolean trustsEntries) {
         var facts = new FactSet(List.of());
         tasks.forEach(task -> facts.update(task, Payment.isRepetition(members, task)));
+        for (PaymentTask task : tasks) {
+            boolean wasSuppressed = task.scope().equals(Payment.MAIN)
+                    && task.progress().status() == TaskStatus.SUCCESS
+                    && task.progress().attempts() == 0;
+            task.booking()
+                    .carrier()
+                    .filter(_ -> wasSuppressed)
+                    .flatMap(this::find)
+                    .ifPresent(carrier ->
+                            facts.follow(task.event().id(), carrier.event().id(), true));
+        }
         facts.correct(tasks);
         List<Fact> all = facts.all();
         Balance balance = Balance.of(all);
@@ -158,7 +169,13 @@ public final class PaymentRebuilder {
                     || (reversed != null && !reversed.reachesReceiver() && !own.containsKey(entry.key()))) {
                 carriers.put(entry.key(), new Carrier(scope, entry.key(), Optional.empty(), false));
             } else {
-                carriers.putIfAbsent(entry.key(), new Carrier(scope, entry.key(), Optional.empty(), true));
+                carriers.putIfAbsent(
+                        entry.key(),
+                        new Carrier(
+                                scope,
+                                entry.key(),
+                                Optional.empty(),
+                                entry.amount().minor() != 0));
             }
         }
         return carriers.values();

@@ -90,12 +90,7 @@ final class RoutePlanner {
         TaskDraft free = freeTask(effect);
         if (free != null) {
             takeKey(free, entry.account(), entry.key());
-            free.book(entry);
-            if (entry.order().isEmpty()) {
-                // It may have taken an order from an event that no longer counts.
-                free.order = free.fact.reference().order();
-            }
-            scheduler.setOrder(free, entry.order());
+            book(free, entry);
         } else if (!route.isPassive && wants(effect)) {
             boolean bringsEvent = !corrections.hasHad(effect) && (!entry.isCorrection() || hasEventTask(effect));
             if (bringsEvent ? route.isRemoved : !corrections.takes(entry)) {
@@ -131,10 +126,18 @@ final class RoutePlanner {
             carrier = replaceIfExcluded(carrier, entry.account(), entry.key(), entry.effect());
         }
         if (!carrier.wasSentWithoutEffect() || carrier.isOwnAttempt()) {
-            carrier.book(entry);
-            scheduler.setOrder(carrier, entry.order());
+            book(carrier, entry);
         } else {
             deliverAfterEvent(entry, carrier);
+        }
+    }
+
+    private void book(TaskDraft carrier, Entry entry) {
+        carrier.book(entry);
+        if (entry.order().isEmpty()) {
+            carrier.dropOrderOfPayment();
+        } else {
+            scheduler.setOrder(carrier, entry.order());
         }
     }
 

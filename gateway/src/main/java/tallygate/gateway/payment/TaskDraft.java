@@ -162,6 +162,13 @@ final class TaskDraft {
         }
     }
 
+    /** For an entry without an order: the task may have taken one from an event that no longer counts. */
+    void dropOrderOfPayment() {
+        if (info.hasOrderOfPayment() && !is(TaskStatus.PROCESSING)) {
+            order = fact.reference().order();
+        }
+    }
+
     void follow(TaskId task, String key) {
         carrier = Optional.of(task);
         relatedKey = key;
@@ -213,6 +220,10 @@ final class TaskDraft {
                             .orElse(""));
         } else if (isOwnAttempt()) {
             booked = info.enteredAs(fact.ids(), info.ledger().effect(), info.reverses());
+        }
+        if (!order.equals(task.booking().order())) {
+            booked = booked.with(
+                    Flag.ORDER_OF_PAYMENT, !order.equals(fact.reference().order()));
         }
         // A held task is booked again when it is released, and a rejected one is recognised by the flag.
         boolean isRestored = past == Past.VOIDED && !fact.isVoided();

@@ -131,7 +131,9 @@ public record PaymentInfo(
         /** With {@link #IGNORED}: the route's {@code select} does not match the payment. The task keeps its route's scope. */
         NOT_SELECTED(1 << 28),
         /** An operator has undone the void of the event, and the ledger has yet to book that. */
-        RESTORED(1 << 29);
+        RESTORED(1 << 29),
+        /** Booking has given the task the order of its payment, which its own event does not name. */
+        ORDER_OF_PAYMENT(1 << 30);
 
         private final int bit;
 
@@ -197,6 +199,10 @@ public record PaymentInfo(
 
     public boolean isVoided() {
         return has(Flag.VOIDED);
+    }
+
+    public boolean hasOrderOfPayment() {
+        return has(Flag.ORDER_OF_PAYMENT);
     }
 
     public boolean isRestored() {

@@ -89,7 +89,12 @@ class ApiResponsesTest {
         reconcileADay();
         rig.token("ci", Permission.READ, "30");
         rig.signIn("vera", Role.VIEWER);
-        ids.addAll(List.of(failed.toString(), done.toString()));
+        TaskId paid = rig.task("evt-paid");
+        rig.change(
+                "UPDATE async_task SET status = 2, effect_key = CONCAT(source, ':paid:pi_3'), amount_minor = 100,"
+                        + " currency = 'EUR' WHERE id = ?",
+                paid.value());
+        ids.addAll(List.of(failed.toString(), done.toString(), paid.toString()));
         for (String table : List.of("callback_conflict", "bulk_job", "approval", "api_token", "discrepancy")) {
             ids.addAll(rig.column("SELECT MAX(id) FROM " + table));
         }
@@ -128,6 +133,7 @@ class ApiResponsesTest {
                 .replace("{route}", "orders")
                 .replace("{account}", id.equals(NOBODY) ? "nobody" : "stripe-eu")
                 .replace("{key}", "secret-1")
+                .replace("/correction", "/correction?action=void")
                 .replace("/selection", "/selection?select=bizId")
                 .replace("{name}", id.equals(NOBODY) ? "nobody" : "vera")
                 .replaceAll("\\{[^}]*}", id);

@@ -329,6 +329,24 @@ class EveryCommandIT {
                 .contains("approv");
         assertThat(runForText("ledger", "void", task("evt_back"), "--reason", "forged"))
                 .contains("approv");
+        assertThat(runForText(
+                        "ledger",
+                        "adjust",
+                        "--endpoint",
+                        "shop",
+                        "--order",
+                        "A-2",
+                        "--kind",
+                        "paid",
+                        "--amount",
+                        "1.50",
+                        "--currency",
+                        "EUR",
+                        "--reason",
+                        "cash"))
+                .contains("approv");
+        assertThat(json("ledger", "verify").path("differences")).isEmpty();
+        refused(Exit.REFUSED, "ledger", "rebuild", "nobody:pi_1", "--reason", "typo");
         refused(Exit.DATA, "ledger", "export", "--from", "yesterday");
         refused(Exit.DATA, "ledger", "totals", "--from", "2026-02-01", "--through", "2026-01-01");
     }

@@ -290,6 +290,20 @@ class BookingTest {
     }
 
     @Test
+    void aWebhookEndsTheHeldRecoveryOfItsPayment() {
+        EventRouting routing = EventRouting.to("orders", false, false);
+        NewTask recovered = task(
+                        event("recovered", "paid:pay_1", 100).order("A"), routing, EventRouting.Origin.RECONSTRUCTED)
+                .held("confirm it");
+        intake.insert(List.of(recovered), 0, LEASE);
+        bookDue();
+        book(event("paid", "paid:pay_1", 100).order("A"));
+
+        assertThat(deliverAll()).containsExactly("100 on A");
+        assertThat(rig.row(recovered.id()).status()).isEqualTo(TaskStatus.SUCCESS);
+    }
+
+    @Test
     void voidingAnEventWithoutSiblingsOpensNoDiscrepancy() {
         TaskId paid = book(event("paid", "paid:pay_1", 100).order("A"));
 
@@ -448,9 +462,12 @@ class BookingTest {
     }
 
     private NewTask task(EventBuilder builder, EventRouting routing) {
+        return task(builder, routing, EventRouting.Origin.SINGLE);
+    }
+
+    private NewTask task(EventBuilder builder, EventRouting routing, EventRouting.Origin origin) {
         PaymentEvent event = builder.build();
-        EventRouting.Routed routed =
-                routing.route("shop", event, EventRouting.Origin.SINGLE).getFirst();
+        EventRouting.Routed routed = routing.route("shop", event, origin).getFirst();
         var request = new RawRequest("POST", "https", "", "/", List.of(), event.content(), "");
         return new NewTask(
                 rig.ids().next(),

@@ -77,6 +77,9 @@ class MoneySimulationTest {
         a void before history has the payment | RUNNING_TOTALS | HTTP | false | ROLL_BACK 1, VOID
         a move after the route was renamed | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, RENAME_ROUTE, ASSIGN, BOOK_DUE
         a partial capture after its saga | PARTIAL_CAPTURE | SAGA | false | SEND 1, DELIVER_ALL
+        a rebuild before a better order comes | CHECKOUT | HTTP | false | SEND 7, SEND 1, REBUILD
+        a void after a waiting reversal has taken the order | CHECKOUT | HTTP | false | SEND 11, SEND 26, VOID
+        a rebuild while a carrier with a sibling is held | CHECKOUT | HTTP | false | SEND 7, SEND 1, REVOKE_KEY, REBUILD
         a rebuild while running totals are held | RUNNING_TOTALS | HTTP | false | SEND 7, SEND 11, REVOKE_KEY, REBUILD
         """)
     void soDoTheseHistories(

@@ -501,10 +501,8 @@ final class MoneyWorld {
             assertThat(finding.kind()).as(finding.detail()).isIn(LedgerFindings.UNDELIVERED, LedgerFindings.UNBOOKED);
             if (finding.kind().equals(LedgerFindings.UNDELIVERED)) {
                 boolean isAdditional = finding.reference().startsWith(ADDITIONAL);
-                assertThat(
-                                isAdditional
-                                        ? wasAdditionalRemoved
-                                        : routes.main() != SimulatedRoutes.Kind.HTTP || wasRebuilt)
+                assertThat(wasRebuilt
+                                || (isAdditional ? wasAdditionalRemoved : routes.main() != SimulatedRoutes.Kind.HTTP))
                         .as("the route could have taken this: %s", finding.detail())
                         .isTrue();
                 ENTRY_KEY
