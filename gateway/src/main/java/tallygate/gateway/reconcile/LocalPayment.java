@@ -18,6 +18,7 @@ import tallygate.gateway.task.TaskStatus;
  * @param effect the effect key without the account; may be empty
  * @param status of its delivery
  * @param isVoided the ledger has taken the effect back, or an operator has voided its event
+ * @param staysVoided the void is of the movement, so that no other event can book it
  * @param occurredAt the time of its entry
  */
 public record LocalPayment(
@@ -30,6 +31,7 @@ public record LocalPayment(
         String currency,
         TaskStatus status,
         boolean isVoided,
+        boolean staysVoided,
         Optional<Instant> occurredAt) {
 
     /** For an effect without an entry. */
@@ -43,12 +45,34 @@ public record LocalPayment(
             String currency,
             TaskStatus status,
             boolean isVoided) {
-        this(id, endpoint, bizId, effect, transaction, amountMinor, currency, status, isVoided, Optional.empty());
+        this(
+                id,
+                endpoint,
+                bizId,
+                effect,
+                transaction,
+                amountMinor,
+                currency,
+                status,
+                isVoided,
+                false,
+                Optional.empty());
     }
 
     /** @param id the newest task of its payment */
-    public static LocalPayment voided(TaskId id, String effect) {
-        return new LocalPayment(id, "", "", effect, "", OptionalLong.of(0), "", TaskStatus.COMPENSATED, true);
+    public static LocalPayment voided(TaskId id, String effect, boolean staysVoided) {
+        return new LocalPayment(
+                id,
+                "",
+                "",
+                effect,
+                "",
+                OptionalLong.of(0),
+                "",
+                TaskStatus.COMPENSATED,
+                true,
+                staysVoided,
+                Optional.empty());
     }
 
     /** Whether the effect is a payment or a capture. */

@@ -73,7 +73,7 @@ final class Bookings {
             if (damaged.contains(key.lookupKey())) {
                 found.put(
                         key.toString(),
-                        new Booking(LocalPayment.voided(new TaskId(1), key.toString()), Optional.empty(), false));
+                        new Booking(LocalPayment.voided(new TaskId(1), key.toString(), true), Optional.empty(), false));
             }
             booking(payments.getOrDefault(key.lookupKey(), Payment.EMPTY), key, carriers)
                     .ifPresent(booking -> found.put(key.toString(), booking));
@@ -175,7 +175,15 @@ final class Bookings {
         if (own == null) {
             return isVoided(payment, effect)
                     ? Optional.of(new Booking(
-                            LocalPayment.voided(lastTask(payment), effect.toString()), Optional.empty(), false))
+                            LocalPayment.voided(
+                                    lastTask(payment),
+                                    effect.toString(),
+                                    payment.facts().stream()
+                                            .anyMatch(voided -> voided.admission()
+                                                            .coversMovement()
+                                                    && reports(payment, effect).anyMatch(voided::isSameMovement))),
+                            Optional.empty(),
+                            false))
                     : withoutEntry(payment, effect, carriers);
         }
         // A capture that repeats its payment is entered with 0. A statement row for it lists that payment.
@@ -205,6 +213,7 @@ final class Bookings {
                 amount.stream().mapToLong(money -> Math.abs(money.minor())).findAny(),
                 amount.map(Money::currency).orElse(""),
                 carrier.map(LocalPayment::status).orElse(TaskStatus.SUCCESS),
+                false,
                 false,
                 Optional.of(entry.time()));
         return Optional.of(new Booking(local, Optional.of(entry), isIgnored(payment, entry.effect())));

@@ -14,6 +14,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.recovery.Inquiry;
 import tallygate.gateway.reconcile.recovery.ProviderClients;
@@ -89,6 +90,7 @@ final class RowRecovery {
         return (result instanceof MatchResult.CallbackMissing
                         || result instanceof MatchResult.RefundUnknown
                         || result instanceof MatchResult.DisputeUnknown)
+                && known.voided(row).filter(LocalPayment::staysVoided).isEmpty()
                 && RecoveryPolicy.checkEffectKey(account, row, result, known).isEmpty()
                 && !row.ids().effects().getFirst().startsWith("authorised:");
     }

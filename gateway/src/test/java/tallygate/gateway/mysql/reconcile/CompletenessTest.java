@@ -62,15 +62,7 @@ class CompletenessTest extends ReconcileRig {
     }
 
     private void callback(String kind, String id, int payment, long minor) {
-        book(
-                recovery("webhooks"),
-                "evt_" + kind + id,
-                kind,
-                id,
-                payment,
-                "PG-" + payment,
-                minor,
-                "2026-05-02T09:00:00Z");
+        book(intake("webhooks"), "evt_" + kind + id, kind, id, payment, "PG-" + payment, minor, "2026-05-02T09:00:00Z");
     }
 
     private void paidCallback(int payment) {

@@ -28,6 +28,7 @@ import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 import tallygate.gateway.operations.OperatorAction.VoidEvent;
@@ -41,7 +42,6 @@ import tallygate.gateway.reconcile.SampleAccounts;
 import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.imports.StatementImport;
-import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.statement.CsvMapping;
@@ -50,6 +50,7 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatedBalance;
 import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.TaskId;
 
 /** A month from its file to its certificates and payouts, with payments that are booked in the ledger. */
@@ -94,27 +95,27 @@ class MonthEndTest extends ReconcileRig {
         return rows;
     }
 
-    private void book(Recovery recovery, String kind, String id, int payment, long minor, String time) {
-        book(recovery, "evt_" + id, kind, id, payment, minor, time);
+    private void book(IntakeStore intake, String kind, String id, int payment, long minor, String time) {
+        book(intake, "evt_" + id, kind, id, payment, minor, time);
     }
 
-    private void book(Recovery recovery, String event, String kind, String id, int payment, long minor, String time) {
-        book(recovery, event, kind, id, payment, "A-" + payment, minor, time);
+    private void book(IntakeStore intake, String event, String kind, String id, int payment, long minor, String time) {
+        book(intake, event, kind, id, payment, "A-" + payment, minor, time);
     }
 
     private void bookTheMonth() {
-        Recovery recovery = recovery("webhooks");
+        IntakeStore intake = intake("webhooks");
         for (int payment = 1; payment <= 5; payment++) {
             book(
-                    recovery,
+                    intake,
                     "paid",
                     "pi_" + payment,
                     payment,
                     1000 + 100L * payment,
                     "2026-05-0" + (payment + 1) + "T09:00:00Z");
         }
-        book(recovery, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
-        book(recovery, "charged-back", "du_2", 2, 1200, "2026-05-06T10:00:00Z");
+        book(intake, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
+        book(intake, "charged-back", "du_2", 2, 1200, "2026-05-06T10:00:00Z");
     }
 
     private PeriodReport close(Reconciliation reconciliation, Account account, String content) throws Exception {
@@ -196,7 +197,7 @@ class MonthEndTest extends ReconcileRig {
                 .extracting(Payout::status)
                 .containsExactly(Payout.Status.UNCHECKED);
 
-        book(recovery("earlier"), "paid", "pi_0", 0, 1000, "2026-05-01T09:00:00Z");
+        book(intake("earlier"), "paid", "pi_0", 0, 1000, "2026-05-01T09:00:00Z");
         PeriodReport report =
                 close(reconciliation(), STRIPE, content + charge(0).replace("po_1", "po_0"));
 
@@ -244,7 +245,7 @@ class MonthEndTest extends ReconcileRig {
 
         approvals.decide(request, true, new Actor("ops", "test"), "");
         reconciliation().run(manual, MONTH, false, Progress.NONE);
-        book(recovery("webhooks"), "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
+        book(intake("webhooks"), "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
 
         assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(1100);
         assertThat(discrepancies()).isEmpty();
@@ -288,18 +289,19 @@ class MonthEndTest extends ReconcileRig {
                                 "txn_9,2026-05-07 12:00:00,eur,-39.00,0.00,-39.00,payout,po_9,,,\n"));
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMonthWithKnownBalancesNeverClosesWithARowOfAnyKindDroppedRepeatedOrAltered(boolean isPayPal)
             throws Exception {
-        Recovery recovery = recovery("webhooks");
-        book(recovery, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
-        book(recovery, "paid", "pi_2", 2, 1200, "2026-05-03T09:00:00Z");
-        book(recovery, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
+        IntakeStore intake = intake("webhooks");
+        book(intake, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
+        book(intake, "paid", "pi_2", 2, 1200, "2026-05-03T09:00:00Z");
+        book(intake, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
         if (!isPayPal) {
-            book(recovery, "evt_failed", "refund-reversed", "re_1", 1, 300, "2026-05-06T11:00:00Z");
-            book(recovery, "charged-back", "du_2", 2, 1200, "2026-05-06T10:00:00Z");
-            book(recovery, "evt_won", "chargeback-reversed", "du_2", 2, 1200, "2026-05-07T10:00:00Z");
+            book(intake, "evt_failed", "refund-reversed", "re_1", 1, 300, "2026-05-06T11:00:00Z");
+            book(intake, "charged-back", "du_2", 2, 1200, "2026-05-06T10:00:00Z");
+            book(intake, "evt_won", "chargeback-reversed", "du_2", 2, 1200, "2026-05-07T10:00:00Z");
         }
         Account account = account(
                 isPayPal ? new StatementFormat.PayPal() : new StatementFormat.Stripe(), Account.RecoveryMode.NEVER);
@@ -358,9 +360,9 @@ class MonthEndTest extends ReconcileRig {
 
     @Test
     void aPayPalRowOfUnknownTypeIsMatchedByItsIdOrReportedIfItRefersToASale() throws Exception {
-        Recovery recovery = recovery("webhooks");
-        book(recovery, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
-        book(recovery, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
+        IntakeStore intake = intake("webhooks");
+        book(intake, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
+        book(intake, "refunded", "re_1", 1, 300, "2026-05-05T10:00:00Z");
 
         PeriodReport report =
                 close(reconciliation(), account(new StatementFormat.PayPal(), Account.RecoveryMode.STATEMENT), """
@@ -401,9 +403,9 @@ class MonthEndTest extends ReconcileRig {
 
     @Test
     void aConvertedChargebackWithOnlyItsSettledAmountIsMatchedByItsCharge() throws Exception {
-        Recovery recovery = recovery("webhooks");
-        book(recovery, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
-        book(recovery, "charged-back", "du_1", 1, 1100, "2026-05-06T10:00:00Z");
+        IntakeStore intake = intake("webhooks");
+        book(intake, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
+        book(intake, "charged-back", "du_1", 1, 1100, "2026-05-06T10:00:00Z");
 
         PeriodReport report = close(reconciliation(), STRIPE, """
             id,Type,Source,Amount,Fee,Net,Currency,Created (UTC),Available On (UTC),Description,Customer Facing Amount,Customer Facing Currency,Transfer
@@ -440,16 +442,6 @@ class MonthEndTest extends ReconcileRig {
         bookCorrections();
     }
 
-    private void deliverMissing() throws InterruptedException {
-        long id = rig().number("SELECT id FROM discrepancy WHERE kind = 'callback-missing'");
-        ApprovalStore approvals = rig().stores().approvals();
-        long request = approvals.request(
-                new DeliverMissing(id, 1300, LocalizedText.verbatim("deliver")), new Actor("fin", "test"), "paid");
-        approvals.decide(request, true, OPERATOR, "");
-        reconciliation().run(STRIPE, MONTH, false, Progress.NONE);
-        rig().execute("UPDATE async_task SET status = 2 WHERE status = 0");
-    }
-
     @Test
     void entriesMatchAfterTheirTasksHaveExpired() throws Exception {
         bookTheMonth();
@@ -464,7 +456,7 @@ class MonthEndTest extends ReconcileRig {
     @Test
     void anUnlistedEntryIsMissedAfterItsTaskHasExpired() throws Exception {
         bookTheMonth();
-        book(recovery("late"), "paid", "pi_9", 9, 900, "2026-05-02T12:00:00Z");
+        book(intake("late"), "paid", "pi_9", 9, 900, "2026-05-02T12:00:00Z");
         rig().execute("DELETE FROM async_task");
 
         assertThat(closeMonth().days().get(1).reasons())
@@ -476,7 +468,7 @@ class MonthEndTest extends ReconcileRig {
     @Test
     void voidingAnUnlistedEventResolvesItsDiscrepancy() throws Exception {
         bookTheMonth();
-        book(recovery("forged"), "paid", "pi_9", 9, 900, "2026-05-02T12:00:00Z");
+        book(intake("forged"), "paid", "pi_9", 9, 900, "2026-05-02T12:00:00Z");
         assertThat(closeMonth().isComplete()).isFalse();
 
         voidEvent(carrier("paid:pi_9"));
@@ -486,33 +478,33 @@ class MonthEndTest extends ReconcileRig {
     }
 
     @Test
-    void aVoidedPaymentThatTheStatementListsIsLeftToAnOperator() throws Exception {
+    void aVoidedPaymentThatTheStatementListsIsReportedUntilTheVoidIsUndone() throws Exception {
         bookTheMonth();
         assertThat(closeMonth().isComplete()).isTrue();
         TaskId event = carrier("paid:pi_3");
 
-        // The second time, the voided event is the operator's own delivery.
-        for (int round = 0; round < 2; round++) {
-            voidEvent(event);
-            assertThat(report(STRIPE).days().get(3).reasons())
-                    .map(Sentence::english)
-                    .containsExactly("The ledger has changed since the day was reconciled.");
-            assertThat(closeMonth().isComplete()).isFalse();
-            assertThat(discrepancies()).containsExactly("callback-missing paid:pi_3");
-            assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE order_id = 'A-3'"))
-                    .isZero();
+        voidEvent(event);
 
-            deliverMissing();
-            assertThat(closeMonth().days())
-                    .flatMap(PeriodReport.Day::reasons)
-                    .map(Sentence::english)
-                    .as("round %d", round)
-                    .isEmpty();
-            assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE order_id = 'A-3'"))
-                    .isEqualTo(1300);
-            event = new TaskId(
-                    rig().number("SELECT MAX(id) FROM async_task WHERE remote_address = 'recovered:operator'"));
-        }
+        assertThat(report(STRIPE).days().get(3).reasons())
+                .map(Sentence::english)
+                .containsExactly("The ledger has changed since the day was reconciled.");
+        assertThat(closeMonth().isComplete()).isFalse();
+        assertThat(discrepancies()).containsExactly("callback-missing paid:pi_3");
+        assertThat(rig().number("SELECT MAX(delivery) FROM discrepancy"))
+                .as("a delivery would be voided too")
+                .isZero();
+        assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE order_id = 'A-3'"))
+                .isZero();
+
+        rig().stores().approvals(false).request(new OperatorAction.UndoVoid(event), OPERATOR, "it was genuine");
+        bookCorrections();
+
+        assertThat(closeMonth().days())
+                .flatMap(PeriodReport.Day::reasons)
+                .map(Sentence::english)
+                .isEmpty();
+        assertThat(rig().number("SELECT SUM(delta_minor) FROM ledger_entry WHERE order_id = 'A-3'"))
+                .isEqualTo(1300);
     }
 
     @Test
@@ -546,7 +538,7 @@ class MonthEndTest extends ReconcileRig {
     void aCorrectedAmountIsComparedAsItStands() throws Exception {
         bookTheMonth();
         voidEvent(carrier("paid:pi_3"));
-        book(recovery("genuine"), "evt_genuine", "paid", "pi_3", 3, 1350, "2026-05-04T09:00:00Z");
+        book(intake("genuine"), "evt_genuine", "paid", "pi_3", 3, 1350, "2026-05-04T09:00:00Z");
 
         closeMonth();
 

@@ -40,6 +40,9 @@ import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.IntakeStore;
+import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.TaskIds;
 import tallygate.signature.RawRequest;
 
@@ -218,9 +221,9 @@ abstract class ReconcileRig {
                 .toList();
     }
 
-    /** Books and delivers a Stripe event of the account "shop". */
+    /** Books and delivers a Stripe webhook of the account "shop". */
     void book(
-            Recovery recovery,
+            IntakeStore intake,
             String event,
             String kind,
             String id,
@@ -229,35 +232,54 @@ abstract class ReconcileRig {
             long minor,
             String time) {
         byte[] content = "{}".getBytes(StandardCharsets.UTF_8);
-        recovery.recover(
-                "shop",
-                SampleAccounts.target("shop", "stripe"),
-                new PaymentEvent(
-                        event,
-                        kind,
-                        "payment",
-                        order,
-                        id,
+        var reported = new PaymentEvent(
+                event,
+                kind,
+                "payment",
+                order,
+                id,
+                "",
+                OptionalLong.of(minor),
+                "EUR",
+                "",
+                Optional.of(Instant.parse(time)),
+                Optional.of(new PaymentEvent.Effect(kind, id)),
+                new byte[32],
+                content,
+                "",
+                new PaymentFacts(
+                        "pi_" + payment,
+                        List.of("ch_" + payment),
+                        false,
+                        PaymentFacts.Basis.INCREMENT,
                         "",
-                        OptionalLong.of(minor),
-                        "EUR",
+                        0,
+                        PaymentFacts.Mode.UNKNOWN,
                         "",
-                        Optional.of(Instant.parse(time)),
-                        Optional.of(new PaymentEvent.Effect(kind, id)),
-                        new byte[32],
-                        content,
-                        "",
-                        new PaymentFacts(
-                                "pi_" + payment,
-                                List.of("ch_" + payment),
-                                false,
-                                PaymentFacts.Basis.INCREMENT,
-                                "",
-                                0,
-                                PaymentFacts.Mode.UNKNOWN,
-                                "",
-                                "")),
-                "test");
+                        ""));
+        EventRouting.Routed routed = SampleAccounts.target("shop", "stripe")
+                .routing()
+                .route("shop", reported, EventRouting.Origin.SINGLE)
+                .getFirst();
+        var request = new RawRequest("POST", "https", "", "/callbacks/shop", List.of(), content, "203.0.113.7");
+        intake.insert(
+                List.of(new NewTask(
+                        ids.next(),
+                        "shop",
+                        "shop",
+                        "stripe",
+                        routed.route(),
+                        routed.event(),
+                        routed.effectKey(),
+                        request,
+                        new NewTask.Start.Due(),
+                        routed.payment())),
+                0,
+                Duration.ofSeconds(30));
         rig().execute("UPDATE async_task SET status = 2, attempts = 1, lease_epoch = 1 WHERE status = 0");
+    }
+
+    IntakeStore intake(String writer) {
+        return rig().stores().intake(writer, ids::next);
     }
 }
