@@ -73,6 +73,19 @@ final class CorrectionPlanner {
         }
     }
 
+    /** A hold can end the carrier of an entry whose reversal is under way already. */
+    void keepReversalValid(Entry reversal) {
+        EffectKey reversed = EffectKey.parse(reversal.reverses());
+        TaskDraft carrier = route.carrier(reversed);
+        if (carrier != null
+                && carrier.fact.isVoided()
+                && carrier.isCancelled()
+                && carrier.task.progress().isUncertain()
+                && route.carrierId(reversal.key()).isPresent()) {
+            completeDelivery(carrier, payment.entry(reversed));
+        }
+    }
+
     /** A script that gets the provider's own requests draws its own conclusions from them, but cannot know of a void. */
     private boolean isObvious(Entry reversal) {
         return route.isPassive && (route.scope.equals(Payment.IGNORED) || !payment.isVoided(reversal.effect()));

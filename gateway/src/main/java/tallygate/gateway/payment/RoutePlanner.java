@@ -33,6 +33,8 @@ final class RoutePlanner {
         for (Entry entry : payment.entries()) {
             if (entry.isReversal() && !route.isDecided(entry.key())) {
                 corrections.reverse(entry);
+            } else if (entry.isReversal() && !route.isRemoved) {
+                corrections.keepReversalValid(entry);
             }
         }
         for (Entry entry : payment.entries()) {

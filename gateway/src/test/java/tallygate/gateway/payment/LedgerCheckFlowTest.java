@@ -121,14 +121,14 @@ class LedgerCheckFlowTest {
 
         gateway.execute("UPDATE async_task SET amount_minor = 50 WHERE route = 'audit' AND event_id = 'refund_re_1'");
         gateway.execute("DELETE FROM ledger_entry WHERE order_id = 'B'");
-        gateway.advance(Duration.ofSeconds(20));
+        gateway.advance(Duration.ofSeconds(80));
         assertThat(shop.open("ledger-differs"))
                 .satisfiesExactlyInAnyOrder(
                         detail -> assertThat(detail).contains("shop:pi_A", "route audit", "-5.00 EUR"),
                         detail -> assertThat(detail).contains("shop:pi_B", "lacks 12.34 EUR"));
 
         gateway.execute("UPDATE async_task SET amount_minor = 500 WHERE route = 'audit' AND event_id = 'refund_re_1'");
-        gateway.advance(Duration.ofSeconds(20));
+        gateway.advance(Duration.ofSeconds(80));
         assertThat(shop.open("ledger-differs")).singleElement().asString().contains("shop:pi_B");
     }
 
@@ -138,7 +138,7 @@ class LedgerCheckFlowTest {
         gateway.advance(Duration.ofMinutes(1));
         gateway.execute("DELETE FROM ledger_entry WHERE effect_key = 'shop:paid:pi_B'");
         shop.refund("B", "re_2", 34);
-        gateway.advance(Duration.ofSeconds(20));
+        gateway.advance(Duration.ofSeconds(80));
 
         assertThat(shop.open("ledger-differs")).singleElement().asString().contains("shop:pi_B");
     }

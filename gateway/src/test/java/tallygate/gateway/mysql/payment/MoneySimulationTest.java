@@ -80,6 +80,7 @@ class MoneySimulationTest {
         a rebuild before a better order comes | CHECKOUT | HTTP | false | SEND 7, SEND 1, REBUILD
         a void after a waiting reversal has taken the order | CHECKOUT | HTTP | false | SEND 11, SEND 26, VOID
         a rebuild while a carrier with a sibling is held | CHECKOUT | HTTP | false | SEND 7, SEND 1, REVOKE_KEY, REBUILD
+        a hold of a voided entry whose reversal is under way | RUNNING_TOTALS | HTTP | false | SEND 1, CLAIM, RESPOND 5, VOID, BOOK_DUE, REVOKE_KEY
         a rebuild while running totals are held | RUNNING_TOTALS | HTTP | false | SEND 7, SEND 11, REVOKE_KEY, REBUILD
         """)
     void soDoTheseHistories(
