@@ -15,8 +15,7 @@ record Payments(Orders orders) {
 
     @Mapper
     interface Orders {
-        @Update("UPDATE orders SET paid_minor = paid_minor + #{delta} WHERE order_no = #{order} AND currency ="
-                + " #{currency}")
-        boolean add(String order, String currency, long delta);
+        @Update("UPDATE orders SET paid_minor = paid_minor + #{delta} WHERE order_no = #{no} AND currency = #{code}")
+        boolean add(String no, String code, long delta);
     }
 }

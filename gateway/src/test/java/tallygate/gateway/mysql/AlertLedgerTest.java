@@ -165,6 +165,8 @@ class AlertLedgerTest {
     void aDatabaseOutageDoesNotResolveTheAlertsOfOtherNodes() throws Exception {
         two.alertManager.raise(backlog("orders"));
         bothPass();
+        one.nanos += Duration.ofMinutes(1).toNanos(); // a node that knows of no alert looks once a minute
+        bothPass();
         one.stores.close();
         bothPass();
 
