@@ -325,6 +325,7 @@ class EveryCommandIT {
         assertThat(json("ledger", "totals", "--account", "idle").path("totals").findValuesAsText("netMinor"))
                 .containsExactly("500", "-250", "1099");
 
+        assertThat(runForText("ledger", "order", "=1+1,x")).contains("net JPY 500");
         assertThat(runForText("ledger", "assign", task("evt_yen"), "A-1", "--reason", "typo"))
                 .contains("approv");
         assertThat(runForText("ledger", "void", task("evt_back"), "--reason", "forged"))
