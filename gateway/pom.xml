@@ -227,7 +227,7 @@
             <phase>${mysql.phase}</phase>
             <goals><goal>test</goal></goals>
             <configuration>
-              <groups>mysql &amp; !ci &amp; !full</groups>
+              <groups>mysql &amp; !full</groups>
               <reportsDirectory>${project.build.directory}/surefire-reports-on-mysql</reportsDirectory>
               <systemPropertyVariables>
                 <tallygate.test.on-mysql>true</tallygate.test.on-mysql>

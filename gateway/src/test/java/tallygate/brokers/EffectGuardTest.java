@@ -30,7 +30,6 @@ import tallygate.callback.guard.RedisSeenKeys;
 import tallygate.gateway.mysql.TestDatabases;
 
 /** The guard commits key and effect in one transaction on a real database, with and without Redis as a cache. */
-@Tag("integration")
 @SuppressWarnings("deprecation") // once stays for released callers
 class EffectGuardTest {
     private static final TestDatabases.TestDatabase DATABASE = TestDatabases.embedded();

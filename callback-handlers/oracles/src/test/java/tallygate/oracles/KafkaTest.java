@@ -28,7 +28,6 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +48,6 @@ import tallygate.callback.saga.StepResults;
 import tallygate.signature.RawRequest;
 
 /** Tests the Kafka handler against a real broker. */
-@Tag("integration")
 class KafkaTest {
     private static KafkaBroker broker;
 

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Pins the classes that users compile against. {@code public-api.txt} is javap's output for the released jars. */
+@Tag("ci")
 class PublicApiTest {
     static Stream<String> releasedClasses() throws IOException {
         try (InputStream in = Objects.requireNonNull(PublicApiTest.class.getResourceAsStream("public-api.txt"))) {

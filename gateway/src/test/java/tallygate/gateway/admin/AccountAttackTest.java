@@ -28,7 +28,6 @@ import tallygate.signature.Header;
 
 /** Attempts by an account holder to bypass login and approvals. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class AccountAttackTest {
     private static final String PASSWORD = "correct horse battery";
     private static final Session.Device DEVICE = new Session.Device("203.0.113.7", "");

@@ -22,7 +22,6 @@ import tallygate.signature.Header;
 
 /** The API from request to row. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class ApiTest {
     private static final String WHY = "{\"reason\":\"handler fixed\"}";

@@ -30,7 +30,6 @@ import tallygate.project.Repository;
 /** Payload edits, erasures and key revocations need approval of the exact request. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("T-34")
-@Tag("integration")
 class ApprovalsTest {
     private static final Actor LIN = new Actor("lin", "127.0.0.1");
     private static final Actor MARTA = new Actor("marta", "127.0.0.1");

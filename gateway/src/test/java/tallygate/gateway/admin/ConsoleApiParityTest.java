@@ -8,14 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.admin.web.AdminRoute;
 
 /** Every console page and action has an API counterpart, at the same path under /api/v1 or at one listed here. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class ConsoleApiParityTest {
     /** Pages about the browser's own session, composed of other pages, or taken from the manual. */
     private static final Set<String> OF_THE_BROWSER = Set.of(

@@ -19,7 +19,6 @@ import tallygate.gateway.task.TaskId;
 
 /** Assigning, resolving and reopening discrepancies in the console and the API. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class DiscrepanciesApiTest {
     private final AdminRig rig = new AdminRig();

@@ -32,7 +32,6 @@ import tallygate.project.Repository;
 import tallygate.signature.Header;
 
 /** Injection attempts against every management route. */
-@Tag("integration")
 class HostileQueriesTest {
     private static final Pattern QUERY = Pattern.compile("quer(?:y|ies)\\(\\s*\"([A-Za-z]+)\"");
     private static final Pattern PATH_VALUE = Pattern.compile("\\{[^}]+}");

@@ -24,7 +24,6 @@ import tallygate.gateway.identity.Role;
 /** OIDC login with correct and faulty identity providers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("T-31")
-@Tag("integration")
 class OidcTest {
     private final OidcFixture scene = new OidcFixture();
     private final FakeProvider provider = scene.provider;

@@ -18,7 +18,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.callback.EffectKind;
@@ -27,7 +26,6 @@ import tallygate.project.Repository;
 
 /** The OpenAPI document is consistent and matches the responses. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class OpenApiTest {
     private static final Pattern NAME = Pattern.compile("\\{([^}]*)}");
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete");

@@ -35,7 +35,6 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskTransition;
 
 /** Replay, search, stored responses and the overview's diagnosis. */
-@Tag("integration")
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperationsTest {

@@ -23,7 +23,6 @@ import tallygate.gateway.task.WorkStore;
 
 /** Card numbers, CVVs and email addresses never appear in any output. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class PrivacyCanaryTest {
     private static final String PAN = "4111111111111111";
     private static final String SPACED = "4111 1111 1111 1111";

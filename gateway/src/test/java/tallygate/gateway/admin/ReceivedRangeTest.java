@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.http.codec.HttpReply;
@@ -23,7 +22,6 @@ import tallygate.gateway.task.TaskIds;
 
 /** Time range filters in the console, CSV export, API and bulk plans. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class ReceivedRangeTest {
     private static final String EIGHT = "2026-11-30T08:00:00Z";
     private static final String NINE = "2026-11-30T09:00:00Z";

@@ -27,7 +27,6 @@ import tallygate.gateway.task.WorkStore;
 
 /** Manual retries of old events, and races between operators and workers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class ReplayTest {
     private static final String WHY = "{\"reason\":\"the shop lost it\"}";

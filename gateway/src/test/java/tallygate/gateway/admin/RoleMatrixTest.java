@@ -22,7 +22,6 @@ import tallygate.gateway.identity.Role;
  * automatically.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class RoleMatrixTest {
     /** What ends the caller's own session. */
     private static final Set<String> LEAVES = Set.of("/logout");

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.saga.DefinitionText;
 
-@Tag("integration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SagasApiTest {
     private final AdminRig rig = new AdminRig();

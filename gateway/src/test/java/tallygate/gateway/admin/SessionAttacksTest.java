@@ -29,7 +29,6 @@ import tallygate.signature.Header;
 
 /** CSRF, session fixation, session theft and default passwords. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class SessionAttacksTest {
     private static final String PASSWORD = "correct horse battery";
 

@@ -18,7 +18,6 @@ import tallygate.signature.Header;
 
 /** The API calls of the merchant's services, checked in the database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class ShopApiTest {
     private final AdminRig rig = new AdminRig();

@@ -26,7 +26,6 @@ import tallygate.gateway.identity.Role;
 
 /** Statements over the management listener, on a real socket and a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class StatementsApiTest {
     private static final String CSV = """

@@ -23,7 +23,6 @@ import tallygate.signature.Header;
 /** Bulk release of tasks held by a key revocation, with approval of the exact selection. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("T-34")
-@Tag("integration")
 @Tag("mysql")
 class TaskReleaseApiTest {
     private static final Actor LIN = new Actor("lin", "127.0.0.1");

@@ -26,7 +26,7 @@ import tallygate.project.MySqlProgram;
 import tallygate.project.TestPorts;
 
 /** The embedded server's lifecycle: installation, restarts, crashes, orphans and locking. */
-@Tag("integration")
+@Tag("ci")
 class EmbeddedDatabaseTest {
     private static final Path BINARIES = Path.of("target", "embedded").toAbsolutePath();
 
@@ -157,13 +157,11 @@ class EmbeddedDatabaseTest {
     }
 
     @Test
-    @Tag("ci")
     void runsAnInstalledMariaDb() throws SQLException {
         runsInstalledServer(InstalledPrograms.program(Path.of("/usr/sbin/mariadbd")), ServerProgram.Kind.MARIADB);
     }
 
     @Test
-    @Tag("ci")
     void runsAnInstalledMySql() throws SQLException {
         runsInstalledServer(MySqlProgram.find(), ServerProgram.Kind.MYSQL);
         assertThatThrownBy(() -> ServerProgram.installed(List.of(), settings().serverData(), "Mac OS X", "aarch64"))

@@ -18,7 +18,6 @@ import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 import tallygate.gateway.mysql.task.LaneIds;
 
 /** Concurrent duplicates on a real database. */
-@Tag("integration")
 @Tag("mysql")
 class RealDuplicatesTest {
     /** These tests count rows and acknowledgements. With the usual deadline they would also assert a speed. */

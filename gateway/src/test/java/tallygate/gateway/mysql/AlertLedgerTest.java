@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertChannel;
@@ -18,7 +17,6 @@ import tallygate.gateway.alert.AlertMessage;
 import tallygate.gateway.alert.LoggedAlerts;
 
 /** Nodes that share an alert notify once, even if the notifying node crashes. */
-@Tag("integration")
 class AlertLedgerTest {
     private static final Duration SOON = Duration.ofSeconds(20);
 

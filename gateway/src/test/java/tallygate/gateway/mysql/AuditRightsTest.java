@@ -25,7 +25,6 @@ import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /** An action is rolled back if its audit entry cannot be written. */
-@Tag("integration")
 class AuditRightsTest {
     private static final Actor LIN = new Actor("lin", "127.0.0.1");
 

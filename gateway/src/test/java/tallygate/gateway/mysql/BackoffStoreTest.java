@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.worker.OutageFollowUp;
 
-@Tag("integration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BackoffStoreTest {
     private static final Actor LIN = new Actor("lin", "test");

@@ -35,7 +35,6 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
 /** Erasure and re-encryption of tasks that came in one request. */
-@Tag("integration")
 @Tag("mysql")
 class BatchPayloadTest {
     private static final TestDatabases.TestDatabase DATABASE = TestDatabases.embedded();

@@ -18,7 +18,6 @@ import tallygate.gateway.task.TaskId;
 
 /** Deliveries of stored events on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class DuplicateStoreTest {
     private Optional<RealRig> opened = Optional.empty();

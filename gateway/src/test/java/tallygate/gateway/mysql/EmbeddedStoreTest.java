@@ -4,7 +4,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the contract on the embedded server. */
-@Tag("integration")
 @Tag("mysql")
 class EmbeddedStoreTest extends RealStore {
     EmbeddedStoreTest() {

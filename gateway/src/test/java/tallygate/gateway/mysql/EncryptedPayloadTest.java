@@ -41,7 +41,6 @@ import tallygate.signature.Reason;
 
 /** Encryption at rest: no plaintext in the tables, transparent reads and tamper detection. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class EncryptedPayloadTest {
     private static final String CANARY = "{\"buyer\":\"canary-buyer-4711\"}";

@@ -17,7 +17,7 @@ import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreRig;
 
 /** The cost of an insert batch, measured in counts rather than time. */
-@Tag("integration")
+@Tag("ci")
 class InsertCostTest {
     private final RealRig rig = new RealRig(TestDatabases.embedded());
 

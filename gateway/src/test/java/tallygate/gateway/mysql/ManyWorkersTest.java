@@ -24,7 +24,7 @@ import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WorkStore;
 
 /** Eight workers concurrently claim, complete, retry and release tasks. */
-@Tag("integration")
+@Tag("ci")
 class ManyWorkersTest {
     private static final int WORKERS = 8;
     private static final int TASKS = 10_000;

@@ -1,10 +1,8 @@
 package tallygate.gateway.mysql;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The contract on the server of -Dtallygate.test.jdbc-url. */
-@Tag("integration")
 @EnabledIfSystemProperty(named = "tallygate.test.jdbc-url", matches = ".+")
 class NamedStoreTest extends RealStore {
     NamedStoreTest() {

@@ -31,7 +31,6 @@ import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WorkStore;
 
 /** Two nodes claim from one ordered lane, with failing attempts, while a third inserts. */
-@Tag("integration")
 @Tag("mysql")
 class OrderRaceTest {
     private static final Ordering ORDER = new Ordering(Duration.ofMillis(300), true);

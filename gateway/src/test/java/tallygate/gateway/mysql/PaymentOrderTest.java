@@ -23,7 +23,6 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskTransition;
 
 /** A lane that is ordered by payment, whose events name no order. */
-@Tag("integration")
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PaymentOrderTest {

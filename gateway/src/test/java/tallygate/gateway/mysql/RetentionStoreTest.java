@@ -22,7 +22,6 @@ import tallygate.gateway.task.TaskStatus;
 
 /** The clean-up on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class RetentionStoreTest {
     private Optional<RealRig> opened = Optional.empty();

@@ -17,7 +17,7 @@ import tallygate.gateway.task.Samples;
 import tallygate.gateway.task.StoreRig;
 
 /** Payloads are emptied in paced chunks while callbacks arrive at a steady rate; {@code -Dretention.rate} rows a second. */
-@Tag("integration")
+@Tag("ci")
 class RetentionUnderLoadTest {
     private static final int RATE = Integer.getInteger("retention.rate", 400);
     private static final int OLD = Integer.getInteger("retention.rows", 10_000);

@@ -32,7 +32,6 @@ import tallygate.gateway.task.StoreRig;
 import tallygate.gateway.task.TaskTransition;
 
 /** The database rolls a transaction back: nothing of it is there, the connection is clean, and the same call again does it. */
-@Tag("integration")
 @Tag("mysql")
 class RolledBackTest {
     /** Not a supported statement size, so the insert needs two statements and a COMMIT. */

@@ -18,7 +18,6 @@ import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.WorkStore;
 
 /** The INSERT that docs give to shops, in the shop's own transaction on a connection that is not ours. */
-@Tag("integration")
 @Tag("mysql")
 class ShopInsertTest {
     /** The documented statement. */

@@ -33,7 +33,6 @@ import tallygate.gateway.task.WorkStore;
  * Random operations give the same results and rows in memory and on a real database, so the simulation's findings
  * apply to both. Time advances in ten-minute steps, so machine speed is irrelevant. The tasks have no effects, because the in-memory store has no ledger.
  */
-@Tag("integration")
 @Tag("mysql")
 class StoreEquivalenceTest {
     private static final Duration STEP = Duration.ofMinutes(10);

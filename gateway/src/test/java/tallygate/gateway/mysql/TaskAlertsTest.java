@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.AlertManager;
@@ -17,7 +16,6 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.worker.TaskAlerts;
 
-@Tag("integration")
 class TaskAlertsTest {
     private static final RealRig RIG = new RealRig(TestDatabases.embedded());
 

@@ -14,7 +14,6 @@ import tallygate.gateway.task.TaskImport;
 
 /** Taking over a task table as shops have it, on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class TaskImportTest {
     private static final TaskImport.Origin ORIGIN =

@@ -27,7 +27,6 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
 /** Four writers of two nodes insert events of which nearly a third is in flight elsewhere at the same time. */
-@Tag("integration")
 @Tag("mysql")
 class TwoWritersTest {
     private static final int BATCHES = 60;

@@ -24,7 +24,6 @@ import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WorkStore;
 
 /** The connection is lost around a commit: the outcome is reported as unknown, and a retry resolves it. */
-@Tag("integration")
 @Tag("mysql")
 class UnknownCommitTest {
     private static final String EVENT = "evt_marked";

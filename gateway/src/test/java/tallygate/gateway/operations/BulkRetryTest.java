@@ -20,7 +20,6 @@ import tallygate.gateway.task.TaskId;
 
 /** Bulk retries: planning, canary stages, approval and takeover by another node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class BulkRetryTest {
     private final AdminRig rig = new AdminRig();

@@ -46,9 +46,9 @@ import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
 
 /** From stored events to the receiver's ledger, on two nodes. */
-@Tag("integration")
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class PaymentFlowTest {
     private static final long SEED = Long.getLong("tallygate.test.seed", 17);
     private static final int SHUFFLES = Integer.getInteger("tallygate.test.shuffles", 4);

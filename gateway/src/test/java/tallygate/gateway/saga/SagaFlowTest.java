@@ -35,7 +35,7 @@ import tallygate.gateway.runtime.RuntimeContext;
 
 /** The sample order saga, with four services in separate schemas, under every kind of step failure. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
+@Tag("ci")
 class SagaFlowTest {
     private static final Duration SOON = Duration.ofSeconds(40);
 

@@ -17,7 +17,6 @@ import tallygate.gateway.stepped.StubReceiver.Reply;
 import tallygate.gateway.stepped.StubReceiver.Request;
 
 /** From the webhook to the receiver's books, over hours of outage and through crashes. */
-@Tag("integration")
 @Tag("mysql")
 class DeliveryFlowTest {
     private static final String CONFIG = """

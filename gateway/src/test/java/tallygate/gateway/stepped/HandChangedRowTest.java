@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A task's status is changed directly in the database. The background check and audit verification must both report it. */
-@Tag("integration")
 class HandChangedRowTest {
     @Test
     void reportsAnUnauditedStatusChange(@TempDir Path folder) throws Exception {

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.admin.Management;
 
 /** Rotates a secret under load on nodes that reload at different times. No genuine callback may be rejected. */
-@Tag("integration")
 class KeyRotationTest {
     private static final String OLD = "whsec_old_secret_of_the_shop";
     private static final String NEW = "whsec_new_secret_of_the_shop";

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.stepped.StubReceiver.Reply;
 
 /** A shop's plugin behind {@code format: original}, with no other setting. */
-@Tag("integration")
 @Tag("mysql")
 class PluginFlowTest {
     private static final String CONFIG = """

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ import tallygate.gateway.task.StoreException;
 import tallygate.signature.RawRequest;
 import tallygate.signature.SigningKey;
 
+@Tag("ci")
 class ForwardingHandlerTest {
     private static final Instant SENT = Instant.parse("2026-06-01T08:00:00Z");
     private static final String URL = "https://pay.example/callbacks/shop";

@@ -24,6 +24,7 @@ import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Real workers during a receiver outage and recovery. */
+@Tag("ci")
 class OutageTest {
     private static final Duration RAMP = Duration.ofSeconds(4);
     private static final RouteRules.Breaker BREAKER = new RouteRules.Breaker(

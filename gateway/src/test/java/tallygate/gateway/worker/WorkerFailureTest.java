@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
 import tallygate.gateway.task.HandOver;
@@ -23,6 +24,7 @@ import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Drains, leases that are lost or kept, and a store that fails. */
+@Tag("ci")
 class WorkerFailureTest {
     private static final Duration SHORT_LEASE = Duration.ofSeconds(1);
     private final WorkerRig rig = new WorkerRig();

@@ -24,10 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.loadtest.http.HttpServer;
 import tallygate.loadtest.measure.CpuWatch;
 
+@Tag("ci")
 class DriverTest {
     private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
 

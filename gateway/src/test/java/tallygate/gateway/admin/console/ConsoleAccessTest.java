@@ -22,7 +22,6 @@ import tallygate.signature.Header;
 
 /** Console login, roles and forms, checked in the database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class ConsoleAccessTest {
     private final AdminRig rig = new AdminRig();
 

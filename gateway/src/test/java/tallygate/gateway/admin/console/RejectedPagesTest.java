@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.admin.AdminRig;
@@ -19,7 +18,6 @@ import tallygate.gateway.identity.Role;
 
 /** Diagnosis and audited re-verification of rejected webhooks in the console. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class RejectedPagesTest {
     private final AdminRig rig = new AdminRig();
 

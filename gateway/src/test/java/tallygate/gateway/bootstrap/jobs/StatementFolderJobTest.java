@@ -33,7 +33,6 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
 /** The watched folder, on a real database. */
-@Tag("integration")
 @Tag("mysql")
 class StatementFolderJobTest {
     private static final String STRIPE = """

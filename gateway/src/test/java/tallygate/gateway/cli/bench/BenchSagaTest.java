@@ -11,7 +11,7 @@ import tallygate.callback.participant.sample.SampleDatabase;
 import tallygate.gateway.mysql.TestDatabases;
 
 /** A short run of the saga benchmark produces measurements. Their size is not checked. */
-@Tag("integration")
+@Tag("ci")
 class BenchSagaTest {
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
 

@@ -13,7 +13,6 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.cli.TestCommands;
@@ -23,7 +22,6 @@ import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.mysql.TestDatabases;
 
 /** The checklist as an operator runs it, on a real database. */
-@Tag("integration")
 class ChecklistTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String[] ATTESTED = {

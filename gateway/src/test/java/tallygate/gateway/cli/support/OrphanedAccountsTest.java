@@ -6,14 +6,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
 
-@Tag("integration")
 class OrphanedAccountsTest {
     private static OrphanedAccounts with(RealRig rig, String endpoint) {
         String yaml =

@@ -24,7 +24,6 @@ import tallygate.gateway.mysql.TestDatabases;
 import tallygate.project.InstalledPrograms;
 
 /** Restores a mariadb-dump backup and checks that later events are reported as missing. */
-@Tag("integration")
 class RestoreCheckTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path DUMP = Path.of("/usr/bin/mariadb-dump");

@@ -24,7 +24,6 @@ import tallygate.gateway.task.TaskStatus;
 
 /** The audit log's hash chain, and the detection of status changes that have no audit entry. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 class AuditChainTest {
     private static final Actor LIN = new Actor("lin", "127.0.0.1");
 

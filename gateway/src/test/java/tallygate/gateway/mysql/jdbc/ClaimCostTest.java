@@ -32,7 +32,7 @@ import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WorkStore;
 
 /** What claims cost the server, by its own counters: they do not depend on who else uses the machine. */
-@Tag("integration")
+@Tag("ci")
 class ClaimCostTest {
     private static final int LIMIT = 200;
 

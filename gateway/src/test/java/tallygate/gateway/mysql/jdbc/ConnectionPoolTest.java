@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.project.TestPorts;
 
-@Tag("integration")
 @Tag("mysql")
 class ConnectionPoolTest {
     @Test

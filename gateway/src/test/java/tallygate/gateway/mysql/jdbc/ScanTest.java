@@ -26,7 +26,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.WorkStore;
 
 /** What a claim reads, and what its low-water mark leaves out. */
-@Tag("integration")
+@Tag("ci")
 class ScanTest {
     private final RealRig rig = new RealRig(TestDatabases.embedded());
 

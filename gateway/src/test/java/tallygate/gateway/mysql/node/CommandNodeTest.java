@@ -3,14 +3,12 @@ package tallygate.gateway.mysql.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.node.NodeLease;
 import tallygate.gateway.node.NodeStore;
 
-@Tag("integration")
 class CommandNodeTest {
     @Test
     void aFinishedCommandIsNotListedAsANodeThatIsDown() {

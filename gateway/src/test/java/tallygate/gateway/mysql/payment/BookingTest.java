@@ -54,7 +54,6 @@ import tallygate.gateway.task.WorkStore;
 import tallygate.signature.RawRequest;
 
 /** Booking transactions on a real database, step by step and without a running gateway. */
-@Tag("integration")
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BookingTest {

@@ -31,7 +31,6 @@ import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** A day is complete only if every row is accounted for, and recovery delivers only what is certain. */
-@Tag("integration")
 @Tag("mysql")
 class CompletenessTest extends ReconcileRig {
     private static final String HEADER =

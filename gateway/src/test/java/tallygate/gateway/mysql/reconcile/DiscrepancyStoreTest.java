@@ -31,7 +31,6 @@ import tallygate.gateway.mysql.TestDatabases;
 
 /** Discrepancies on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class DiscrepancyStoreTest {
     private static final Actor ANNE = new Actor("anne", "10.0.0.7");

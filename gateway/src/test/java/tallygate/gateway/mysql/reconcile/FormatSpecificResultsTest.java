@@ -25,7 +25,6 @@ import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Results that only some statement formats can produce. */
-@Tag("integration")
 @Tag("mysql")
 class FormatSpecificResultsTest extends ReconcileRig {
     private static final String ADYEN_HEADER =

@@ -23,7 +23,6 @@ import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Fund statements against trade statements, on a real database. */
-@Tag("integration")
 @Tag("mysql")
 class FundCheckTest extends ReconcileRig {
     private static final String[] NOTHING = {"0", "0.00", "0.00", "0.00", "0.00", "0.00", "0.00"};

@@ -42,7 +42,6 @@ import tallygate.signature.RawRequest;
 
 /** The gap check against a simulated provider, on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("integration")
 @Tag("mysql")
 class GapCheckTest {
     private static final Instant NOW = Instant.parse("2026-05-02T12:00:00Z");

@@ -26,7 +26,6 @@ import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Results that depend on order states, other accounts or agreed fees. */
-@Tag("integration")
 @Tag("mysql")
 class MatchResultsTest extends ReconcileRig {
     private static final String[] TWO_PAID = {"2", "176.00", "0.00", "0.00", "0.12000", "176.00", "0.00"};

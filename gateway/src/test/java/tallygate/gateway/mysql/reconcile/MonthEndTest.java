@@ -54,7 +54,6 @@ import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.TaskId;
 
 /** A month from its file to its certificates and payouts, with payments that are booked in the ledger. */
-@Tag("integration")
 @Tag("mysql")
 class MonthEndTest extends ReconcileRig {
     private static final Period MONTH = new Period(LocalDate.parse("2026-05-01"), LocalDate.parse("2026-05-08"));

@@ -19,7 +19,6 @@ import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 
 /** Results that depend on several rows or days. */
-@Tag("integration")
 @Tag("mysql")
 class MultiRowResultsTest extends ReconcileRig {
     private static final String[] ONE_REFUND = {"1", "0.00", "30.00", "0.00", "-0.01000", "0.00", "30.00"};

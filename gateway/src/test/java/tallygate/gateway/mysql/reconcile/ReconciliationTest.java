@@ -11,7 +11,6 @@ import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.StatementFixtures;
 
 /** Statements against tasks on a real database, up to the certificate. */
-@Tag("integration")
 @Tag("mysql")
 class ReconciliationTest extends ReconcileRig {
     @Test

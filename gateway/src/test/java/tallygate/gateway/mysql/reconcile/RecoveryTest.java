@@ -23,7 +23,6 @@ import tallygate.gateway.task.NewTask;
 import tallygate.signature.RawRequest;
 
 /** Recovery of missing callbacks, on a real database. */
-@Tag("integration")
 @Tag("mysql")
 class RecoveryTest extends ReconcileRig {
     private static PaymentEvent known(long minor) {

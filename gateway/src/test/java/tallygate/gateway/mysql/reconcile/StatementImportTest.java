@@ -10,7 +10,6 @@ import tallygate.gateway.reconcile.imports.StatementImport;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 
 /** Statement imports on a real database. */
-@Tag("integration")
 @Tag("mysql")
 class StatementImportTest extends ReconcileRig {
     @Test

@@ -5,7 +5,6 @@ import org.junit.jupiter.api.Tag;
 import tallygate.gateway.mysql.TestDatabases;
 
 /** Runs the contract on the embedded server. */
-@Tag("integration")
 @Tag("mysql")
 class EmbeddedSagasTest extends RealSagaStore {
     EmbeddedSagasTest() {

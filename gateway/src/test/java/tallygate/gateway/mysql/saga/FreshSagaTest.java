@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.mysql.RealRig;
@@ -18,7 +17,6 @@ import tallygate.gateway.saga.SagaSnapshot;
 import tallygate.gateway.saga.StartResult;
 
 /** A node begins a saga with what it stored, without reading it again. */
-@Tag("integration")
 class FreshSagaTest {
     private static final Duration LEASE = Duration.ofSeconds(30);
 

@@ -19,7 +19,6 @@ import tallygate.callback.participant.Guarded;
 import tallygate.gateway.mysql.TestDatabases;
 
 /** The participants' guard on real databases: forward and compensation race for one step, in both orders, thousands of times. */
-@Tag("integration")
 @Tag("mysql")
 class GuardRaceTest {
     private static final int ROUNDS = Integer.getInteger("guard.rounds", 1_500);

@@ -23,7 +23,6 @@ import tallygate.gateway.saga.Step;
 import tallygate.gateway.saga.TimeoutRule;
 
 /** A manual rollback follows the same pivot rule as an automatic one. */
-@Tag("integration")
 @Tag("mysql")
 class ManualRollbackTest {
     private static final String SAGA = "0123456789abcdef0123456789abcdef";

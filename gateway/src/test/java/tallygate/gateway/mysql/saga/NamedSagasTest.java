@@ -1,11 +1,9 @@
 package tallygate.gateway.mysql.saga;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import tallygate.gateway.mysql.TestDatabases;
 
 /** The saga contract on the server of -Dtallygate.test.jdbc-url. */
-@Tag("integration")
 @EnabledIfSystemProperty(named = "tallygate.test.jdbc-url", matches = ".+")
 class NamedSagasTest extends RealSagaStore {
     NamedSagasTest() {

@@ -37,7 +37,6 @@ import tallygate.gateway.saga.StepStatus;
 import tallygate.gateway.saga.TimeoutRule;
 
 /** Cluster-wide saga monitoring, definition changes and manual retries. */
-@Tag("integration")
 class SagaMonitorStoreTest {
     private static final String SAGA = "sg0123456789abcdef0123456789abcdef";
     private static final Instant NOON = Instant.parse("2026-12-01T12:00:00Z");

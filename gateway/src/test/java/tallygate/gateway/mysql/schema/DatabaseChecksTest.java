@@ -24,7 +24,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.task.StoreException;
 
 /** Unsafe server settings are reported, and safe ones are not. */
-@Tag("integration")
 class DatabaseChecksTest {
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
 

@@ -28,7 +28,7 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 
-@Tag("integration")
+@Tag("ci")
 class MigrationsTest {
     private static final TestDatabase REFERENCE = TestDatabases.embedded();
     private static final TestDatabase DATABASE = TestDatabases.embedded();

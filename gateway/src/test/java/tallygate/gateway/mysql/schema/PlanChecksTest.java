@@ -23,8 +23,8 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.schema.Finding.Level;
 
 /** Every hot query uses its index, and the check detects one that does not. */
-@Tag("integration")
 @Tag("mysql")
+@Tag("ci")
 class PlanChecksTest {
     private final RealRig rig = new RealRig(TestDatabases.embedded());
 

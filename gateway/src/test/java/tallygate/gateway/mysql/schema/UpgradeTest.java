@@ -32,8 +32,8 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 
 /** Rolling upgrade: version 0.1.0 starts, and its statements work, on the latest schema. */
-@Tag("integration")
 @Tag("mysql")
+@Tag("ci")
 class UpgradeTest {
     private static final Path MIGRATIONS = Path.of("src/main/resources/db/migration");
     private static final String NAME =

@@ -37,7 +37,6 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
 /** Downloads from a local HTTP provider into a real database. Each round runs as a different node. */
-@Tag("integration")
 @Tag("mysql")
 class StatementFetcherTest {
     private static final LocalDate DAY = LocalDate.parse("2026-05-02");

@@ -35,7 +35,6 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
 /** Inquiries against a real database and a local HTTP provider. Each round runs as a different node. */
-@Tag("integration")
 @Tag("mysql")
 class InquiryProcessorTest {
     private static final String PATH = "/v1/payment_intents/pi_1";
