@@ -2,6 +2,7 @@ package tallygate.gateway.http;
 
 import io.netty.channel.Channel;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,18 +41,27 @@ final class Drain {
 
     /** Starts the drain, or skips to its next step. */
     void next() {
-        if (stage != ListenerStage.CLOSED) {
-            loops.first().loop().execute(this::advance);
-        }
+        unlessClosed(this::advance);
     }
 
     /** Aborts everything in flight. */
     void abort() {
-        if (stage != ListenerStage.CLOSED) {
-            loops.first().loop().execute(() -> {
-                listener.closing();
-                finish();
-            });
+        unlessClosed(() -> {
+            listener.closing();
+            finish();
+        });
+    }
+
+    private void unlessClosed(Runnable step) {
+        try {
+            if (stage != ListenerStage.CLOSED) {
+                loops.first().loop().execute(step);
+            }
+        } catch (RejectedExecutionException e) {
+            // The drain may have finished, and ended the loop, since the check.
+            if (stage != ListenerStage.CLOSED) {
+                throw e;
+            }
         }
     }
 
