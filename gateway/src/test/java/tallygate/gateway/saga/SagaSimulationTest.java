@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,11 @@ class SagaSimulationTest {
     @BeforeAll
     static void quiet() {
         ((Logger) LoggerFactory.getLogger("tallygate.gateway.saga")).setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void restoreLogging() {
+        ((Logger) LoggerFactory.getLogger("tallygate.gateway.saga")).setLevel(null);
     }
 
     private long history(long seed) {

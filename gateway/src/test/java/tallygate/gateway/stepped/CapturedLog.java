@@ -1,6 +1,5 @@
 package tallygate.gateway.stepped;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
@@ -10,12 +9,9 @@ import org.slf4j.LoggerFactory;
 /** What this JVM logs between construction and {@link #close}. */
 final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-    private final Logger gateway = (Logger) LoggerFactory.getLogger("tallygate");
-    private final Level earlier = gateway.getLevel();
     private final StringBuilder text = new StringBuilder();
 
     CapturedLog() {
-        gateway.setLevel(Level.INFO);
         start();
         root.addAppender(this);
     }
@@ -34,6 +30,5 @@ final class CapturedLog extends AppenderBase<ILoggingEvent> implements AutoClose
     @Override
     public void close() {
         root.detachAppender(this);
-        gateway.setLevel(earlier);
     }
 }

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,11 @@ class SimulationTest {
     @BeforeAll
     static void quiet() {
         ((Logger) LoggerFactory.getLogger("tallygate.gateway")).setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void restoreLogging() {
+        ((Logger) LoggerFactory.getLogger("tallygate.gateway")).setLevel(null);
     }
 
     private long history(long seed) {
