@@ -45,6 +45,7 @@
     <packaged.selected>smoke</packaged.selected>
     <mysql.phase>none</mysql.phase>
     <aot.phase>none</aot.phase>
+    <demo-archive.phase>none</demo-archive.phase>
     <!-- Only Linux knows the flag for huge pages. -->
     <test.jvm>-XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8</test.jvm>
     <test.preload/>
@@ -515,6 +516,7 @@
       <activation><property><name>skipTests</name></property></activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <demo-archive.phase>package</demo-archive.phase>
       </properties>
     </profile>
     <profile>
@@ -581,6 +583,7 @@
     <profile>
       <id>release</id>
       <properties>
+        <demo-archive.phase>package</demo-archive.phase>
         <licences.phase>prepare-package</licences.phase>
         <sbom.phase>prepare-package</sbom.phase>
       </properties>

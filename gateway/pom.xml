@@ -190,6 +190,17 @@
               <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
           </execution>
+          <execution>
+            <id>demo-database</id>
+            <phase>${demo-archive.phase}</phase>
+            <goals><goal>single</goal></goals>
+            <configuration>
+              <descriptors><descriptor>src/assembly/demo-database.xml</descriptor></descriptors>
+              <finalName>tallygate-${project.version}</finalName>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -261,7 +272,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Two more archives: one with a Java runtime for the platform of the build, and the demo's database. -->
+    <!-- Another archive carries a Java runtime for the platform of the build. -->
     <profile>
       <id>release</id>
       <build>
@@ -313,17 +324,6 @@
                   <descriptors><descriptor>src/assembly/archive-with-java.xml</descriptor></descriptors>
                   <finalName>tallygate-${project.version}-with-java</finalName>
                   <appendAssemblyId>false</appendAssemblyId>
-                  <attach>false</attach>
-                  <tarLongFileMode>posix</tarLongFileMode>
-                </configuration>
-              </execution>
-              <execution>
-                <id>demo-database</id>
-                <phase>package</phase>
-                <goals><goal>single</goal></goals>
-                <configuration>
-                  <descriptors><descriptor>src/assembly/demo-database.xml</descriptor></descriptors>
-                  <finalName>tallygate-${project.version}</finalName>
                   <attach>false</attach>
                   <tarLongFileMode>posix</tarLongFileMode>
                 </configuration>
