@@ -7,6 +7,9 @@ import java.util.function.LongSupplier;
 
 /** Runs background jobs on the test's thread, and only when the test asks. */
 public final class ManualScheduler implements JobRunner {
+    /** Pauses after a large batch. A test that waits for outcomes lets no time pass, so the pause would never end. */
+    private static final String OUTCOME_WRITER = "work-completer";
+
     private final LongSupplier nanos;
     private final List<Scheduled> jobs = new CopyOnWriteArrayList<>();
     private final List<String> suspended = new ArrayList<>();
@@ -42,7 +45,7 @@ public final class ManualScheduler implements JobRunner {
             if (isWoken || nanos.getAsLong() - next.dueNanos >= 0) {
                 NextRun run = next.job.runOnce();
                 next.dueNanos = nanos.getAsLong() + run.delay().toNanos();
-                next.isWakeable = run.isWakeable();
+                next.isWakeable = run.isWakeable() || next.job.name().equals(OUTCOME_WRITER);
                 ran.add(next.job.name());
             }
         }
