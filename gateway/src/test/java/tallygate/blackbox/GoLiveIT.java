@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.deploy.Deployment;
@@ -18,7 +17,6 @@ import tallygate.project.InstalledPrograms;
 import tallygate.project.TestPorts;
 
 /** Runs the commands of go-live.md below a temporary root. Shell functions stand in for sudo and systemd; the drill has its own test. */
-@Tag("full")
 class GoLiveIT {
     private static final String HOST = """
         trap 'kill $(cat pids) 2>/dev/null || true; wait' EXIT
