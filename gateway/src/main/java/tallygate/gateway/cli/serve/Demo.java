@@ -93,6 +93,7 @@ final class Demo {
               - name: demo-stripe
                 provider: stripe
                 secrets: ["${file:stripe.secret}"]
+                environment: test
                 route: demo
               - name: demo-wechat
                 provider: wechatpay-v3
