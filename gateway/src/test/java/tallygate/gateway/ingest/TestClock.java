@@ -12,18 +12,18 @@ public final class TestClock extends Clock implements LongSupplier {
     private Instant now = Instant.parse("2026-11-30T12:00:00Z");
     private long nanos = 1_000_000_000_000L;
 
-    public void tick(Duration by) {
+    public synchronized void tick(Duration by) {
         now = now.plus(by);
         nanos += by.toNanos();
     }
 
     @Override
-    public Instant instant() {
+    public synchronized Instant instant() {
         return now;
     }
 
     @Override
-    public long getAsLong() {
+    public synchronized long getAsLong() {
         return nanos;
     }
 

@@ -18,6 +18,7 @@ public final class ManualScheduler implements JobRunner {
         final BackgroundJob job;
         long dueNanos;
         boolean isWakeable;
+        boolean hasFailed;
 
         Scheduled(BackgroundJob job, long dueNanos) {
             this.job = job;
@@ -46,10 +47,16 @@ public final class ManualScheduler implements JobRunner {
                 NextRun run = next.job.runOnce();
                 next.dueNanos = nanos.getAsLong() + run.delay().toNanos();
                 next.isWakeable = run.isWakeable() || next.job.name().equals(OUTCOME_WRITER);
+                next.hasFailed = run.hasFailed();
                 ran.add(next.job.name());
             }
         }
         return ran;
+    }
+
+    /** Then finished attempts stay active until time passes. */
+    public boolean isOutcomeWriterBackingOff() {
+        return jobs.stream().anyMatch(next -> next.hasFailed && next.job.name().equals(OUTCOME_WRITER));
     }
 
     /** Keeps a job from running, as if its thread were stuck. */

@@ -1,7 +1,6 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
@@ -26,11 +24,6 @@ class HandlerLauncherTest {
     private final WorkerRig rig = new WorkerRig();
     private final AtomicInteger nonBlockingCalls = new AtomicInteger();
     private final AtomicInteger blockingCalls = new AtomicInteger();
-
-    @AfterEach
-    void stop() throws InterruptedException {
-        rig.close();
-    }
 
     /** @param attempt takes the cancellation signal */
     private Worker start(Function<CompletionStage<?>, CompletionStage<Optional<Outcome>>> attempt) {
@@ -56,21 +49,21 @@ class HandlerLauncherTest {
         rig.insertDue("orders", 1, 100);
         start(_ -> CompletableFuture.supplyAsync(() -> Optional.of(DONE)));
 
-        rig.awaitRows(TaskStatus.SUCCESS, 100);
+        rig.runUntil(TaskStatus.SUCCESS, 100);
         assertThat(nonBlockingCalls).hasValue(100);
         assertThat(blockingCalls).hasValue(0);
     }
 
     @Test
     void drainsALongQueueOfAttemptsThatEndOnTheLaunchingThread() {
-        var outcome = new CompletableFuture<Optional<Outcome>>();
+        var outcome = rig.held.pending();
         rig.insertDue("orders", 1, 4_000);
         start(_ -> outcome);
-        rig.awaitRows(TaskStatus.PROCESSING, 4_000);
+        rig.runUntil(TaskStatus.PROCESSING, 4_000);
 
         outcome.complete(Optional.of(DONE));
 
-        rig.awaitRows(TaskStatus.SUCCESS, 4_000);
+        rig.runUntil(TaskStatus.SUCCESS, 4_000);
         assertThat(nonBlockingCalls).hasValue(4_000);
     }
 
@@ -79,7 +72,7 @@ class HandlerLauncherTest {
         rig.insertDue("orders", 1, 100);
         start(_ -> CompletableFuture.supplyAsync(Optional::empty));
 
-        rig.awaitRows(TaskStatus.SUCCESS, 100);
+        rig.runUntil(TaskStatus.SUCCESS, 100);
         assertThat(blockingCalls).hasValue(100);
         assertThat(rig.store.rows()).allMatch(row -> row.attempts() == 1);
     }
@@ -91,7 +84,7 @@ class HandlerLauncherTest {
             throw new IllegalStateException("a secret");
         });
 
-        rig.awaitRows(TaskStatus.FAILED, 1);
+        rig.runUntil(TaskStatus.FAILED, 1);
         assertThat(rig.row(1).lastError())
                 .contains("handler threw java.lang.IllegalStateException")
                 .doesNotContain("a secret");
@@ -99,18 +92,18 @@ class HandlerLauncherTest {
     }
 
     @Test
-    void drainCancelsAnAttemptThatOutlastsIt() throws InterruptedException {
+    void drainCancelsAnAttemptThatOutlastsIt() {
         var wasCancelled = new CompletableFuture<Boolean>();
         rig.insertDue("orders", 1, 1);
         Worker worker = start(cancelled -> {
             cancelled.thenRun(() -> wasCancelled.complete(true));
-            return new CompletableFuture<>();
+            return rig.held.pending();
         });
-        await().atMost(WorkerRig.SOON).until(() -> nonBlockingCalls.get() == 1);
+        rig.runUntil(() -> nonBlockingCalls.get() == 1);
 
-        assertThat(worker.drain(Duration.ofMillis(10))).isZero();
+        assertThat(rig.finish(rig.beginDrain(worker, Duration.ZERO))).isZero();
 
-        await().atMost(WorkerRig.SOON).until(wasCancelled::isDone);
+        assertThat(wasCancelled).isDone();
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.PENDING);
         assertThat(rig.row(1).lastError()).isEqualTo("the node stopped during the call");
     }

@@ -9,23 +9,19 @@ import tallygate.callback.Outcome;
 
 class LateResultMetricsTest {
     @Test
-    void countsLateResultsLikeAttemptsAndOnlyOnce() throws InterruptedException {
+    void countsLateResultsLikeAttemptsAndOnlyOnce() {
         var rig = new WorkerRig();
-        try {
-            Worker worker = rig.start(WorkerRig.route(
-                    "orders", new StubHandler(_ -> new Outcome.Unknown("no result yet", Duration.ofMinutes(10)))));
-            rig.insertDue("orders", 1, 2);
-            rig.awaitCounted("orders", "retried", 2);
+        Worker worker = rig.start(WorkerRig.route(
+                "orders", new StubHandler(_ -> new Outcome.Unknown("no result yet", Duration.ofMinutes(10)))));
+        rig.insertDue("orders", 1, 2);
+        rig.runUntil(() -> rig.counted("orders", "retried") == 2);
 
-            worker.results().settle(1, OptionalInt.empty(), new Outcome.Permanent("sold out"));
-            worker.results().settle(2, OptionalInt.empty(), new Outcome.Done("ok"));
-            worker.results().settle(2, OptionalInt.empty(), new Outcome.Done("ok"));
+        worker.results().settle(1, OptionalInt.empty(), new Outcome.Permanent("sold out"));
+        worker.results().settle(2, OptionalInt.empty(), new Outcome.Done("ok"));
+        worker.results().settle(2, OptionalInt.empty(), new Outcome.Done("ok"));
 
-            assertThat(rig.counted("orders", "failed")).isOne();
-            assertThat(rig.counted("orders", "done")).isOne();
-            assertThat(rig.meters.get("tallygate.work.delay").timer().count()).isOne();
-        } finally {
-            rig.close();
-        }
+        assertThat(rig.counted("orders", "failed")).isOne();
+        assertThat(rig.counted("orders", "done")).isOne();
+        assertThat(rig.meters.get("tallygate.work.delay").timer().count()).isOne();
     }
 }

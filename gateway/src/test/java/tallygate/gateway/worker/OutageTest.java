@@ -1,7 +1,6 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,12 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.task.WaitReason;
 import tallygate.gateway.worker.limit.RecoveryRamp;
@@ -23,8 +23,7 @@ import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** Real workers during a receiver outage and recovery. */
-@Tag("ci")
+/** Workers during a receiver outage and recovery. */
 class OutageTest {
     private static final Duration RAMP = Duration.ofSeconds(4);
     private static final RouteRules.Breaker BREAKER = new RouteRules.Breaker(
@@ -33,11 +32,6 @@ class OutageTest {
 
     private final WorkerRig rig = new WorkerRig();
     private final AtomicBoolean isDown = new AtomicBoolean(true);
-
-    @AfterEach
-    void close() throws InterruptedException {
-        rig.close();
-    }
 
     private static WorkRoute route(String name, StubHandler handler, RouteRules rules) {
         var policy = RetryPolicy.of(new Backoff.Fixed(Duration.ofMillis(50), 7), new Jitter.Share(20));
@@ -58,12 +52,11 @@ class OutageTest {
         var other = StubHandler.done();
         rig.start(route("away", receiver(calls), RouteRules.DEFAULT.with(BREAKER)), WorkerRig.route("other", other));
         rig.insertDue("away", 1, 200);
-        await().atMost(WorkerRig.SOON)
-                .until(() -> rig.store.rows().stream()
-                        .anyMatch(row -> row.waitReason() == WaitReason.BREAKER && row.attempts() == row.retryCount()));
+        rig.runUntil(() -> rig.store.rows().stream()
+                .anyMatch(row -> row.waitReason() == WaitReason.BREAKER && row.attempts() == row.retryCount()));
         int before = calls.get();
         rig.insertDue("other", 1_001, 1_300);
-        rig.awaitRows(TaskStatus.SUCCESS, 300);
+        rig.runUntil(TaskStatus.SUCCESS, 300);
         long used = rig.store.rows().stream()
                 .filter(row -> row.route().equals("away"))
                 .mapToLong(row -> row.retryCount())
@@ -72,7 +65,7 @@ class OutageTest {
         assertThat(calls.get() - before).as("calls while others were served").isLessThan(60);
         assertThat(rig.rows(TaskStatus.FAILED)).isZero();
         isDown.set(false);
-        rig.awaitRows(TaskStatus.SUCCESS, 500);
+        rig.runUntil(TaskStatus.SUCCESS, 500);
         assertThat(rig.meters
                         .get("tallygate.breaker.opened")
                         .tag("route", "away")
@@ -85,21 +78,21 @@ class OutageTest {
     void rampsUpAfterOutage() {
         var calls = new AtomicInteger();
         Map<Long, Integer> bySlot = new ConcurrentHashMap<>();
-        var back = new java.util.concurrent.atomic.AtomicLong();
+        var back = new AtomicLong();
         var handler = new StubHandler(_ -> {
             calls.incrementAndGet();
             if (isDown.get()) {
                 return new Outcome.Unknown("connection reset");
             }
-            back.compareAndSet(0, System.nanoTime());
-            bySlot.merge((System.nanoTime() - back.get()) / 1_000_000_000L, 1, Integer::sum);
+            back.compareAndSet(0, rig.clock.getAsLong());
+            bySlot.merge((rig.clock.getAsLong() - back.get()) / 1_000_000_000L, 1, Integer::sum);
             return new Outcome.Done("ok");
         });
         rig.start(route("orders", handler, RouteRules.DEFAULT.with(BREAKER)));
         rig.insertDue("orders", 1, 2_000);
-        await().atMost(WorkerRig.SOON).until(() -> calls.get() >= 30);
+        rig.runUntil(() -> calls.get() >= 30);
         isDown.set(false);
-        rig.awaitRows(TaskStatus.SUCCESS, 2_000);
+        rig.runUntil(TaskStatus.SUCCESS, 2_000);
         double doublings = 10.0 / RAMP.toSeconds();
         for (long second = 0; second < RAMP.toSeconds() - 1; second++) {
             double allowed = RecoveryRamp.FIRST * Math.pow(2, doublings * (second + 1));
@@ -118,13 +111,11 @@ class OutageTest {
                 new RouteRules(5, 2, Duration.ofMillis(200), 20, Optional.empty(), Optional.empty(), Optional.empty());
         rig.startWithLanes(route("bad", bad, rules), route("good", good, rules));
         rig.insertDue("bad", 1, 2_000);
-        await().atMost(WorkerRig.SOON)
-                .until(() -> rig.store.lanes().stream()
-                        .anyMatch(lane ->
-                                lane.route().equals("bad") && !lane.versions().isEmpty()));
+        rig.runUntil(() -> rig.store.lanes().stream()
+                .anyMatch(lane -> lane.route().equals("bad") && !lane.versions().isEmpty()));
         rig.insertDue("good", 3_001, 3_300);
-        rig.awaitRows(TaskStatus.SUCCESS, 300);
-        await().atMost(WorkerRig.SOON).until(() -> rig.rows(TaskStatus.PROCESSING) == 0);
+        rig.runUntil(TaskStatus.SUCCESS, 300);
+        rig.runUntil(() -> rig.rows(TaskStatus.PROCESSING) == 0);
         assertThat(rig.rows(TaskStatus.FAILED)).isBetween(20L, 400L);
         assertThat(rig.store.auditLog(Long.MAX_VALUE, 10))
                 .extracting(row -> row.actor().name() + " " + row.action())
@@ -135,26 +126,25 @@ class OutageTest {
     void manualPauseAppliesToAllNodesUntilResumed() {
         var first = StubHandler.done();
         var second = StubHandler.done();
-        var anna = new tallygate.gateway.audit.Actor("anna", "cli");
+        var anna = new Actor("anna", "cli");
         rig.store.pause("orders", anna, "stock-taking");
         rig.startWithLanes(WorkerRig.route("orders", first), WorkerRig.route("other", first));
         rig.startWithLanes(WorkerRig.route("orders", second), WorkerRig.route("other", second));
-        await().atMost(WorkerRig.SOON)
-                .until(() -> rig.meters
-                                .get("tallygate.lane.paused")
-                                .tag("route", "orders")
-                                .gauge()
-                                .value()
-                        == 1);
+        rig.runUntil(() -> rig.meters
+                        .get("tallygate.lane.paused")
+                        .tag("route", "orders")
+                        .gauge()
+                        .value()
+                == 1);
         int early = first.calls().size() + second.calls().size();
         rig.insertDue("orders", 1, 300);
         rig.insertDue("other", 1_001, 1_300);
-        rig.awaitRows(TaskStatus.SUCCESS, 300);
+        rig.runUntil(TaskStatus.SUCCESS, 300);
         assertThat(List.of(first.calls(), second.calls()))
                 .allSatisfy(
                         calls -> assertThat(calls).allMatch(call -> call.route().equals("other")));
         assertThat(early).isZero();
         rig.store.resume("orders", anna, "counted");
-        rig.awaitRows(TaskStatus.SUCCESS, 600);
+        rig.runUntil(TaskStatus.SUCCESS, 600);
     }
 }

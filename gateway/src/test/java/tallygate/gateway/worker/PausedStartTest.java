@@ -1,13 +1,10 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.task.LaneStore;
@@ -16,17 +13,11 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** A node that starts while a lane is paused. */
-@Tag("ci")
 class PausedStartTest {
     private static final Actor ANNA = new Actor("anna", "cli");
     private static final WorkRoute.Limits LIMITS = new WorkRoute.Limits(8, 64, Duration.ofMinutes(1));
 
     private final WorkerRig rig = new WorkerRig();
-
-    @AfterEach
-    void close() throws InterruptedException {
-        rig.close();
-    }
 
     /** Lanes that cannot be read for a while. */
     private static final class Unread implements LaneStore {
@@ -77,14 +68,14 @@ class PausedStartTest {
         rig.insertDue("orders", 1, 20);
         rig.insertDue("mails", 101, 120);
         rig.startWithLanes(lanes, WorkerRig.route("orders", orders, LIMITS), WorkerRig.route("mails", mails, LIMITS));
-        await().atMost(WorkerRig.SOON).until(() -> lanes.looks.get() > 1);
+        rig.runUntil(() -> lanes.looks.get() > 1);
         assertThat(orders.calls()).isEmpty();
         assertThat(mails.calls()).isEmpty();
         lanes.isReadable = true;
-        rig.awaitRows(TaskStatus.SUCCESS, 20);
+        rig.runUntil(TaskStatus.SUCCESS, 20);
         assertThat(mails.calls()).hasSize(20);
         assertThat(orders.calls()).as("its lane was paused before").isEmpty();
         rig.store.resume("orders", ANNA, "the receivers are known to honour the key");
-        rig.awaitRows(TaskStatus.SUCCESS, 40);
+        rig.runUntil(TaskStatus.SUCCESS, 40);
     }
 }

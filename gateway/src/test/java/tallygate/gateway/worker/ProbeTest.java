@@ -1,7 +1,6 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.OutcomeProbe;
@@ -28,11 +26,6 @@ class ProbeTest {
     private final WorkerRig rig = new WorkerRig();
     private final Set<String> applied = ConcurrentHashMap.newKeySet();
     private final List<OutcomeProbe.Question> questions = new CopyOnWriteArrayList<>();
-
-    @AfterEach
-    void close() throws InterruptedException {
-        rig.close();
-    }
 
     private OutcomeProbe asking() {
         return asked -> {
@@ -60,12 +53,9 @@ class ProbeTest {
         return new ProbeRule(probe, Duration.ofMillis(50), 100, 3, isReopening);
     }
 
-    /** The probe is settled after its discrepancy is opened. */
-    private void awaitNotApplied() {
-        await().atMost(WorkerRig.SOON)
-                .untilAsserted(() -> assertThat(rig.store.probes().find(new TaskId(1)))
-                        .hasValueSatisfying(
-                                known -> assertThat(known.answer()).isEqualTo(ProbeStore.Answer.NOT_APPLIED)));
+    private void assertNotApplied() {
+        assertThat(rig.store.probes().find(new TaskId(1)))
+                .hasValueSatisfying(known -> assertThat(known.answer()).isEqualTo(ProbeStore.Answer.NOT_APPLIED));
     }
 
     @Test
@@ -78,9 +68,8 @@ class ProbeTest {
         });
         rig.startWithLanes(route(lazyOnce, rule(asking(), true)));
         rig.insertDue("orders", 1, 20);
-        await().atMost(WorkerRig.SOON).until(() -> applied.size() == 20 && rig.rows(TaskStatus.SUCCESS) == 20);
-        await().atMost(WorkerRig.SOON)
-                .until(() -> rig.store.probes().find(new TaskId(1)).isEmpty());
+        rig.runUntil(() -> applied.size() == 20 && rig.rows(TaskStatus.SUCCESS) == 20);
+        rig.runUntil(() -> rig.store.probes().find(new TaskId(1)).isEmpty());
         assertThat(lazyOnce.callsOf("evt_100000001")).isEqualTo(2);
         assertThat(rig.store.auditLog(Long.MAX_VALUE, 100))
                 .filteredOn(row -> row.action().equals("task-reopen"))
@@ -95,11 +84,11 @@ class ProbeTest {
         var lazy = StubHandler.done();
         rig.startWithLanes(route(lazy, rule(asking(), true)));
         rig.insertDue("orders", 1, 1);
-        await().atMost(WorkerRig.SOON).until(() -> rig.discrepancies.opened().size() == 1);
+        rig.runUntil(() -> rig.discrepancies.opened().size() == 1);
         assertThat(rig.discrepancies.opened().getFirst().kind()).isEqualTo("effect-missing");
         assertThat(lazy.calls()).hasSize(2);
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.SUCCESS);
-        awaitNotApplied();
+        assertNotApplied();
     }
 
     @Test
@@ -110,10 +99,10 @@ class ProbeTest {
         };
         rig.startWithLanes(route(StubHandler.done(), rule(late, true)));
         rig.insertDue("orders", 1, 1);
-        await().atMost(WorkerRig.SOON).until(() -> rig.discrepancies.opened().size() == 1);
+        rig.runUntil(() -> rig.discrepancies.opened().size() == 1);
         assertThat(rig.discrepancies.opened().getFirst().detail()).contains("retention has removed its payload");
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.SUCCESS);
-        awaitNotApplied();
+        assertNotApplied();
     }
 
     @Test
@@ -124,7 +113,7 @@ class ProbeTest {
         };
         rig.startWithLanes(route(StubHandler.done(), rule(silent, true)));
         rig.insertDue("orders", 1, 5);
-        await().atMost(WorkerRig.SOON).until(() -> questions.size() == 5);
+        rig.runUntil(() -> questions.size() == 5);
         assertThat(rig.rows(TaskStatus.SUCCESS)).isEqualTo(5);
         assertThat(rig.discrepancies.opened()).isEmpty();
     }
@@ -137,12 +126,11 @@ class ProbeTest {
         });
         rig.startWithLanes(route(drops, rule(asking(), true)));
         rig.insertDue("orders", 1, 1);
-        await().atMost(WorkerRig.SOON)
-                .until(() -> rig.store
-                        .probes()
-                        .find(new TaskId(1))
-                        .filter(known -> known.answer() == ProbeStore.Answer.APPLIED)
-                        .isPresent());
+        rig.runUntil(() -> rig.store
+                .probes()
+                .find(new TaskId(1))
+                .filter(known -> known.answer() == ProbeStore.Answer.APPLIED)
+                .isPresent());
         assertThat(rig.row(1).status()).as("a person decides").isEqualTo(TaskStatus.FAILED);
     }
 }

@@ -1,7 +1,6 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -11,8 +10,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
@@ -33,7 +30,6 @@ import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Priorities, scan intervals, deadlines and lane alerts. */
-@Tag("ci")
 class WorkRulesTest {
     private static final Actor ANNA = new Actor("anna", "cli");
     private static final RetryPolicy QUICK =
@@ -54,11 +50,6 @@ class WorkRulesTest {
         }
     });
 
-    @AfterEach
-    void close() throws InterruptedException {
-        rig.close();
-    }
-
     private static RouteRules priority(int priority) {
         return new RouteRules(
                 priority, 2, Duration.ofMillis(200), 0, Optional.empty(), Optional.empty(), Optional.empty());
@@ -68,11 +59,9 @@ class WorkRulesTest {
         return new WorkRoute(name, handler, policy, LIMITS, rules);
     }
 
-    private void awaitAlert(String kind, String subject) {
-        await().atMost(WorkerRig.SOON)
-                .until(() -> raised.stream()
-                        .anyMatch(alert ->
-                                alert.kind().equals(kind) && alert.subject().equals(subject)));
+    private void runUntilAlert(String kind, String subject) {
+        rig.runUntil(() -> raised.stream()
+                .anyMatch(alert -> alert.kind().equals(kind) && alert.subject().equals(subject)));
     }
 
     @Test
@@ -154,8 +143,8 @@ class WorkRulesTest {
         var handler = new StubHandler(_ -> new Outcome.Park("no such order", Duration.ZERO));
         rig.insertDue("orders", 1, 1);
         rig.start(route("orders", handler, policy, WorkerRig.WITHOUT_BREAKER));
-        awaitAlert("early-overdue", "1");
-        rig.awaitRows(TaskStatus.FAILED, 1);
+        runUntilAlert("early-overdue", "1");
+        rig.runUntil(TaskStatus.FAILED, 1);
         assertThat(raised.stream().filter(alert -> alert.kind().equals("early-overdue")))
                 .first()
                 .satisfies(alert -> assertThat(alert.facts())
@@ -175,7 +164,7 @@ class WorkRulesTest {
                 handler,
                 QUICK,
                 WorkerRig.WITHOUT_BREAKER.inOrder(new Ordering(Duration.ofMillis(50), true))));
-        awaitAlert("order-blocked", "1");
+        runUntilAlert("order-blocked", "1");
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.FAILED);
     }
 
@@ -184,15 +173,14 @@ class WorkRulesTest {
         rig.store.order("orders", true, ANNA, "other nodes keep it");
         rig.insertDue("mails", 11, 12);
         rig.startWithLanes(WorkerRig.route("orders", StubHandler.done()), WorkerRig.route("mails", StubHandler.done()));
-        awaitAlert("lane-order-unknown", "orders");
+        runUntilAlert("lane-order-unknown", "orders");
         rig.insertDue("orders", 1, 3);
-        rig.awaitRows(TaskStatus.SUCCESS, 2);
-        await().during(Duration.ofMillis(500))
-                .atMost(WorkerRig.SOON)
-                .until(() -> rig.row(1).status() == TaskStatus.PENDING);
+        rig.runUntil(TaskStatus.SUCCESS, 2);
+        rig.advance(Duration.ofSeconds(5));
+        assertThat(rig.row(1).status()).isEqualTo(TaskStatus.PENDING);
         rig.store.order("orders", false, ANNA, "given up");
-        rig.awaitRows(TaskStatus.SUCCESS, 5);
-        await().atMost(WorkerRig.SOON).untilAsserted(() -> assertThat(resolved).contains("lane-order-unknown orders"));
+        rig.runUntil(TaskStatus.SUCCESS, 5);
+        rig.runUntil(() -> resolved.contains("lane-order-unknown orders"));
     }
 
     @Test
@@ -204,43 +192,41 @@ class WorkRulesTest {
         WorkRoute mails = WorkerRig.route("mails", StubHandler.done());
         rig.insertDue("orders", 1, 20);
         Worker worker = rig.startWithLanes(route("orders", good, QUICK, rules), mails);
-        rig.awaitRows(TaskStatus.SUCCESS, 20);
+        rig.runUntil(TaskStatus.SUCCESS, 20);
         worker.routes(List.of(route("orders", bad, QUICK, rules), mails));
         rig.insertDue("orders", 101, 600);
-        awaitAlert("lane-paused", "orders");
+        runUntilAlert("lane-paused", "orders");
         rig.insertDue("mails", 3_001, 3_040);
-        rig.awaitRows(TaskStatus.SUCCESS, 60);
-        await().during(Duration.ofMillis(500))
-                .atMost(WorkerRig.SOON)
-                .until(() -> bad.calls().size() < 450);
-        rig.awaitRows(TaskStatus.PROCESSING, 0);
+        rig.runUntil(TaskStatus.SUCCESS, 60);
+        rig.advance(Duration.ofSeconds(5));
+        assertThat(bad.calls()).hasSizeLessThan(450);
+        rig.runUntil(TaskStatus.PROCESSING, 0);
         long failed = rig.rows(TaskStatus.FAILED);
         assertThat(failed).as("a bad release fails a few, not all").isBetween(5L, 450L);
         worker.routes(List.of(route("orders", StubHandler.done(), QUICK, rules), mails));
         rig.store.resume("orders", ANNA, "rolled back");
-        rig.awaitRows(TaskStatus.SUCCESS, 560 - failed);
-        await().atMost(WorkerRig.SOON).untilAsserted(() -> assertThat(resolved).contains("lane-paused orders"));
+        rig.runUntil(TaskStatus.SUCCESS, 560 - failed);
+        rig.runUntil(() -> resolved.contains("lane-paused orders"));
     }
 
     /** Two nodes of one store: one was given a bad release. */
     @Test
-    void otherVersionsTakeOverFromPausedOne() throws InterruptedException {
+    void otherVersionsTakeOverFromPausedOne() {
         var rules =
                 new RouteRules(5, 2, Duration.ofMillis(200), 5, Optional.empty(), Optional.empty(), Optional.empty());
         var bad = new StubHandler(_ -> new Outcome.Permanent("HTTP 400 since the release"));
         Worker newer = rig.startWithLanes(new WorkRoute("orders", "new", bad, QUICK, LIMITS, rules));
         rig.insertDue("orders", 1, 300);
-        await().atMost(WorkerRig.SOON)
-                .until(() -> rig.store.lanes().stream()
-                        .anyMatch(lane -> lane.versions().containsKey("new")));
-        awaitAlert("lane-paused", "orders");
-        await().atMost(WorkerRig.SOON).until(() -> rig.rows(TaskStatus.PROCESSING) == 0);
+        rig.runUntil(() ->
+                rig.store.lanes().stream().anyMatch(lane -> lane.versions().containsKey("new")));
+        runUntilAlert("lane-paused", "orders");
+        rig.runUntil(() -> rig.rows(TaskStatus.PROCESSING) == 0);
         long failed = rig.rows(TaskStatus.FAILED);
         var good = StubHandler.done();
         rig.startWithLanes(new WorkRoute("orders", "old", good, QUICK, LIMITS, rules));
-        rig.awaitRows(TaskStatus.SUCCESS, 300 - failed);
+        rig.runUntil(TaskStatus.SUCCESS, 300 - failed);
         rig.insertDue("orders", 1_001, 1_200);
-        rig.awaitRows(TaskStatus.SUCCESS, 500 - failed);
+        rig.runUntil(TaskStatus.SUCCESS, 500 - failed);
         assertThat(rig.rows(TaskStatus.FAILED)).as("by the bad version").isEqualTo(failed);
         assertThat(bad.calls()).hasSize((int) failed);
         assertThat(raised)
@@ -248,6 +234,6 @@ class WorkRulesTest {
                 .isNotEmpty()
                 .allSatisfy(alert -> assertThat(alert.facts()).containsEntry("version", "new"));
         newer.routes(List.of(new WorkRoute("orders", "newer", StubHandler.done(), QUICK, LIMITS, rules)));
-        await().atMost(WorkerRig.SOON).until(() -> resolved.contains("lane-paused orders"));
+        rig.runUntil(() -> resolved.contains("lane-paused orders"));
     }
 }

@@ -1,16 +1,11 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
 import tallygate.gateway.task.HandOver;
@@ -24,23 +19,12 @@ import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
 /** Drains, leases that are lost or kept, and a store that fails. */
-@Tag("ci")
 class WorkerFailureTest {
     private static final Duration SHORT_LEASE = Duration.ofSeconds(1);
     private final WorkerRig rig = new WorkerRig();
-    private final CountDownLatch end = new CountDownLatch(1);
-
-    @AfterEach
-    void stop() throws InterruptedException {
-        end.countDown();
-        rig.close();
-    }
 
     private StubHandler waiting() {
-        return new StubHandler(_ -> {
-            end.await();
-            return new Outcome.Done("ok");
-        });
+        return new StubHandler(_ -> rig.held.thenDone());
     }
 
     private Worker startWith(StubHandler handler, Duration lease) {
@@ -48,17 +32,19 @@ class WorkerFailureTest {
     }
 
     @Test
-    void drainFinishesRunningAndReleasesQueuedTasks() throws InterruptedException {
+    void drainFinishesRunningAndReleasesQueuedTasks() {
         var handler = waiting();
         rig.insertDue("orders", 1, 6);
         Worker worker = startWith(handler, WorkConfig.LEASE_DEFAULT);
-        await().atMost(WorkerRig.SOON).until(() -> rig.rows(TaskStatus.PROCESSING) == 6 && handler.runningNow() == 2);
-        end.countDown();
-        assertThat(worker.drain(Duration.ofSeconds(20))).isZero();
-        assertThat(rig.rows(TaskStatus.PROCESSING)).isZero();
-        assertThat(rig.rows(TaskStatus.SUCCESS)).isEqualTo(handler.calls().size());
+        rig.runUntil(() -> rig.rows(TaskStatus.PROCESSING) == 6 && handler.runningNow() == 2);
+        var drain = rig.beginDrain(worker, Duration.ofSeconds(20));
+        rig.held.release();
+        assertThat(rig.finish(drain)).isZero();
+        assertThat(rig.rows(TaskStatus.SUCCESS)).isEqualTo(2);
+        assertThat(handler.calls()).hasSize(2);
         assertThat(rig.store.rows())
                 .filteredOn(row -> row.status() == TaskStatus.PENDING)
+                .hasSize(4)
                 .allSatisfy(row -> {
                     assertThat(row.attempts()).isZero();
                     assertThat(row.retryCount()).isZero();
@@ -66,50 +52,37 @@ class WorkerFailureTest {
     }
 
     @Test
-    void drainTimeoutInterruptsCallsForAnotherNodeToRetry() throws InterruptedException {
+    void drainTimeoutInterruptsCallsForAnotherNodeToRetry() {
         var handler = waiting();
         rig.insertDue("orders", 1, 3);
         Worker worker = startWith(handler, WorkConfig.LEASE_DEFAULT);
-        await().atMost(WorkerRig.SOON).until(() -> rig.rows(TaskStatus.PROCESSING) == 3 && handler.runningNow() == 2);
-        assertThat(worker.drain(Duration.ofMillis(100))).isZero();
+        rig.runUntil(() -> rig.rows(TaskStatus.PROCESSING) == 3 && handler.runningNow() == 2);
+        var drain = rig.beginDrain(worker, Duration.ofMillis(100));
+        rig.clock.tick(Duration.ofMillis(100));
+        assertThat(rig.finish(drain)).isZero();
         assertThat(rig.rows(TaskStatus.PENDING)).isEqualTo(3);
         assertThat(rig.store.rows())
                 .filteredOn(row -> row.retryCount() == 1)
                 .hasSize(2)
                 .allSatisfy(row -> assertThat(row.lastError()).isEqualTo("the node stopped during the call"));
-        await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 0);
+        rig.runUntil(() -> handler.runningNow() == 0);
         var other = StubHandler.done();
         startWith(other, WorkConfig.LEASE_DEFAULT);
-        rig.awaitRows(TaskStatus.SUCCESS, 3);
+        rig.runUntil(TaskStatus.SUCCESS, 3);
     }
 
     @Test
-    void releasesHandOverDuringDrain() throws InterruptedException {
+    void releasesHandOverDuringDrain() {
         Worker worker = startWith(StubHandler.done(), WorkConfig.LEASE_DEFAULT);
         HandOver handOver = worker.handOver();
         assertThat(handOver.reserve("orders")).isTrue();
         NewTask task = SampleTasks.leased(1, "orders");
         Insertion stored =
                 rig.store.insert(List.of(task), 1, WorkConfig.LEASE_DEFAULT).getFirst();
-        var drained = new AtomicInteger(-1);
-        Thread drain = Thread.ofVirtual().start(() -> {
-            try {
-                drained.set(worker.drain(Duration.ofSeconds(1)));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
-        await().atMost(WorkerRig.SOON).until(() -> {
-            boolean isAccepting = handOver.reserve("orders");
-            if (isAccepting) {
-                // The drain would wait for this reservation.
-                handOver.release("orders");
-            }
-            return !isAccepting;
-        });
+        var drain = rig.beginDrain(worker, Duration.ofSeconds(1));
+        assertThat(handOver.reserve("orders")).isFalse();
         handOver.give(List.of(LeasedTask.handedOver(task, stored.task(), Instant.EPOCH)), Duration.ZERO);
-        drain.join();
-        assertThat(drained).hasValue(0);
+        assertThat(rig.finish(drain)).isZero();
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.PENDING);
         assertThat(rig.row(1).attempts()).isZero();
     }
@@ -118,41 +91,34 @@ class WorkerFailureTest {
     void renewsLeaseDuringLongCall() {
         var handler = waiting();
         rig.insertDue("orders", 1, 1);
-        // Long enough to survive a renewal that is late on a busy machine.
-        Duration lease = Duration.ofSeconds(3);
-        startWith(handler, lease);
-        startWith(handler, lease);
-        await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 1);
-        Instant end = rig.row(1).nextRetryTime();
-        await().atMost(WorkerRig.SOON).until(() -> rig.row(1).nextRetryTime().isAfter(end.plus(lease.multipliedBy(3))));
+        startWith(handler, SHORT_LEASE);
+        startWith(handler, SHORT_LEASE);
+        rig.runUntil(() -> handler.runningNow() == 1);
+        rig.advance(SHORT_LEASE.multipliedBy(10));
+        assertThat(rig.row(1).nextRetryTime()).isAfter(rig.clock.instant());
         assertThat(rig.row(1).leaseEpoch()).isEqualTo(1);
         assertThat(handler.calls()).hasSize(1);
-        this.end.countDown();
-        rig.awaitRows(TaskStatus.SUCCESS, 1);
+        rig.held.release();
+        rig.runUntil(TaskStatus.SUCCESS, 1);
     }
 
     @Test
     void whenALeaseIsLostTheCallIsInterruptedAndOnlyTheNewHolderWrites() {
-        var handler = new StubHandler(call -> {
-            if (call.attempt() == 1) {
-                end.await();
-            }
-            return new Outcome.Done("ok");
-        });
+        var handler = new StubHandler(call -> call.attempt() == 1 ? rig.held.thenDone() : new Outcome.Done("ok"));
         rig.insertDue("orders", 1, 1);
         startWith(handler, SHORT_LEASE);
-        await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 1);
+        rig.runUntil(() -> handler.runningNow() == 1);
         // What another node does once the lease has ended, here without waiting for it.
         for (int renewals = 0; renewals < 60; renewals++) {
             rig.store.failNext(InMemoryStore.Call.RENEW, StoreException.Kind.UNAVAILABLE, false);
         }
         startWith(handler, WorkConfig.LEASE_DEFAULT);
-        rig.awaitRows(TaskStatus.SUCCESS, 1);
-        await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 0);
+        rig.runUntil(TaskStatus.SUCCESS, 1);
+        rig.runUntil(() -> handler.runningNow() == 0);
         assertThat(rig.row(1).attempts()).isEqualTo(2);
         assertThat(handler.calls()).hasSize(2);
-        await().atMost(WorkerRig.SOON).until(() -> rig.counted("orders", "lease-lost") == 1);
-        rig.awaitCounted("orders", "done", 1);
+        rig.runUntil(() -> rig.counted("orders", "lease-lost") == 1);
+        assertThat(rig.counted("orders", "done")).isEqualTo(1);
         assertThat(rig.meters.counter("tallygate.leases.taken.over").count()).isEqualTo(1);
     }
 
@@ -169,9 +135,9 @@ class WorkerFailureTest {
         rig.store.failNext(InMemoryStore.Call.APPLY, StoreException.Kind.UNKNOWN, true);
         rig.insertDue("orders", 1, 50);
         startWith(handler, WorkConfig.LEASE_DEFAULT);
-        rig.awaitRows(TaskStatus.SUCCESS, 50);
+        rig.runUntil(TaskStatus.SUCCESS, 50);
         assertThat(handler.calls()).hasSize(100);
-        rig.awaitCounted("orders", "done", 50);
+        assertThat(rig.counted("orders", "done")).isEqualTo(50);
         assertThat(rig.counted("orders", "retried") + rig.counted("orders", "unresolved"))
                 .isEqualTo(50);
     }
@@ -184,8 +150,8 @@ class WorkerFailureTest {
         }
         rig.insertDue("orders", 1, 20);
         startWith(handler, SHORT_LEASE);
-        rig.awaitRows(TaskStatus.SUCCESS, 20);
-        rig.awaitCounted("orders", "done", 20);
+        rig.runUntil(TaskStatus.SUCCESS, 20);
+        assertThat(rig.counted("orders", "done")).isEqualTo(20);
     }
 
     @Test
@@ -198,10 +164,10 @@ class WorkerFailureTest {
         });
         rig.insertDue("orders", 1, 200);
         startWith(handler, WorkConfig.LEASE_DEFAULT);
-        rig.awaitRows(TaskStatus.SUCCESS, 150);
-        rig.awaitRows(TaskStatus.FAILED, 50);
-        await().atMost(WorkerRig.SOON).until(() -> rig.counted("orders", "done") == 150);
-        rig.awaitCounted("orders", "failed", 50);
+        rig.runUntil(TaskStatus.SUCCESS, 150);
+        rig.runUntil(TaskStatus.FAILED, 50);
+        assertThat(rig.counted("orders", "done")).isEqualTo(150);
+        assertThat(rig.counted("orders", "failed")).isEqualTo(50);
         assertThat(rig.counted("orders", "retried"))
                 .isEqualTo(rig.store.rows().stream()
                         .mapToInt(row -> row.retryCount())
@@ -218,15 +184,15 @@ class WorkerFailureTest {
         var old = waiting();
         rig.insertDue("orders", 1, 1);
         Worker worker = startWith(old, WorkConfig.LEASE_DEFAULT);
-        await().atMost(WorkerRig.SOON).until(() -> old.runningNow() == 1);
+        rig.runUntil(() -> old.runningNow() == 1);
         var next = StubHandler.done();
         worker.routes(List.of(WorkerRig.route("orders", next)));
         rig.insertDue("orders", 2, 2);
-        await().atMost(WorkerRig.SOON).until(() -> next.calls().size() == 1);
+        rig.runUntil(() -> next.calls().size() == 1);
         assertThat(old.isClosed()).isFalse();
-        end.countDown();
-        await().atMost(WorkerRig.SOON).until(old::isClosed);
+        rig.held.release();
+        rig.runUntil(old::isClosed);
         assertThat(next.isClosed()).isFalse();
-        rig.awaitRows(TaskStatus.SUCCESS, 2);
+        rig.runUntil(TaskStatus.SUCCESS, 2);
     }
 }

@@ -1,23 +1,26 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.micrometer.core.instrument.search.MeterNotFoundException;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import tallygate.callback.handler.Handler;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.alert.LoggedAlerts;
+import tallygate.gateway.ingest.TestClock;
+import tallygate.gateway.runtime.ManualScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.LaneStore;
@@ -29,9 +32,13 @@ import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-/** Real workers with their threads on a store in memory. */
+/** Workers on a store in memory. Handlers run on their own threads; time passes and jobs run only when the test asks. */
 final class WorkerRig {
-    static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration STEP = Duration.ofMillis(20);
+    private static final Duration SOON = Duration.ofSeconds(20);
+
+    /** Real time. Only a job that never rests or a call that never ends can reach it. */
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
     /** Short intervals, so that reopened and directly written tasks are found quickly. */
     private static final WorkConfig.Tuning BRISK = new WorkConfig.Tuning(
@@ -41,10 +48,13 @@ final class WorkerRig {
     static final RouteRules WITHOUT_BREAKER =
             new RouteRules(5, 2, Duration.ofMillis(200), 0, Optional.empty(), Optional.empty(), Optional.empty());
 
-    final InMemoryStore store = new InMemoryStore(Clock.systemUTC());
+    final TestClock clock = new TestClock();
+    final HeldCalls held = new HeldCalls();
+    final InMemoryStore store = new InMemoryStore(clock);
     final MemoryDiscrepancies discrepancies = new MemoryDiscrepancies();
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final RuntimeContext runtime;
+    private final ManualScheduler scheduler = new ManualScheduler(clock);
     private final List<Worker> workers = new ArrayList<>();
 
     WorkerRig() {
@@ -52,7 +62,9 @@ final class WorkerRig {
     }
 
     WorkerRig(Alerts alerts) {
-        runtime = new RuntimeContext(Clock.systemUTC(), System::nanoTime, new Random(1), meters).with(alerts);
+        runtime = new RuntimeContext(clock, clock, new Random(1), meters)
+                .with(alerts)
+                .withJobRunner(scheduler);
     }
 
     static WorkRoute route(String name, Handler handler, WorkRoute.Limits limits) {
@@ -115,27 +127,69 @@ final class WorkerRig {
                 .orElseThrow();
     }
 
-    void awaitRows(TaskStatus status, long count) {
-        await().atMost(SOON).until(() -> rows(status) == count);
-    }
-
+    /** Zero before a route's first call ends. */
     double counted(String route, String outcome) {
-        return meters.get("tallygate.work")
-                .tags("route", route, "outcome", outcome)
-                .counter()
-                .count();
+        return meters.find("tallygate.work").tags("route", route, "outcome", outcome).counters().stream()
+                .mapToDouble(Counter::count)
+                .sum();
     }
 
-    /** An outcome is counted after its row is written. A route has no counters before its first call ends. */
-    void awaitCounted(String route, String outcome, double count) {
-        await().atMost(SOON)
-                .ignoreException(MeterNotFoundException.class)
-                .untilAsserted(() -> assertThat(counted(route, outcome)).isEqualTo(count));
+    void runUntil(TaskStatus status, long count) {
+        stepUntil(() -> rows(status) == count);
+        assertThat(rows(status)).as("%s rows", status).isEqualTo(count);
     }
 
-    void close() throws InterruptedException {
-        for (Worker worker : workers) {
-            worker.drain(Duration.ofMillis(50));
+    void runUntil(BooleanSupplier condition) {
+        assertThat(stepUntil(condition)).as("the condition, within %s", SOON).isTrue();
+    }
+
+    void advance(Duration time) {
+        long end = clock.getAsLong() + time.toNanos();
+        runUntil(() -> clock.getAsLong() >= end);
+    }
+
+    private boolean stepUntil(BooleanSupplier condition) {
+        long end = clock.getAsLong() + SOON.toNanos();
+        runDueJobs();
+        while (!condition.getAsBoolean()) {
+            if (clock.getAsLong() >= end) {
+                return false;
+            }
+            clock.tick(STEP);
+            runDueJobs();
+        }
+        return true;
+    }
+
+    /** Runs what is due and waits for the calls that it starts. No time passes. */
+    private void runDueJobs() {
+        spinUntil(() -> {
+            // Read first: a call that ends after this has woken its job before the next round reads it again.
+            boolean isQuiet = !held.isLeaving()
+                    && workers.stream().mapToInt(Worker::activeTasks).sum() <= held.count();
+            return scheduler.runDue().isEmpty() && (isQuiet || scheduler.isOutcomeWriterBackingOff());
+        });
+    }
+
+    /** Returns once the drain has ended or waits. Then {@link #finish} it. */
+    FutureTask<Integer> beginDrain(Worker worker, Duration wait) {
+        var drain = new FutureTask<>(() -> worker.drain(wait));
+        Thread thread = Thread.ofPlatform().daemon().start(drain);
+        spinUntil(() -> drain.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+        return drain;
+    }
+
+    /** @return the leases that the drain could not release */
+    int finish(FutureTask<Integer> drain) {
+        spinUntil(() -> scheduler.runDue().isEmpty() && drain.isDone());
+        return drain.resultNow();
+    }
+
+    private static void spinUntil(BooleanSupplier condition) {
+        long deadline = System.nanoTime() + STUCK_AFTER.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime()).as("the workers do not become idle").isLessThan(deadline);
+            LockSupport.parkNanos(20_000);
         }
     }
 }

@@ -1,14 +1,11 @@
 package tallygate.gateway.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.Outcome;
@@ -21,24 +18,18 @@ import tallygate.gateway.task.TaskStatus;
 import tallygate.gateway.worker.policy.WorkConfig;
 import tallygate.gateway.worker.policy.WorkRoute;
 
-@Tag("ci")
 class WorkerTest {
     private final WorkerRig rig = new WorkerRig();
-
-    @AfterEach
-    void stop() throws InterruptedException {
-        rig.close();
-    }
 
     @Test
     void dueTasksAreClaimedHandledOnceAndCompleted() {
         var handler = StubHandler.done();
         rig.insertDue("orders", 1, 500);
         rig.start(WorkerRig.route("orders", handler));
-        rig.awaitRows(TaskStatus.SUCCESS, 500);
+        rig.runUntil(TaskStatus.SUCCESS, 500);
         assertThat(handler.calls()).hasSize(500).allMatch(call -> call.attempt() == 1);
         assertThat(handler.runningMost()).isLessThanOrEqualTo(8);
-        rig.awaitCounted("orders", "done", 500);
+        assertThat(rig.counted("orders", "done")).isEqualTo(500);
     }
 
     @Test
@@ -50,7 +41,7 @@ class WorkerTest {
         Insertion fresh =
                 rig.store.insert(List.of(task), 1, WorkConfig.LEASE_DEFAULT).getFirst();
         handOver.give(List.of(LeasedTask.handedOver(task, fresh.task(), Instant.EPOCH)), Duration.ofMillis(3));
-        rig.awaitRows(TaskStatus.SUCCESS, 1);
+        rig.runUntil(TaskStatus.SUCCESS, 1);
         assertThat(rig.row(1).leaseEpoch()).isEqualTo(1);
         assertThat(handler.calls()).hasSize(1);
     }
@@ -78,7 +69,7 @@ class WorkerTest {
                 call -> call.attempt() < 3 ? new Outcome.Retry("HTTP 503", Optional.empty()) : new Outcome.Done("ok"));
         rig.insertDue("orders", 1, 1);
         rig.start(WorkerRig.route("orders", handler));
-        rig.awaitRows(TaskStatus.SUCCESS, 1);
+        rig.runUntil(TaskStatus.SUCCESS, 1);
         assertThat(handler.calls())
                 .extracting(call -> call.idempotencyKey())
                 .containsExactly("shop:paid:pi_1", "shop:paid:pi_1", "shop:paid:pi_1");
@@ -91,12 +82,12 @@ class WorkerTest {
         var handler = new StubHandler(_ -> new Outcome.Unknown("no answer"));
         rig.insertDue("orders", 1, 1);
         rig.start(WorkerRig.route("orders", handler));
-        rig.awaitRows(TaskStatus.FAILED, 1);
+        rig.runUntil(TaskStatus.FAILED, 1);
         assertThat(handler.calls()).hasSize(8);
         assertThat(rig.row(1).retryCount()).isEqualTo(7);
         assertThat(rig.row(1).lastOutcome()).isEqualTo(LastOutcome.UNKNOWN);
         assertThat(rig.row(1).lastError()).isEqualTo("retries exhausted (8): no answer");
-        rig.awaitCounted("orders", "failed", 1);
+        assertThat(rig.counted("orders", "failed")).isEqualTo(1);
     }
 
     @Test
@@ -111,8 +102,8 @@ class WorkerTest {
         });
         rig.insertDue("orders", 1, 40);
         rig.start(WorkerRig.route("orders", handler));
-        rig.awaitRows(TaskStatus.SUCCESS, 37);
-        rig.awaitRows(TaskStatus.FAILED, 3);
+        rig.runUntil(TaskStatus.SUCCESS, 37);
+        rig.runUntil(TaskStatus.FAILED, 3);
         assertThat(rig.row(2).lastError())
                 .contains("java.lang.OutOfMemoryError")
                 .doesNotContain("pretended");
@@ -121,23 +112,18 @@ class WorkerTest {
     @Test
     @Tag("F-31")
     void hungReceiverDoesNotBlockOtherRoutes() {
-        var never = new CountDownLatch(1);
-        var hung = new StubHandler(_ -> {
-            never.await();
-            return new Outcome.Done("late");
-        });
+        var hung = new StubHandler(_ -> rig.held.thenDone());
         var healthy = StubHandler.done();
         rig.insertDue("hung", 1, 300);
         rig.insertDue("healthy", 1001, 1300);
         rig.start(WorkerRig.route("hung", hung), WorkerRig.route("healthy", healthy));
-        rig.awaitRows(TaskStatus.SUCCESS, 300);
+        rig.runUntil(TaskStatus.SUCCESS, 300);
         assertThat(healthy.calls()).hasSize(300);
-        await().atMost(WorkerRig.SOON)
-                .untilAsserted(() -> assertThat(hung.runningMost()).isEqualTo(8));
+        assertThat(hung.runningMost()).isEqualTo(8);
         // Eight run and sixteen wait; the rest stays in the table for nodes with room.
         assertThat(rig.rows(TaskStatus.PROCESSING)).isLessThanOrEqualTo(24);
-        never.countDown();
-        rig.awaitRows(TaskStatus.SUCCESS, 600);
+        rig.held.release();
+        rig.runUntil(TaskStatus.SUCCESS, 600);
     }
 
     @Test
@@ -147,7 +133,7 @@ class WorkerTest {
         rig.insertDue("others", 1, 5);
         rig.insertDue("orders", 6, 10);
         rig.start(WorkerRig.route("orders", handler));
-        rig.awaitRows(TaskStatus.SUCCESS, 5);
+        rig.runUntil(TaskStatus.SUCCESS, 5);
         assertThat(rig.rows(TaskStatus.PENDING)).isEqualTo(5);
         assertThat(handler.calls()).allMatch(call -> call.route().equals("orders"));
     }
@@ -155,42 +141,34 @@ class WorkerTest {
     @Test
     @Tag("O-111")
     void interruptsAndRetriesOverdueCall() {
-        var never = new CountDownLatch(1);
-        var handler = new StubHandler(call -> {
-            if (call.attempt() == 1) {
-                never.await();
-            }
-            return new Outcome.Done("ok");
-        });
+        var handler = new StubHandler(call -> call.attempt() == 1 ? rig.held.thenDone() : new Outcome.Done("ok"));
         rig.insertDue("orders", 1, 1);
         rig.start(WorkerRig.route("orders", handler, new WorkRoute.Limits(1, 0, Duration.ofSeconds(2))));
-        rig.awaitRows(TaskStatus.SUCCESS, 1);
+        rig.advance(Duration.ofMillis(1900));
+        assertThat(handler.calls()).hasSize(1);
+        rig.runUntil(TaskStatus.SUCCESS, 1);
         assertThat(rig.row(1).retryCount()).isEqualTo(1);
         assertThat(rig.counted("orders", "retried")).isEqualTo(1);
-        await().atMost(WorkerRig.SOON).until(() -> handler.runningNow() == 0);
+        rig.runUntil(() -> handler.runningNow() == 0);
     }
 
     @Test
     void releasesTasksWhileSuspendedThenResumes() {
-        var limiter = new CountDownLatch(1);
-        var handler = new StubHandler(_ -> {
-            limiter.await();
-            return new Outcome.Done("ok");
-        });
+        var handler = new StubHandler(_ -> rig.held.thenDone());
         rig.insertDue("orders", 1, 10);
         var worker = rig.start(WorkerRig.route("orders", handler, new WorkRoute.Limits(2, 6, Duration.ofMinutes(1))));
-        await().atMost(WorkerRig.SOON).until(() -> rig.rows(TaskStatus.PROCESSING) == 8 && handler.runningNow() == 2);
+        rig.runUntil(() -> rig.rows(TaskStatus.PROCESSING) == 8 && handler.runningNow() == 2);
         worker.setSuspended(true);
-        rig.awaitRows(TaskStatus.PENDING, 8);
+        rig.runUntil(TaskStatus.PENDING, 8);
         assertThat(rig.meters.get("tallygate.work.aside").gauge().value()).isEqualTo(1);
-        limiter.countDown();
-        rig.awaitRows(TaskStatus.SUCCESS, 2);
-        await().during(Duration.ofMillis(500))
-                .atMost(WorkerRig.SOON)
-                .until(() -> handler.calls().size() == 2 && rig.rows(TaskStatus.PENDING) == 8);
+        rig.held.release();
+        rig.runUntil(TaskStatus.SUCCESS, 2);
+        rig.advance(Duration.ofSeconds(5));
+        assertThat(handler.calls()).hasSize(2);
+        assertThat(rig.rows(TaskStatus.PENDING)).isEqualTo(8);
         assertThat(rig.row(10).attempts()).isZero();
         worker.setSuspended(false);
-        rig.awaitRows(TaskStatus.SUCCESS, 10);
+        rig.runUntil(TaskStatus.SUCCESS, 10);
         assertThat(handler.calls()).hasSize(10);
     }
 
@@ -201,7 +179,7 @@ class WorkerTest {
         var worker = rig.start(WorkerRig.route("first", first));
         rig.insertDue("second", 1, 3);
         worker.routes(List.of(WorkerRig.route("second", second)));
-        rig.awaitRows(TaskStatus.SUCCESS, 3);
+        rig.runUntil(TaskStatus.SUCCESS, 3);
         assertThat(worker.handOver().reserve("first")).isFalse();
         assertThat(second.calls()).hasSize(3);
     }
@@ -212,8 +190,8 @@ class WorkerTest {
         assertThat(worker.loopAges())
                 .extracting(Worker.LoopAge::loop)
                 .containsExactly("claimer", "patrol", "completer", "lease-keeper", "readings");
-        await().atMost(WorkerRig.SOON)
-                .until(() -> worker.loopAges().stream()
-                        .allMatch(age -> age.sinceRound().compareTo(Duration.ofSeconds(3)) < 0));
+        rig.advance(Duration.ofSeconds(10));
+        assertThat(worker.loopAges())
+                .allSatisfy(age -> assertThat(age.sinceRound()).isLessThan(Duration.ofSeconds(3)));
     }
 }
