@@ -1,7 +1,6 @@
 package tallygate.gateway.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static tallygate.callback.PaymentFacts.Basis.LATEST_STATE;
 import static tallygate.callback.PaymentFacts.Basis.RUNNING_TOTAL;
 import static tallygate.callback.PaymentFacts.Basis.WHOLE_PAYMENT;
@@ -35,6 +34,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.lifecycle.Lifecycle;
 import tallygate.gateway.payment.PaymentCluster.Received;
+import tallygate.gateway.stepped.StubReceiver;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.Rejection;
@@ -52,7 +52,30 @@ import tallygate.signature.Reason;
 class PaymentFlowTest {
     private static final long SEED = Long.getLong("tallygate.test.seed", 17);
     private static final int SHUFFLES = Integer.getInteger("tallygate.test.shuffles", 4);
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final String CONFIG = """
+        endpoints:
+          - { name: once, provider: stripe, route: once, secrets: [SECRET] }
+          - { name: every, provider: stripe, route: every, secrets: [SECRET] }
+          - { name: original, provider: stripe, route: original, secrets: [SECRET] }
+          - { name: waiting, provider: stripe, route: waiting, secrets: [SECRET] }
+          - { name: renamed, provider: stripe, route: once, formerly: [previous], secrets: [SECRET] }
+          - { name: failing, provider: stripe, route: failing, secrets: [SECRET] }
+          - { name: sandbox, provider: stripe, route: once, environment: test, secrets: [SECRET] }
+          - { name: fan-out, provider: stripe, route: payments, additional-routes: [disputes, every, refusing], secrets: [SECRET] }
+          - { name: refusing, provider: stripe, route: refusing, secrets: [SECRET] }
+          - { name: no-amounts, provider: revolut, route: once, secrets: [SECRET] }
+          - { name: debits, provider: gocardless, route: once, access-token: madeup, api-url: "RECEIVER/api", secrets: [SECRET] }
+          - { name: older, provider: stripe, route: once, api-key: rk_madeup, api-url: "RECEIVER/api", secrets: [SECRET] }
+        routes:
+          once: { handler: { kind: http, url: "RECEIVER/once" } }
+          every: { handler: { kind: http, url: "RECEIVER/every" }, effects: every-event }
+          original: { handler: { kind: http, url: "RECEIVER/original", format: original }, early: { first: 100ms } }
+          waiting: { handler: { kind: http, url: "RECEIVER/waiting" }, order-wait: 1h }
+          payments: { handler: { kind: http, url: "RECEIVER/payments" }, events: ["charge.*"] }
+          disputes: { handler: { kind: http, url: "RECEIVER/disputes" }, events: ["effect:charged-back"] }
+          failing: { handler: { kind: http, url: "RECEIVER/failing" }, retry: { schedule: [100ms] } }
+          refusing: { handler: { kind: http, url: "RECEIVER/refusing" } }
+        """;
     private static final PaymentEvent CHARGE =
             event("charge.succeeded", "paid:pay_1", 4200).build();
     private static final PaymentEvent SESSION =
@@ -60,17 +83,21 @@ class PaymentFlowTest {
     private static final PaymentEvent REFUND =
             event("refund", "refunded:r1", 1000).build();
 
-    @SuppressWarnings("NullAway.Init")
     private PaymentCluster cluster;
 
     @BeforeAll
-    void start(@TempDir Path folder) throws IOException {
-        cluster = new PaymentCluster(folder);
+    void start(@TempDir Path folder) throws IOException, SQLException {
+        cluster = new PaymentCluster(folder, CONFIG);
+        StubReceiver receiver = cluster.gateway().receiver();
+        receiver.respond("/refusing", 422);
+        receiver.respond(
+                "/failing",
+                call -> StubReceiver.Reply.of(call.json().path("attempt").asInt() == 1 ? 500 : 429));
     }
 
     @AfterAll
-    void stop() throws InterruptedException {
-        cluster.stop();
+    void stop() throws SQLException {
+        cluster.close();
     }
 
     private record Scenario(String name, List<PaymentEvent> events, Map<String, Long> net) {
@@ -155,21 +182,27 @@ class PaymentFlowTest {
         // Two events of a payment at a time race on the two nodes; later ones find them delivered.
         int longest = runs.stream().mapToInt(run -> run.arrivals().size()).max().orElseThrow();
         for (int from = 0; from < longest; from += 2) {
-            for (Run run : runs) {
-                run.arrivals().stream()
-                        .skip(from)
-                        .limit(2)
-                        .forEach(event -> cluster.send(run.route(), run.account(), event));
-            }
+            int skipped = from;
+            cluster.gateway().whileNodesWork(() -> {
+                for (int i = 0; i < runs.size(); i++) {
+                    Run run = runs.get(i);
+                    run.arrivals().stream()
+                            .skip(skipped)
+                            .limit(2)
+                            .forEach(event -> cluster.send(run.route(), run.account(), event));
+                    if (i % 50 == 0) {
+                        cluster.gateway().clock().pass(Duration.ofMillis(250));
+                    }
+                }
+            });
             if (from == 0) {
-                cluster.restartNode();
+                cluster.gateway().restart();
             }
         }
-        cluster.awaitDelivered("shuffled-");
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(runs.stream().flatMap(run -> mismatch(run).stream()))
-                        .as("seed %d", SEED)
-                        .isEmpty());
+        cluster.runUntilDelivered("shuffled-");
+        assertThat(runs.stream().flatMap(run -> mismatch(run).stream()))
+                .as("seed %d", SEED)
+                .isEmpty();
     }
 
     private Optional<String> mismatch(Run run) {
@@ -193,7 +226,7 @@ class PaymentFlowTest {
     void aFinishedCarrierIsDeliveredAgainWithItsOrderUnderTheSameKey() {
         deliver("once", "again", CHARGE);
         deliver("once", "again", SESSION);
-        awaitLedger("once", "again", 4200);
+        assertLedger("once", "again", 4200);
         assertThat(cluster.received("once", "again"))
                 .extracting(Received::key)
                 .containsExactly("again:paid:pay_1", "again:paid:pay_1");
@@ -206,12 +239,12 @@ class PaymentFlowTest {
         PaymentEvent refund =
                 event("r", "refunded:1", 40).basis(RUNNING_TOTAL).order("A").build();
         deliver("once", "capture-first", capture);
-        awaitLedger("once", "capture-first", 70);
+        assertLedger("once", "capture-first", 70);
         deliver("once", "capture-first", refund);
-        awaitLedger("once", "capture-first", 60);
+        assertLedger("once", "capture-first", 60);
         deliver("once", "total-first", refund);
         deliver("once", "total-first", capture);
-        awaitLedger("once", "total-first", 60);
+        assertLedger("once", "total-first", 60);
     }
 
     @Test
@@ -257,10 +290,11 @@ class PaymentFlowTest {
     @Test
     void aRouteWithOrderWaitDeliversOnceTheOrderIsKnown() {
         TaskId charge = cluster.send("waiting", "wait", CHARGE);
-        await().atMost(TIMEOUT).until(() -> task(charge).waitReason() == WaitReason.EARLY);
+        cluster.gateway().advance(Duration.ofSeconds(10));
+        assertThat(task(charge).waitReason()).isEqualTo(WaitReason.EARLY);
         deliver("waiting", "wait", SESSION);
         assertThat(cluster.received("waiting", "wait")).hasSize(1);
-        awaitLedger("waiting", "wait", 4200);
+        assertLedger("waiting", "wait", 4200);
     }
 
     @Test
@@ -276,7 +310,7 @@ class PaymentFlowTest {
                         REFUND,
                         event("dispute", "charged-back:d1", 200).build())
                 .forEach(event -> cluster.send("fan-out", "fan", event));
-        cluster.awaitDelivered("fan");
+        cluster.runUntilDelivered("fan");
 
         assertThat(task(session).displayStatus()).isEqualTo("ignored");
         assertThat(cluster.ledger("payments", "fan")).isEqualTo(Map.of(order, 4200L));
@@ -343,7 +377,7 @@ class PaymentFlowTest {
                         .ids("PM01")
                         .order("A")
                         .build());
-        awaitLedger("once", "asked", 1500);
+        assertLedger("once", "asked", 1500);
     }
 
     @Test
@@ -373,7 +407,7 @@ class PaymentFlowTest {
                 .toList();
         List<TaskId> tasks = cluster.send("original", "batch", body, items);
         cluster.send("original", "batch", body, items);
-        cluster.awaitDelivered("batch");
+        cluster.runUntilDelivered("batch");
 
         assertThat(cluster.received("original", "batch")).hasSize(1);
         assertThat(cluster.stores()
@@ -395,14 +429,12 @@ class PaymentFlowTest {
         assertThat(cluster.number("SELECT COUNT(*) FROM batch_request")).isZero();
     }
 
-    private void emptyPayloads() {
-        await().atMost(TIMEOUT).until(() -> {
-            cluster.execute("UPDATE retention_mark SET last_id = 0, next_step_time = UTC_TIMESTAMP(3)");
-            return cluster.stores()
-                            .retention()
-                            .step(RetentionStore.Pass.PAYLOADS, Duration.ZERO, 1_000_000, Duration.ZERO)
-                    instanceof RetentionStore.Step.Done;
-        });
+    private void emptyPayloads() throws SQLException {
+        cluster.execute("UPDATE retention_mark SET last_id = 0, next_step_time = UTC_TIMESTAMP(3)");
+        assertThat(cluster.stores()
+                        .retention()
+                        .step(RetentionStore.Pass.PAYLOADS, Duration.ZERO, 1_000_000, Duration.ZERO))
+                .isInstanceOf(RetentionStore.Step.Done.class);
     }
 
     @Test
@@ -417,7 +449,7 @@ class PaymentFlowTest {
         assertThat(deliver("once", "old", event("corrected").formerId("e1").build()))
                 .isEqualTo(new TaskId(1));
         deliver("once", "old", REFUND);
-        awaitLedger("once", "old", -1000);
+        assertLedger("once", "old", -1000);
         assertThat(task(new TaskId(1)).leaseEpoch())
                 .as("an old payment may have been booked by hand")
                 .isOne();
@@ -444,7 +476,7 @@ class PaymentFlowTest {
                 "renamed",
                 "renamed",
                 event("r2", "refunded:2", 30).basis(RUNNING_TOTAL).build());
-        awaitLedger("once", "renamed", -20);
+        assertLedger("once", "renamed", -20);
     }
 
     @Test
@@ -456,7 +488,7 @@ class PaymentFlowTest {
 
     private TaskId deliver(String endpoint, String account, PaymentEvent event) {
         TaskId task = cluster.send(endpoint, account, event);
-        cluster.awaitDelivered(account);
+        cluster.runUntilDelivered(account);
         return task;
     }
 
@@ -464,9 +496,8 @@ class PaymentFlowTest {
         return cluster.stores().admin().find(id).orElseThrow();
     }
 
-    private void awaitLedger(String route, String account, long net) {
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(cluster.ledger(route, account)).isEqualTo(Map.of("A", net)));
+    private void assertLedger(String route, String account, long net) {
+        assertThat(cluster.ledger(route, account)).isEqualTo(Map.of("A", net));
     }
 
     private static void assertWithoutEffect(Received call, String relatedKey) {
@@ -478,7 +509,7 @@ class PaymentFlowTest {
     @Test
     void runningNodesDeleteExpiredRejectedRequests() throws Exception {
         var request = new RawRequest("POST", "http", "localhost", "/", List.of(), new byte[] {1}, "127.0.0.1");
-        Instant arrived = Instant.now().minus(Duration.ofDays(40));
+        Instant arrived = cluster.gateway().now().minus(Duration.ofDays(40));
         cluster.stores()
                 .rejected()
                 .record(
@@ -500,9 +531,9 @@ class PaymentFlowTest {
                                         Duration.ofDays(45),
                                         request)),
                         new RejectedStore.Quotas(10, 10));
-        cluster.restartNode();
+        cluster.gateway().restart().advance(Duration.ofMinutes(1));
         String count = "SELECT COUNT(*) FROM rejected_callback WHERE endpoint = ";
-        await().atMost(TIMEOUT).until(() -> cluster.number(count + "'expired'") == 0);
+        assertThat(cluster.number(count + "'expired'")).isZero();
         assertThat(cluster.number(count + "'current'")).isOne();
     }
 
@@ -523,7 +554,7 @@ class PaymentFlowTest {
         cluster.serveApi("/v1/invoice_payments", "{\"data\":[]}");
 
         sendStripe("older", "older", "refund.created", "'id':'re_1','status':'succeeded','payment_intent':'pi_old'");
-        cluster.awaitDelivered("older");
+        cluster.runUntilDelivered("older");
 
         assertThat(cluster.received("once", "older")).hasSize(1);
         assertThat(cluster.ledger("once", "older")).isEqualTo(Map.of("OLD-1", -1000L));
@@ -533,13 +564,13 @@ class PaymentFlowTest {
     @Test
     void refundNoticeWithItsOwnReferenceGetsThePaymentsOrder() {
         sendStripe("once", "notice", "payment_intent.succeeded", "'id':'pi_1','metadata':{'order_id':'N-1'}");
-        cluster.awaitDelivered("notice");
+        cluster.runUntilDelivered("notice");
         sendStripe(
                 "once",
                 "notice",
                 "refund.created",
                 "'id':'re_1','status':'pending','payment_intent':'pi_1','metadata':{'order_id':'OWN'}");
-        cluster.awaitDelivered("notice");
+        cluster.runUntilDelivered("notice");
 
         assertThat(cluster.received("once", "notice"))
                 .extracting(call -> call.body().path("bizId").asText())

@@ -2,7 +2,6 @@ package tallygate.gateway.payment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static tallygate.gateway.payment.EventBuilder.event;
 
 import java.io.IOException;
@@ -28,37 +27,33 @@ import tallygate.gateway.task.TaskRow;
 @Tag("ci")
 class SelectionFlowTest {
     private static final String CONFIG = """
-        mode: development
-        data-dir: data
-        server: { callbacks: { bind: "127.0.0.1:0" }, drain: { delay: 0s } }
         endpoints:
           - { name: sites, provider: stripe, route: a, additional-routes: [b], secrets: [SECRET] }
           - { name: hasty, provider: stripe, route: rest, additional-routes: [hasty-b], secrets: [SECRET] }
           - { name: single, provider: stripe, route: hasty-b, secrets: [SECRET] }
           - { name: broken, provider: stripe, route: broken, secrets: [SECRET] }
         routes:
-          a: { handler: { kind: http, url: "URL/a" }, select: "payload.site != 'b'" }
-          b: { handler: { kind: http, url: "URL/b" }, select: "payload.site == 'b'", effects: every-event }
-          rest: { handler: { kind: http, url: "URL/a" }, select: "payload.site != 'b'", select-wait: 0s, order-wait: 0s }
-          hasty-b: { handler: { kind: http, url: "URL/b" }, select: "contains(['b'], payload.site)", select-wait: 0s, order-wait: 0s }
-          broken: { handler: { kind: http, url: "URL/a" }, select: "abs(payload.site) > `1`" }
+          a: { handler: { kind: http, url: "RECEIVER/a" }, select: "payload.site != 'b'" }
+          b: { handler: { kind: http, url: "RECEIVER/b" }, select: "payload.site == 'b'", effects: every-event }
+          rest: { handler: { kind: http, url: "RECEIVER/a" }, select: "payload.site != 'b'", select-wait: 0s, order-wait: 0s }
+          hasty-b: { handler: { kind: http, url: "RECEIVER/b" }, select: "contains(['b'], payload.site)", select-wait: 0s, order-wait: 0s }
+          broken: { handler: { kind: http, url: "RECEIVER/a" }, select: "abs(payload.site) > `1`" }
         """;
     private static final PaymentEvent CHARGE =
             event("charge", "paid:pay_1", 4200).build();
     private static final PaymentEvent REFUND =
             event("refund", "refunded:r1", 1000).build();
 
-    @SuppressWarnings("NullAway.Init")
     private PaymentCluster cluster;
 
     @BeforeAll
-    void start(@TempDir Path folder) throws IOException {
+    void start(@TempDir Path folder) throws IOException, SQLException {
         cluster = new PaymentCluster(folder, CONFIG);
     }
 
     @AfterAll
-    void stop() throws InterruptedException {
-        cluster.stop();
+    void stop() throws SQLException {
+        cluster.close();
     }
 
     private static PaymentEvent session(String site) {
@@ -96,12 +91,9 @@ class SelectionFlowTest {
                     cluster.send("sites", "order-" + site + order, events.get(order.charAt(step) - '0'));
                 }
             }
-            await().until(() ->
-                    cluster.number("SELECT COUNT(*) FROM async_task WHERE source LIKE 'order-%' AND status < 2 AND"
-                                    + " wait_reason = 0")
-                            == 0);
+            cluster.gateway().runUntilIdle();
         }
-        cluster.awaitDelivered("order-");
+        cluster.runUntilDelivered("order-");
 
         for (String site : sites) {
             for (String order : orders) {
@@ -145,14 +137,15 @@ class SelectionFlowTest {
         send("single", "late", session("b"));
 
         assertThat(cluster.ledger("b", "late")).isEqualTo(Map.of("A", 3200L));
-        await().atMost(Duration.ofSeconds(60)).until(() -> openDiscrepancies("late", "not-selected") == 0);
+        cluster.gateway().advance(Duration.ofMinutes(1));
+        assertThat(openDiscrepancies("late", "not-selected")).isZero();
     }
 
     @Test
     void aPaymentTakenByDefaultStaysAndTheConflictIsReported() throws SQLException {
         send("hasty", "moved", REFUND);
         send("hasty", "moved", session("b"));
-        cluster.awaitDelivered("moved");
+        cluster.runUntilDelivered("moved");
 
         assertThat(cluster.ledger("a", "moved")).isEqualTo(Map.of("A", 3200L));
         assertThat(cluster.received("b", "moved")).isEmpty();
@@ -177,8 +170,9 @@ class SelectionFlowTest {
         assertThat(openDiscrepancies("orphan", "not-selected")).isOne();
 
         cluster.reconfigure(CONFIG.replace("['b']", "['b', 'c']"));
-        await().atMost(Duration.ofSeconds(60)).until(() -> openDiscrepancies("orphan", "not-selected") == 0);
-        cluster.awaitDelivered("orphan");
+        cluster.gateway().advance(Duration.ofMinutes(1));
+        assertThat(openDiscrepancies("orphan", "not-selected")).isZero();
+        cluster.runUntilDelivered("orphan");
 
         assertThat(cluster.ledger("b", "orphan")).isEqualTo(Map.of("A", 4200L));
     }
@@ -194,7 +188,7 @@ class SelectionFlowTest {
 
     private TaskId send(String endpoint, String account, PaymentEvent event) {
         TaskId task = cluster.send(endpoint, account, event);
-        cluster.awaitDelivered(account);
+        cluster.runUntilDelivered(account);
         return task;
     }
 

@@ -22,6 +22,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import tallygate.blackbox.StripeCallback;
@@ -187,6 +189,27 @@ public final class SteppedGateway implements AutoCloseable {
             }
             if (ran.isEmpty()) {
                 LockSupport.parkNanos(200_000);
+            }
+        }
+    }
+
+    /** Runs the action while every node runs its due jobs on a thread of its own, so that they race. */
+    public void whileNodesWork(Runnable action) {
+        var isOver = new AtomicBoolean();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (SteppedNode node : nodes) {
+                threads.execute(() -> {
+                    while (!isOver.get()) {
+                        if (node.scheduler().runDue().isEmpty()) {
+                            LockSupport.parkNanos(200_000);
+                        }
+                    }
+                });
+            }
+            try {
+                action.run();
+            } finally {
+                isOver.set(true);
             }
         }
     }

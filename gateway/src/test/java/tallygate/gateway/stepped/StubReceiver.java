@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tallygate.gateway.json.PlainJson;
 
 /** An HTTP server that stands in for receivers, saga participants and providers' APIs. It records every call. */
@@ -110,10 +111,14 @@ public final class StubReceiver implements AutoCloseable {
      * is booked too. Orders at zero are left out.
      */
     public Map<String, Long> orders(String pathPrefix) {
+        return orders(request -> request.target().startsWith(pathPrefix));
+    }
+
+    public Map<String, Long> orders(Predicate<Request> isOfShop) {
         Map<String, Long> orders = new HashMap<>();
         Set<String> keys = new HashSet<>();
         for (Call call : calls) {
-            if (call.request().target().startsWith(pathPrefix) && call.reply().status() < 300) {
+            if (isOfShop.test(call.request()) && call.reply().status() < 300) {
                 JsonNode envelope = call.request().json();
                 String order = envelope.path("bizId").asText();
                 if (!order.isEmpty() && keys.add(call.request().key())) {
