@@ -127,7 +127,7 @@ public record CompletenessCertificate(
             if (total.kind() == RowKind.NOT_CAPTURED && !EXCLUDED_FROM_SUMS.contains(total.result())) {
                 byKind.computeIfAbsent("pay " + total.currency(), _ -> new long[2])[1] -= total.sumMinor();
             }
-            if (total.kind().isPaymentOrRefund() && !EXCLUDED_FROM_SUMS.contains(total.result())) {
+            if (total.kind().isSummed() && !EXCLUDED_FROM_SUMS.contains(total.result())) {
                 byKind.computeIfAbsent(total.kind().label() + " " + total.currency(), _ -> new long[2])[1] +=
                         total.sumMinor();
             }

@@ -27,15 +27,17 @@ final class CertificateSql {
         """ + IN_DAY + " GROUP BY t.endpoint, state, linked, recovered";
 
     /**
-     * What is booked and delivered for a file's payments and refunds. A booking counts for its first row only. Rows that an
-     * earlier version matched have no booked amount, and count with their own.
+     * What is booked and delivered for a file's rows. A booking counts only for its first row of the day, and for the first row
+     * with the same ids on any day. Rows that an earlier version matched have no booked amount, and count with their own.
      */
     static final String LISTED_SUMS = """
         SELECT r.kind, COALESCE(r.booked_currency, r.currency) AS in_currency, SUM(COALESCE(r.booked_minor, r.gross_minor)) AS sum_minor
           FROM statement_row r FORCE INDEX (PRIMARY)
           LEFT JOIN statement_row e FORCE INDEX (k_task)
-            ON e.task_id = r.task_id AND e.kind = r.kind AND e.bill_day = r.bill_day AND (e.file_id, e.line) < (r.file_id, r.line)
-         WHERE r.file_id = ? AND r.line > ? AND r.line <= ? AND r.kind IN ({row.pay}, {row.refund}) AND r.task_id IS NOT NULL AND e.file_id IS NULL
+            ON e.task_id = r.task_id AND e.kind = r.kind AND (e.file_id, e.line) < (r.file_id, r.line)
+           AND (e.bill_day = r.bill_day OR e.txn = r.txn AND e.movement = r.movement)
+         WHERE r.file_id = ? AND r.line > ? AND r.line <= ? AND r.task_id IS NOT NULL AND e.file_id IS NULL
+           AND r.kind IN ({row.pay}, {row.refund}, {row.refund_reversed}, {row.chargeback}, {row.chargeback_reversed})
          GROUP BY r.kind, in_currency
         HAVING in_currency <> ''
         """;

@@ -53,6 +53,11 @@ public enum RowKind {
         return this == PAY || this == REFUND;
     }
 
+    /** Whether a day's sum of such rows must equal that of the ledger entries which they list. */
+    public boolean isSummed() {
+        return isPaymentOrRefund() || this == REFUND_REVERSED || this == CHARGEBACK || this == CHARGEBACK_REVERSED;
+    }
+
     /** 1 if the merchant collects money, -1 if a payer gets it back, otherwise 0. */
     public int sign() {
         return switch (this) {

@@ -290,11 +290,7 @@ class MonthEndTest extends ReconcileRig {
                                 "txn_9,2026-05-07 12:00:00,eur,-39.00,0.00,-39.00,payout,po_9,,,\n"));
     }
 
-    @Tag("ci")
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aMonthWithKnownBalancesNeverClosesWithARowOfAnyKindDroppedRepeatedOrAltered(boolean isPayPal)
-            throws Exception {
+    private void bookEveryKind(boolean isPayPal) {
         IntakeStore intake = intake("webhooks");
         book(intake, "paid", "pi_1", 1, 1100, "2026-05-02T09:00:00Z");
         book(intake, "paid", "pi_2", 2, 1200, "2026-05-03T09:00:00Z");
@@ -304,6 +300,37 @@ class MonthEndTest extends ReconcileRig {
             book(intake, "charged-back", "du_2", 2, 1200, "2026-05-06T10:00:00Z");
             book(intake, "evt_won", "chargeback-reversed", "du_2", 2, 1200, "2026-05-07T10:00:00Z");
         }
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(strings = {"$1T23:30:00", "2026-05-08T10:00:00", "2026-05-01T10:00:00"})
+    void aMovementOfAnyKindThatIsListedTwiceKeepsTheMonthOpen(String secondTime) throws Exception {
+        bookEveryKind(false);
+        List<String> movements = everyKindOfRow(false).subList(0, 6);
+        String statement = HEADER + String.join("", movements);
+        Reconciliation reconciliation = reconciliation();
+        List<String> sums = List.of("Payments", "Refunds", "Failed refunds", "Chargebacks", "Reversed chargebacks");
+
+        for (int i = 0; i < sums.size(); i++) {
+            String again = movements.get(i + 1).replaceFirst("(2026-05-0\\d) [\\d:]+", secondTime.replace('T', ' '));
+            String sum = sums.get(i) + ": the statement has";
+            assertThat(close(reconciliation, STRIPE, statement + again).days())
+                    .as(again)
+                    .flatMap(PeriodReport.Day::reasons)
+                    .map(Sentence::english)
+                    .anyMatch(reason -> reason.startsWith(sum));
+        }
+        assertThat(close(reconciliation, STRIPE, statement).isComplete()).isTrue();
+        assertThat(rig().number("SELECT COUNT(*) FROM ledger_entry")).isEqualTo(6);
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMonthWithKnownBalancesNeverClosesWithARowOfAnyKindDroppedRepeatedOrAltered(boolean isPayPal)
+            throws Exception {
+        bookEveryKind(isPayPal);
         Account account = account(
                 isPayPal ? new StatementFormat.PayPal() : new StatementFormat.Stripe(), Account.RecoveryMode.NEVER);
         String header = isPayPal
