@@ -10,7 +10,7 @@ import tallygate.project.InstalledPrograms;
 
 /** Debian's Chromium under Playwright; nothing is downloaded. */
 final class HeadlessChromium implements AutoCloseable {
-    private static final Path PROGRAM = Path.of("/usr/bin/chromium");
+    private static final Path PROGRAM = Path.of("/usr/bin/chromium-headless-shell");
     /** Without this font, Chinese screenshots show boxes. */
     private static final Path HAN = Path.of("/usr/share/fonts/truetype/wqy/wqy-microhei.ttc");
 
