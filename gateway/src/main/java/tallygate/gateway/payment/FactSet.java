@@ -2,6 +2,7 @@ package tallygate.gateway.payment;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,20 +98,26 @@ final class FactSet {
                 find(task.event().id()).ifPresent(fact -> restored.addAll(restore(fact)));
             }
         }
-        for (PaymentTask task : tasks) {
-            if (task.info().isVoided() && !restored.contains(task.event().id())) {
-                find(task.event().id())
-                        .filter(fact -> !fact.isVoided())
-                        .ifPresent(fact -> put(fact.with(Admission.MOVEMENT_VOIDED)));
+        all().stream().filter(fact -> fact.admission().coversMovement()).forEach(this::voidRestOfMovement);
+        List<Fact> marked = tasks.stream()
+                .filter(task -> task.info().isVoided() && !restored.contains(task.event().id()))
+                .flatMap(task -> find(task.event().id()).stream())
+                .toList();
+        // In a rebuild every task of a voided movement is marked. They must become one void, so that one undo restores them all.
+        Comparator<Fact> widestFirst = Comparator.comparing(
+                fact -> marked.stream().anyMatch(other -> other.isSameMovement(fact) && !fact.isSameMovement(other)));
+        for (Fact fact : marked.stream().sorted(widestFirst).toList()) {
+            if (!find(fact.eventId()).orElseThrow().isVoided()) {
+                put(fact.with(Admission.MOVEMENT_VOIDED));
+                voidRestOfMovement(fact);
             }
         }
-        for (Fact voided : all()) {
-            if (voided.admission().coversMovement()) {
-                all().stream()
-                        .filter(other -> !other.isVoided() && voided.isSameMovement(other))
-                        .forEach(other -> put(other.with(new Admission(State.VOIDED, voided.eventId()))));
-            }
-        }
+    }
+
+    private void voidRestOfMovement(Fact voided) {
+        all().stream()
+                .filter(other -> !other.isVoided() && voided.isSameMovement(other))
+                .forEach(other -> put(other.with(new Admission(State.VOIDED, voided.eventId()))));
     }
 
     /** Admits the event and those that were voided with it, and returns their ids. */

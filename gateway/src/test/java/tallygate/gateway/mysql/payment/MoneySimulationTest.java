@@ -18,14 +18,14 @@ import tallygate.gateway.mysql.TestDatabases;
 
 /**
  * Histories of one payment on a real database: intake, booking, deliveries with every outcome, crashes, operators, expiry,
- * changed routes and rollbacks. {@code -Dmoney.seed=N} replays one seed, and {@code -Dsim.histories} sets how many run.
+ * changed routes and rollbacks. {@code -Dmoney.seed=N} sets the first seed, and {@code -Dsim.histories} how many follow.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MoneySimulationTest {
     private static final long FIRST_SEED = Long.getLong("money.seed", 0);
     /** A history here costs as much as many in memory. */
     private static final int SEEDS =
-            System.getProperty("money.seed") != null ? 1 : Math.max(1, Integer.getInteger("sim.histories", 300) / 15);
+            Math.max(1, Integer.getInteger("sim.histories", System.getProperty("money.seed") == null ? 300 : 0) / 15);
 
     private final RealRig rig = new RealRig(TestDatabases.embedded());
 
@@ -81,6 +81,9 @@ class MoneySimulationTest {
         a void after a waiting reversal has taken the order | CHECKOUT | HTTP | false | SEND 11, SEND 26, VOID
         a rebuild while a carrier with a sibling is held | CHECKOUT | HTTP | false | SEND 7, SEND 1, REVOKE_KEY, REBUILD
         a hold of a voided entry whose reversal is under way | RUNNING_TOTALS | HTTP | false | SEND 1, CLAIM, RESPOND 5, VOID, BOOK_DUE, REVOKE_KEY
+        a void is undone after a rebuild | PARTIAL_CAPTURE | HTTP | false | SEND 1, VOID, SEND 1, REBUILD, UNDO_VOID
+        the same when the capture came first | PARTIAL_CAPTURE | HTTP | false | SEND 6, SEND 1, DELIVER_ALL, VOID, REBUILD, UNDO_VOID
+        the same with two stages | TWO_STAGES | HTTP | false | SEND 1, SEND 1, DELIVER_ALL, VOID, REBUILD, UNDO_VOID
         a rebuild while running totals are held | RUNNING_TOTALS | HTTP | false | SEND 7, SEND 11, REVOKE_KEY, REBUILD
         """)
     void soDoTheseHistories(
