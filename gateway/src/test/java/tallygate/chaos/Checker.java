@@ -153,12 +153,17 @@ final class Checker {
     private void movesLegal() {
         Set<String> byHand =
                 evidence.audited().stream().map(Evidence.Audited::object).collect(Collectors.toSet());
+        Set<Long> siblings =
+                evidence.rows().stream().filter(Row::isLinked).map(Row::id).collect(Collectors.toSet());
         Map<Long, Integer> epochs = new TreeMap<>();
         for (Move move : evidence.moves()) {
             String what = "task " + move.task() + " moved " + move.from() + " to " + move.to();
             TaskStatus from = TaskStatus.of(move.from());
             TaskStatus to = TaskStatus.of(move.to());
-            if (from != to && !from.next().contains(to)) {
+            // Booking completes an event whose effect another task carries, without an attempt.
+            boolean isSuppressed =
+                    from == TaskStatus.PENDING && to == TaskStatus.SUCCESS && siblings.contains(move.task());
+            if (from != to && !from.next().contains(to) && !isSuppressed) {
                 flag("I4", what + ", which is no legal move");
             }
             boolean isTerminal =

@@ -176,7 +176,7 @@ class CheckerTest {
                 Arguments.of(
                         "I3: evt_1 was ended by a try",
                         deliveries(FIRST, new Delivery("key-1", "evt_1", 1, Optional.of(AT.plusSeconds(9)), false))),
-                Arguments.of("I4: task 7 moved 0 to 2", moves(new Move(7, 0, 2, 1, 1, 1, 0, AT))),
+                Arguments.of("I4: task 3 moved 0 to 2", moves(new Move(3, 0, 2, 1, 1, 1, 0, AT))),
                 Arguments.of("I4: task 7 moved 3 to 0", moves(new Move(7, 3, 0, 1, 1, 1, 0, AT))),
                 Arguments.of("I4: task 7 moved 0 to 1 without", moves(new Move(7, 0, 1, 1, 1, 1, 0, AT))),
                 Arguments.of("I4: task 7 moved 1 to 1 with", moves(new Move(7, 1, 1, 3, 2, 1, 0, AT))),

@@ -36,7 +36,10 @@ public enum TaskStatus {
         throw new IllegalArgumentException("task status must be 0..4, was " + code);
     }
 
-    /** The legal transitions. PROCESSING to itself is the takeover of an expired lease, with the next epoch. */
+    /**
+     * The transitions of workers and operators. PROCESSING to itself is the takeover of an expired lease, with the next epoch.
+     * Booking also completes a pending task whose effect another one carries.
+     */
     public Set<TaskStatus> next() {
         return switch (this) {
             case PENDING -> EnumSet.of(PROCESSING, COMPENSATED);
