@@ -6,12 +6,15 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,10 +27,15 @@ class SoakIT {
     /** Code is still being compiled and caches are being filled before that. */
     private static final double SETTLED_AFTER = 0.34;
 
+    /** Per connection. */
+    private static final int CACHED_STATEMENTS_MAX = 256;
+
     @TempDir
     private Path folder;
 
     private record Sample(long events, long heapBytes, long residentBytes, long threads, long descriptors) {}
+
+    private record LiveObjects(String type, long count, long bytes) {}
 
     @Test
     void nothingGrowsUnderASteadyLoad() throws Exception {
@@ -128,29 +136,46 @@ class SoakIT {
     private static Sample sample(RunningGateway gateway) throws Exception {
         long pid = gateway.pid();
         // Twice: what the first collection only makes ready is gone after the second.
-        collect(pid);
-        collect(pid);
+        liveObjects(pid);
+        List<LiveObjects> live = liveObjects(pid);
+        assertThat(sum(live, "com.mysql.cj.jdbc.ServerPreparedStatement"::equals, LiveObjects::count))
+                .as("prepared statements")
+                .isBetween(
+                        1L,
+                        CACHED_STATEMENTS_MAX
+                                * sum(live, "com.mysql.cj.jdbc.ConnectionImpl"::equals, LiveObjects::count));
+        // Each new batch size adds to the driver's bounded statement cache, whose byte arrays weigh less than its other
+        // objects.
+        long statementCache = 2 * sum(live, type -> type.startsWith("com.mysql.cj."), LiveObjects::bytes);
         return new Sample(
                 (long) gateway.metric("tallygate_work_total", "outcome=\"done\""),
-                gateway.get("/metrics")
-                        .body()
-                        .lines()
-                        .filter(line -> line.startsWith("jvm_memory_used_bytes{area=\"heap\""))
-                        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-                        .sum(),
+                sum(live, _ -> true, LiveObjects::bytes) - statementCache,
                 status(pid, "VmRSS:") * 1024,
                 status(pid, "Threads:"),
                 descriptors(pid));
     }
 
-    private static void collect(long pid) throws IOException, InterruptedException {
+    /** Collects the garbage first. */
+    private static List<LiveObjects> liveObjects(long pid) throws IOException, InterruptedException {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        assertThat(new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.run")
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor())
-                .isZero();
+        Process process = new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.class_histogram")
+                .redirectErrorStream(true)
+                .start();
+        String histogram = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(histogram).isZero();
+        return Pattern.compile("(?m)^ *\\d+: +(\\d+) +(\\d+) +(\\S+)")
+                .matcher(histogram)
+                .results()
+                .map(line ->
+                        new LiveObjects(line.group(3), Long.parseLong(line.group(1)), Long.parseLong(line.group(2))))
+                .toList();
+    }
+
+    private static long sum(List<LiveObjects> live, Predicate<String> isType, ToLongFunction<LiveObjects> of) {
+        return live.stream()
+                .filter(objects -> isType.test(objects.type()))
+                .mapToLong(of)
+                .sum();
     }
 
     private static long status(long pid, String name) throws IOException {
