@@ -117,10 +117,10 @@ class ScaleOutIT {
         }
     }
 
-    /** The steps of one payment can wait for each other, depending on the machine's load, so these waits are only logged. */
+    /** The steps of one payment can wait for each other, depending on the machine's load. A shared lock would make most events wait. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void booksCheckoutsAndCountsLockWaits(int nodes) throws Exception {
+    void booksCheckoutsWithFewLockWaits(int nodes) throws Exception {
         TestDatabase database = TestDatabases.embedded();
         try (var receiver = new Receiver();
                 var load = new ProviderLoad()) {
@@ -136,7 +136,9 @@ class ScaleOutIT {
             load.end();
 
             assertBooked(load, receiver, database::connect);
-            log.warn("{} gateways: {} row lock waits for {} events", nodes, lockWaits(database) - before, load.sent());
+            long waits = lockWaits(database) - before;
+            log.warn("{} gateways: {} row lock waits for {} events", nodes, waits, load.sent());
+            assertThat(waits).as("row lock waits").isLessThan(load.sent() / (nodes == 1 ? 100 : 15));
         }
     }
 
