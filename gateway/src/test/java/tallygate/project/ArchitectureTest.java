@@ -123,7 +123,6 @@ class ArchitectureTest {
             "config", Set.of(),
             "signature", Set.of(),
             "callback", Set.of("signature"),
-            "loadtest", Set.of("signature"),
             "gateway", Set.of("config", "signature", "callback"));
 
     @ArchTest
@@ -162,9 +161,13 @@ class ArchitectureTest {
                     .should()
                     .dependOnClassesThat(resideInAnyPackage(
                             forbidden.stream().map(s -> "tallygate." + s + "..").toArray(String[]::new)))
-                    .allowEmptyShould(true)
                     .check(classes);
         });
+        assertThat(classes.stream()
+                        .map(type -> type.getPackageName().split("\\.")[1])
+                        .distinct())
+                .as("every module on the gateway's class path has a rule")
+                .containsExactlyInAnyOrderElementsOf(MODULES.keySet());
     }
 
     /** Only a commit produces a receipt, and only a receipt a success response. */
