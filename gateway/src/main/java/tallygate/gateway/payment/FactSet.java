@@ -100,10 +100,12 @@ final class FactSet {
         }
         all().stream().filter(fact -> fact.admission().coversMovement()).forEach(this::voidRestOfMovement);
         List<Fact> marked = tasks.stream()
-                .filter(task -> task.info().isVoided() && !restored.contains(task.event().id()))
+                .filter(task -> task.info().isVoided()
+                        && !restored.contains(task.event().id()))
                 .flatMap(task -> find(task.event().id()).stream())
                 .toList();
-        // In a rebuild every task of a voided movement is marked. They must become one void, so that one undo restores them all.
+        // In a rebuild every task of a voided movement is marked. They must become one void, so that one undo restores
+        // them all.
         Comparator<Fact> widestFirst = Comparator.comparing(
                 fact -> marked.stream().anyMatch(other -> other.isSameMovement(fact) && !fact.isSameMovement(other)));
         for (Fact fact : marked.stream().sorted(widestFirst).toList()) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Role;
+import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.Header;
 
@@ -78,6 +79,26 @@ class ApiTest {
             after = page.has("next") ? "&after=" + page.get("next").asText() : "";
         } while (!after.isEmpty());
         assertThat(read).isEqualTo(made);
+    }
+
+    @Test
+    void onlyAWebhookShowsAsReceivedAndVerified() {
+        TaskId webhook = rig.task("evt-webhook");
+        TaskId recovered = rig.task("evt-recovered");
+        TaskId submitted = rig.task("evt-submitted");
+        rig.change(
+                "UPDATE async_task SET remote_address = ? WHERE id = ?",
+                RecoveredRequests.FROM_EVENT_LIST,
+                recovered.value());
+        rig.change("UPDATE async_task SET provider = '', endpoint = '' WHERE id = ?", submitted.value());
+
+        assertThat(List.of(webhook, recovered, submitted))
+                .map(task ->
+                        json(rig.get("/api/v1/tasks/" + task + "/timeline")).findValuesAsText("kind"))
+                .containsExactly(List.of("received", "verified"), List.of("recovered"), List.of("submitted"));
+        Browser reader = rig.signIn("historian", Role.VIEWER);
+        assertThat(body(reader.get("/tasks/" + recovered))).contains("Recovered from the provider");
+        assertThat(body(reader.get("/tasks/" + submitted))).contains("Submitted by your system");
     }
 
     @Test

@@ -255,7 +255,7 @@ public final class MySqlOperationsStore implements OperationsStore {
                     .map(String::valueOf)
                     .collect(Collectors.joining(", "));
             return new DeliveryCounts(
-                    number(session, OperationsSql.DELIVERED.formatted(lanes), from, until, DeliveryCounts.MAX),
+                    number(session, OperationsSql.PROCESSED.formatted(lanes), from, until, DeliveryCounts.MAX),
                     number(session, OperationsSql.FAILED_ATTEMPTS, from, until, DeliveryCounts.MAX));
         });
     }

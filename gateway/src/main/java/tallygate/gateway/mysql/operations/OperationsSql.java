@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.operations;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.task.RecoveredRequests;
 
 /** Console queries. Each scans a bounded range of one index. */
 public final class OperationsSql {
@@ -110,6 +111,9 @@ public final class OperationsSql {
          LIMIT 200
         """;
 
+    static final String IS_RECOVERED =
+            "SELECT 1 FROM async_task WHERE id = ? AND remote_address LIKE '" + RecoveredRequests.MARK + "%'";
+
     static final String PROBE_OF = """
         SELECT COALESCE(answered_at, due_at) AS at, asked, answer, detail
           FROM task_probe
@@ -167,7 +171,7 @@ public final class OperationsSql {
         """.formatted(LaneIds.BOOKING);
 
     /** For a finished task next_retry_time is when it finished. Naming every lane lets the time narrow the index range. */
-    static final String DELIVERED = """
+    static final String PROCESSED = """
         SELECT COUNT(*)
           FROM (SELECT 1 AS one FROM async_task FORCE INDEX (k_due)
                  WHERE status = {task.success} AND lane IN (%s) AND next_retry_time >= ? AND next_retry_time < ? LIMIT ?) some

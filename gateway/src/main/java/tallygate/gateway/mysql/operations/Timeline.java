@@ -72,10 +72,14 @@ final class Timeline {
         return all;
     }
 
-    private void arrival(TaskRow task) {
+    private void arrival(TaskRow task) throws SQLException {
         if (task.eventId().startsWith(FollowUp.EVENT_ID_PREFIX)
                 || task.eventType().equals(AdjustmentTasks.EVENT_TYPE)) {
             add(task.createdAt(), Actor.GATE, "created", task, task.eventType());
+        } else if (task.provider().isEmpty()) {
+            add(task.createdAt(), Actor.GATE, "submitted", task, task.eventType());
+        } else if (session.prepare(OperationsSql.IS_RECOVERED, task.id()).exists()) {
+            add(task.createdAt(), Actor.GATE, "recovered", task, task.eventType());
         } else {
             add(task.createdAt(), Actor.PROVIDER, "received", task, task.eventType());
             add(task.createdAt(), Actor.GATE, "verified", task, task.endpoint());

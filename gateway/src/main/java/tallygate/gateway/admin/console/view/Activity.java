@@ -32,7 +32,7 @@ public record Activity(List<Day> days, boolean isComplete) {
         /** How many rows the database read for it. */
         public long rows() {
             return totals.stream().mapToLong(LedgerStore.Sum::entries).sum()
-                    + deliveries.delivered()
+                    + deliveries.processed()
                     + deliveries.failedAttempts();
         }
 
@@ -49,7 +49,7 @@ public record Activity(List<Day> days, boolean isComplete) {
                 Map.entry("payments.yesterday", days.get(days.size() - 2)));
     }
 
-    /** The takings in the currencies with the most entries, then deliveries and failures. */
+    /** The takings in the currencies with the most entries, then processed events and failures. */
     public List<DayChart> charts(PageContext context) {
         Map<String, Long> entries = new TreeMap<>();
         days.forEach(
@@ -59,7 +59,7 @@ public record Activity(List<Day> days, boolean isComplete) {
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(CURRENCIES_MAX)
                 .forEach(currency -> charts.add(takings(context, currency.getKey())));
-        charts.add(counts(context, context.text("overview.tasks-delivered"), "count-flow", DeliveryCounts::delivered));
+        charts.add(counts(context, context.text("overview.events-processed"), "count-flow", DeliveryCounts::processed));
         charts.add(counts(
                 context, context.text("overview.failed-attempts"), "dispute-flow", DeliveryCounts::failedAttempts));
         return charts;
