@@ -194,12 +194,21 @@ public final class PaymentRebuilder {
         TaskId carrier = own.get(entry.key());
         boolean mayHaveRun = carrier != null
                 && find(carrier)
-                        .map(task -> task.progress().status() != TaskStatus.COMPENSATED)
+                        .map(task -> task.progress().status() != TaskStatus.COMPENSATED || wasBookedByHand(task))
                         .orElse(true);
         return !mayHaveRun
                 && entries.stream()
                         .anyMatch(other ->
                                 other.reverses().equals(entry.key().toString()) && !own.containsKey(other.key()));
+    }
+
+    /** For an ended carrier. When the ledger withdraws an entry, the event's own task gives up the key; a resolved one keeps it. */
+    private static boolean wasBookedByHand(PaymentTask task) {
+        return task.info().hasFinalAmount()
+                && !task.isRejected()
+                && !task.info().isFollowUp()
+                && !task.info().isIgnored()
+                && !task.info().isFromEarlierVersion();
     }
 
     private Optional<PaymentTask> find(TaskId id) {
