@@ -78,7 +78,7 @@ class Servers:
     def __init__(self, cleanup: ExitStack, home: Path, kept_data: Path | None) -> None:
         self.cleanup, self.home, self.books = cleanup, home, receiver.Books()
         data, port = kept_data or Path.cwd() / 'db', unused_port()
-        options = ['--no-defaults', f'--user={getpass.getuser()}', f'--datadir={data}']
+        options = ['--no-defaults', f'--user={getpass.getuser()}', f'--datadir={data}', f'--tmpdir={Path.cwd()}']
         if not (data / 'mysql').exists():
             subprocess.check_output(['mariadb-install-db', *options, '--skip-test-db', '--auth-root-authentication-method=normal'])
         self.database = self.start(Service('database', port, [

@@ -52,6 +52,7 @@ final class GaleraNode implements AutoCloseable {
                 "mariadb-install-db",
                 "--no-defaults",
                 "--datadir=" + data(),
+                "--tmpdir=" + this.folder.resolve("tmp"),
                 "--auth-root-authentication-method=normal",
                 "--skip-test-db");
         Files.writeString(configuration(), settings());

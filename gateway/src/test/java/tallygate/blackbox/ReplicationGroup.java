@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tallygate.deploy.Deployment;
+import tallygate.gateway.embedded.TestServers;
 import tallygate.project.MySqlProgram;
 import tallygate.project.TestPorts;
 
@@ -47,14 +48,16 @@ final class ReplicationGroup implements AutoCloseable {
 
     private Process launch(String mysqld, Path home, int port) throws IOException {
         String data = "--datadir=" + home.resolve("data");
-        var initialized =
-                Deployment.run(home, Map.of(), List.of(mysqld, "--no-defaults", USER, data, "--initialize-insecure"));
+        String temporary = TestServers.ownTemporaryFolder(home);
+        var initialized = Deployment.run(
+                home, Map.of(), List.of(mysqld, "--no-defaults", USER, data, temporary, "--initialize-insecure"));
         assertThat(initialized.exit()).as(initialized.text()).isZero();
         return new ProcessBuilder(
                         mysqld,
                         "--no-defaults",
                         USER,
                         data,
+                        temporary,
                         "--init-file=" + Files.writeString(home.resolve("init.sql"), ACCOUNTS),
                         "--socket=server.sock",
                         "--mysqlx=OFF",

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import tallygate.gateway.embedded.TestServers;
 import tallygate.project.InstalledPrograms;
 import tallygate.project.TestPorts;
 
@@ -97,6 +98,7 @@ final class MariaDb implements AutoCloseable {
                     "--no-defaults",
                     "--user=" + System.getProperty("user.name"),
                     "--datadir=" + half,
+                    TestServers.ownTemporaryFolder(half.resolveSibling(half.getFileName() + "-install")),
                     "--innodb-log-file-size=16M",
                     "--skip-test-db");
             Files.move(half, made);
@@ -118,7 +120,8 @@ final class MariaDb implements AutoCloseable {
                 "--no-defaults",
                 "--user=" + System.getProperty("user.name"),
                 "--datadir=" + folder.resolve("data"),
-                "--socket=" + "server.sock",
+                TestServers.ownTemporaryFolder(folder),
+                "--socket=server.sock",
                 "--pid-file=" + folder.resolve("server.pid"),
                 "--init-file=" + init,
                 "--bind-address=127.0.0.1",

@@ -106,11 +106,26 @@ public final class TestServers {
                 .address();
     }
 
+    /** A starting server deletes every temporary table in its folder, also those of other servers. */
+    public static String ownTemporaryFolder(Path home) {
+        try {
+            return "--tmpdir=" + Files.createDirectories(home.resolve("tmp")).toAbsolutePath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static ServerAddress startDebian(String name, String... options) {
         Folder folder = Folder.free(name);
         Path data = folder.path.resolve("data");
         if (!Files.isDirectory(data)) {
-            run(folder, "mariadb-install-db", "--no-defaults", "--datadir=" + data, "--skip-test-db");
+            run(
+                    folder,
+                    "mariadb-install-db",
+                    "--no-defaults",
+                    "--datadir=" + data,
+                    ownTemporaryFolder(folder.path),
+                    "--skip-test-db");
         }
         List<String> settings = new ArrayList<>(List.of("--skip-name-resolve", "--max-allowed-packet=64M"));
         settings.addAll(List.of(options));
@@ -122,7 +137,13 @@ public final class TestServers {
         Folder folder = Folder.free("mysql-" + Integer.toHexString(program.hashCode()));
         Path data = folder.path.resolve("data");
         if (!Files.isDirectory(data)) {
-            run(folder, program.toString(), "--no-defaults", "--datadir=" + data, "--initialize-insecure");
+            run(
+                    folder,
+                    program.toString(),
+                    "--no-defaults",
+                    "--datadir=" + data,
+                    ownTemporaryFolder(folder.path),
+                    "--initialize-insecure");
         }
         // A non-UTC zone exposes any dependence on the server's zone.
         // The performance schema and the log writer's own threads only cost CPU here.
@@ -146,6 +167,7 @@ public final class TestServers {
                     program.toString(),
                     "--no-defaults",
                     "--datadir=" + folder.path.resolve("data"),
+                    ownTemporaryFolder(folder.path),
                     "--socket=server.sock",
                     "--pid-file=" + folder.path.resolve("server.pid"),
                     "--init-file=" + init,
