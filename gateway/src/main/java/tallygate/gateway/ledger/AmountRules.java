@@ -174,7 +174,9 @@ final class AmountRules {
         long captured =
                 captures.stream().mapToLong(item -> item.report().minor()).sum();
         captures.forEach(item -> set(item, 0, paid.report().currency(), item.payment() + " capture"));
-        if (!paid.report().isFinal()) {
+        // A capture that arrives after an upgrade also corrects what the earlier version delivered.
+        if (!paid.report().isFinal()
+                || captures.stream().noneMatch(item -> item.report().isFinal())) {
             set(paid, Math.min(captured, paid.report().minor()), paid.report().currency(), poolOf(paid.effect()));
             corrected.add(paid.payment());
         }

@@ -144,6 +144,11 @@ public record Fact(
                         .isPresent();
     }
 
+    /** A capture of a payment that was booked as paid when it was authorised. */
+    public boolean isCorrectingCapture() {
+        return collects() && report.orElseThrow().basis() == Report.Basis.CORRECTS_PAYMENT;
+    }
+
     boolean collects() {
         return report.isPresent() && report.get().effect().collects();
     }

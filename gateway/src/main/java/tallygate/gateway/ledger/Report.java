@@ -10,7 +10,7 @@ import java.util.Optional;
  *     {@link #COLLECTED} both payments and captures
  * @param uncapturedMinor the released part of an authorisation, which the provider also reports as a refund, or {@link
  *     #RELEASE_ALREADY_OFFSET}
- * @param isFinal an earlier version has already delivered this amount, so no rule changes it
+ * @param isFinal an earlier version has already delivered this amount, so only a later partial capture changes it
  * @param deliveredOrder the order under which an earlier version delivered the effect; only an operator changes it
  */
 public record Report(

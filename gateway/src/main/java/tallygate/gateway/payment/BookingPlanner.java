@@ -71,7 +71,7 @@ public final class BookingPlanner {
             throw new IllegalArgumentException("more than " + TASKS_MAX + " tasks belong to one payment");
         }
         List<Entry> uncorrected =
-                correctsHistory() ? EntryRules.enter(Balance.of(facts.all()), before.entries()) : before.entries();
+                correctsHistory() ? EntryRules.enter(balanceWithoutCaptures(), before.entries()) : before.entries();
         facts.correct(this.tasks);
         this.balance = Balance.of(facts.all());
         this.entries = EntryRules.enter(balance, uncorrected);
@@ -121,10 +121,16 @@ public final class BookingPlanner {
 
     /** What an earlier version delivered must be entered first, or a correction would have nothing to reverse. */
     private boolean correctsHistory() {
-        return tasks.stream().anyMatch(PaymentTask::hasCorrection)
-                && tasks.stream()
+        return tasks.stream()
                         .anyMatch(task ->
-                                newTasks.contains(task.id()) && task.info().isFromEarlierVersion());
+                                newTasks.contains(task.id()) && task.info().isFromEarlierVersion())
+                && (tasks.stream().anyMatch(PaymentTask::hasCorrection)
+                        || facts.all().stream().anyMatch(Fact::isCorrectingCapture));
+    }
+
+    private Balance balanceWithoutCaptures() {
+        return Balance.of(
+                facts.all().stream().filter(fact -> !fact.isCorrectingCapture()).toList());
     }
 
     /** False if the tasks only add to the payment, which is the usual case, so that its stored tasks need not be read. */

@@ -85,6 +85,10 @@ class MoneySimulationTest {
         the same when the capture came first | PARTIAL_CAPTURE | HTTP | false | SEND 6, SEND 1, DELIVER_ALL, VOID, REBUILD, UNDO_VOID
         the same with two stages | TWO_STAGES | HTTP | false | SEND 1, SEND 1, DELIVER_ALL, VOID, REBUILD, UNDO_VOID
         the same for a saga that was resolved | TWO_STAGES | SAGA | false | SEND 230404, RESOLVE, VOID, REBUILD, UNDO_VOID
+        a partial capture of an earlier version's payment | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383
+        the same with a rebuild | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383, SEND 1, REBUILD
+        the same with a saga | PARTIAL_CAPTURE | SAGA | false | ROLL_BACK 703383
+        the same with a void that is undone | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383, SEND 1, VOID, REBUILD, UNDO_VOID
         a rebuild while running totals are held | RUNNING_TOTALS | HTTP | false | SEND 7, SEND 11, REVOKE_KEY, REBUILD
         """)
     void soDoTheseHistories(
