@@ -26,6 +26,9 @@ class HttpProbeTest {
     private static final List<OutcomeProbe.Question> QUESTIONS =
             List.of(question(1), question(2), question(3), question(4));
 
+    /** No test here is about the timeout, and reaching it would look like an ignored response. */
+    private static final Duration NEVER_REACHED = Duration.ofMinutes(1);
+
     private final List<Receiver> receivers = new ArrayList<>();
 
     @AfterEach
@@ -44,7 +47,7 @@ class HttpProbeTest {
     }
 
     private static Map<Long, OutcomeProbe.Answer> ask(URI url) throws InterruptedException {
-        var probe = new HttpProbe(new HttpProbe.Settings(url, Duration.ofSeconds(1), List.of(SECRET)), TOOLS);
+        var probe = new HttpProbe(new HttpProbe.Settings(url, NEVER_REACHED, List.of(SECRET)), TOOLS);
         try {
             return probe.ask(QUESTIONS);
         } finally {
