@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
@@ -194,7 +195,8 @@ public final class PaymentRebuilder {
         TaskId carrier = own.get(entry.key());
         boolean mayHaveRun = carrier != null
                 && find(carrier)
-                        .map(task -> task.progress().status() != TaskStatus.COMPENSATED || wasBookedByHand(task))
+                        .map(task -> task.progress().status() != TaskStatus.COMPENSATED
+                                || mayBeBookedByHand(task, entry, own.keySet()))
                         .orElse(true);
         return !mayHaveRun
                 && entries.stream()
@@ -202,13 +204,20 @@ public final class PaymentRebuilder {
                                 other.reverses().equals(entry.key().toString()) && !own.containsKey(other.key()));
     }
 
-    /** For an ended carrier. When the ledger withdraws an entry, the event's own task gives up the key; a resolved one keeps it. */
-    private static boolean wasBookedByHand(PaymentTask task) {
+    /**
+     * An ended carrier does not show whether an operator resolved it or a void stopped it. In doubt it counts as resolved, so
+     * that a later entry goes to an operator instead of being booked twice. A route that took a correction was not in that state.
+     */
+    private static boolean mayBeBookedByHand(PaymentTask task, Entry entry, Set<EffectKey> carried) {
         return task.info().hasFinalAmount()
+                && task.booking().order().equals(entry.order())
                 && !task.isRejected()
                 && !task.info().isFollowUp()
                 && !task.info().isIgnored()
-                && !task.info().isFromEarlierVersion();
+                && !task.info().isFromEarlierVersion()
+                && carried.stream()
+                        .noneMatch(key -> !key.equals(entry.key())
+                                && EntryRules.correctedEffect(key).equals(entry.effect()));
     }
 
     private Optional<PaymentTask> find(TaskId id) {

@@ -89,6 +89,9 @@ class MoneySimulationTest {
         the same with a rebuild | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383, SEND 1, REBUILD
         the same with a saga | PARTIAL_CAPTURE | SAGA | false | ROLL_BACK 703383
         the same with a void that is undone | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383, SEND 1, VOID, REBUILD, UNDO_VOID
+        a rebuild after an undelivered entry was voided and restored | FAILED_CAPTURE | NARROW | true | SEND 1039910, SEND 750386, VOID 896919, SEND 1015049, SEND 549729, UNDO_VOID 227814, REBUILD
+        a rebuild between that void and its undo | RUNNING_TOTALS | HTTP | false | SEND 1, VOID, REBUILD, UNDO_VOID
+        the same for a saga | RUNNING_TOTALS | SAGA | false | SEND 1, VOID, REBUILD, UNDO_VOID
         a rebuild while running totals are held | RUNNING_TOTALS | HTTP | false | SEND 7, SEND 11, REVOKE_KEY, REBUILD
         """)
     void soDoTheseHistories(
