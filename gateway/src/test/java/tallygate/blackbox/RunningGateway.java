@@ -54,7 +54,8 @@ public final class RunningGateway implements AutoCloseable {
 
     /** @param errors where its standard error goes: a file, or a pipe that somebody reads */
     public RunningGateway(Path folder, String rest, Map<String, String> environment, Path errors) throws IOException {
-        this(folder, rest, environment, errors, List.of("setsid"));
+        // A build that runs under nohup would otherwise pass on its ignored SIGHUP.
+        this(folder, rest, environment, errors, List.of("env", "--default-signal=HUP", "setsid"));
     }
 
     /** @param through a command that runs the launcher: {@code setsid}, or one that also takes something away from it */

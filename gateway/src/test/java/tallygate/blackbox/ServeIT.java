@@ -19,10 +19,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.project.TestPorts;
 
 /** One gateway with its embedded database. Each test uses its own events. */
 class ServeIT {
     private static final String SECRET = "whsec_blackbox0123456789";
+    private static final String NO_RELOAD = "SIGHUP will not reload";
     private static final Duration SOON = Duration.ofSeconds(20);
 
     @TempDir
@@ -222,6 +224,19 @@ class ServeIT {
                 .until(() -> gateway.callback("/callbacks/second", callback.body(), callback.headers())
                                 .statusCode()
                         == 404);
+        assertThat(gateway.wholeLog()).doesNotContain(NO_RELOAD);
+    }
+
+    @Test
+    void warnsThatSighupDoesNotReloadUnderNohup(@TempDir Path own) throws Exception {
+        String absent = """
+            database: { url: "jdbc:mysql://127.0.0.1:%d/none", username: none, password: none }
+            """.formatted(TestPorts.next());
+        try (var detached = new RunningGateway(
+                own, absent + config(""), Map.of(), own.resolve("log.txt"), List.of("nohup", "setsid"))) {
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(detached.wholeLog()).contains(NO_RELOAD, "Use tallygate reload"));
+        }
     }
 
     @Test

@@ -27,8 +27,13 @@ final class SighupHandler {
             };
             Object proxy =
                     Proxy.newProxyInstance(SighupHandler.class.getClassLoader(), new Class<?>[] {handler}, onSignal);
-            signal.getMethod("handle", signal, handler)
+            Object previous = signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), proxy);
+            // The JVM installs no handler for a signal that was ignored when it started.
+            if (handler.getField("SIG_IGN").get(null).equals(previous)) {
+                log.warn("SIGHUP will not reload the configuration: this process was started with it ignored, "
+                        + "for example by nohup. Use tallygate reload.");
+            }
         } catch (ReflectiveOperationException e) {
             log.warn("This JVM cannot handle SIGHUP ({}); use tallygate reload", e.toString());
         }
