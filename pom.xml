@@ -49,7 +49,7 @@
     <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. -->
     <test.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Djazzer.hooks=${fuzz.hooks} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8</test.jvm>
     <test.preload/>
-    <lint.jit>1</lint.jit>
+    <javac.jit>1</javac.jit>
     <lint.phase>none</lint.phase>
     <licences.phase>none</licences.phase>
     <!-- The SBOM takes a minute and a half, so only releases and the full tier build it. -->
@@ -405,8 +405,10 @@
           <fork>true</fork>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <!-- a compile is short: the first compiler and one collector thread cost less than they save -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <!-- Most compiles are short: the first JIT compiler, little inlining and one collector thread cost least. -->
+            <arg>-J-XX:TieredStopAtLevel=${javac.jit}</arg>
+            <arg>-J-XX:FreqInlineSize=50</arg>
+            <arg>-J-XX:InlineSmallCode=500</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms1500m</arg>
             <arg>-J-XX:MetaspaceSize=128m</arg>
@@ -436,7 +438,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/lint</outputDirectory>
               <failOnWarning>${lint.fail}</failOnWarning>
-              <compilerArgs combine.children="append"><arg>-J-XX:TieredStopAtLevel=${lint.jit}</arg><arg>-Xlint:all,-processing,-path</arg><arg>${lint.plugin}</arg></compilerArgs>
+              <compilerArgs combine.children="append"><arg>-Xlint:all,-processing,-path</arg><arg>${lint.plugin}</arg></compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
@@ -450,7 +452,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/lint-tests</outputDirectory>
               <failOnWarning>${lint.fail}</failOnWarning>
-              <compilerArgs combine.children="append"><arg>-J-XX:TieredStopAtLevel=${lint.jit}</arg><arg>-Xlint:all,-processing,-path,-try</arg><arg>${lint.plugin.test}</arg></compilerArgs>
+              <compilerArgs combine.children="append"><arg>-Xlint:all,-processing,-path,-try</arg><arg>${lint.plugin.test}</arg></compilerArgs>
               <annotationProcessorPaths>
                 <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>

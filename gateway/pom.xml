@@ -11,8 +11,8 @@
   <properties>
     <!-- Each fork starts its own servers, on its own ports. -->
     <forkCount>2</forkCount>
-    <!-- Linting this module takes long enough for the optimizing compiler to pay off. -->
-    <lint.jit>4</lint.jit>
+    <!-- Compiling this module takes long enough for the optimizing JIT compiler to pay off, on an otherwise idle core. -->
+    <javac.jit>4</javac.jit>
   </properties>
 
   <dependencies>
