@@ -71,7 +71,11 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
+        <configuration>
+          <outputDirectory>${project.build.directory}/lib</outputDirectory>
+          <!-- The jar names its libraries, because an upgrade in place leaves earlier ones beside them. -->
+          <archive><manifest><addClasspath>true</addClasspath></manifest></archive>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -18,11 +18,6 @@
 
   <fileSets>
     <fileSet>
-      <directory>src/distribution/bin</directory>
-      <outputDirectory>bin</outputDirectory>
-      <fileMode>0755</fileMode>
-    </fileSet>
-    <fileSet>
       <directory>src/distribution</directory>
       <outputDirectory>.</outputDirectory>
       <!-- config holds the pages that the systemd unit and example configuration of earlier versions name. -->

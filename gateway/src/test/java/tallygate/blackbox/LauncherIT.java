@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,7 +67,9 @@ class LauncherIT {
             """.formatted(exitOfCreation)));
         Path launcher = Files.copy(RunningGateway.launcher(), bin.resolve("tallygate"));
         Path lib = Files.createDirectory(folder.resolve("lib"));
-        Files.writeString(lib.resolve("tallygate.aot"), "old");
+        String name = gatewayJar().replace(".jar", ".aot");
+        Files.writeString(lib.resolve(name), "old");
+        Path ofEarlierVersion = Files.writeString(lib.resolve("tallygate.aot"), "earlier");
         Path ofAnotherRun = Files.writeString(lib.resolve("tallygate.aot.1.new"), "unfinished");
         Files.setLastModifiedTime(Files.createFile(lib.resolve("tallygate.aot.2.seen")), FileTime.fromMillis(0));
 
@@ -73,9 +77,56 @@ class LauncherIT {
                 folder, Map.of("JAVA_HOME", folder.toString()), List.of("sh", launcher.toString(), "record-start"));
 
         assertThat(said.exit()).as(said.text()).isEqualTo(exitOfCreation);
-        assertThat(lib.resolve("tallygate.aot")).hasContent(cache);
+        assertThat(lib.resolve(name)).hasContent(cache);
+        assertThat(Files.deleteIfExists(ofEarlierVersion)).isEqualTo(exitOfCreation != 0);
         assertThat(ofAnotherRun).hasContent("unfinished");
-        assertThat(lib.toFile().list()).containsExactlyInAnyOrder("tallygate.aot", "tallygate.aot.1.new");
+        assertThat(lib.toFile().list()).containsExactlyInAnyOrder(name, "tallygate.aot.1.new");
+    }
+
+    @Test
+    void usesOnlyTheJarsAndTheCacheOfItsOwnBuild() throws IOException {
+        Path bin = fakePrograms(Map.of("java", "printf '%s\\n' \"$@\""));
+        Path launcher = Files.copy(RunningGateway.launcher(), bin.resolve("tallygate"));
+        Path lib = Files.createDirectory(folder.resolve("lib"));
+        for (String earlier : List.of(
+                "tallygate-gateway-0.3.0.jar",
+                "netty-common-4.1.0.Final.jar",
+                "tallygate.aot",
+                "tallygate-gateway-0.3.0.aot")) {
+            Files.createFile(lib.resolve(earlier));
+        }
+
+        List<String> options = Deployment.run(
+                        folder, Map.of("JAVA_HOME", folder.toString()), List.of("sh", launcher.toString(), "--version"))
+                .text()
+                .lines()
+                .toList();
+
+        assertThat(options).noneMatch(option -> option.contains("AOTCache"));
+        assertThat(options.get(options.indexOf("-cp") + 1).split(":"))
+                .containsExactlyInAnyOrderElementsOf(
+                        shippedJars().map(jar -> lib.resolve(jar).toString()).toList());
+    }
+
+    @Test
+    void findsItsFolderWithCdpathExported() {
+        Path home = RunningGateway.launcher().getParent().getParent();
+
+        var said = Deployment.run(home, Map.of("CDPATH", ".:" + folder), List.of("sh", "bin/tallygate", "--version"));
+
+        assertThat(said.text()).startsWith("tallygate ");
+    }
+
+    private static Stream<String> shippedJars() {
+        Path lib = RunningGateway.launcher().getParent().resolveSibling("lib");
+        return Stream.of(lib.toFile().list()).filter(name -> name.endsWith(".jar"));
+    }
+
+    private static String gatewayJar() {
+        return shippedJars()
+                .filter(name -> name.startsWith("tallygate-gateway-"))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Makes the folder look like a Java 25 home, with these shell scripts in its {@code bin}. */

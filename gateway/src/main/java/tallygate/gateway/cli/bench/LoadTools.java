@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.node.ProcessInfo;
 
 /** The load tools of the distribution, each run as a child process that prints JSON. */
 final class LoadTools {
 
+    /** This version's jar, whose manifest names the libraries. */
     private final Path library;
 
     private LoadTools(Path library) {
@@ -24,8 +26,8 @@ final class LoadTools {
 
     /** @param home the distribution's folder */
     static LoadTools in(Path home) {
-        Path library = home.resolve("lib").resolve("loadtest");
-        if (!Files.isDirectory(library)) {
+        Path library = home.resolve("lib/loadtest/tallygate-loadtest-" + ProcessInfo.version() + ".jar");
+        if (!Files.isRegularFile(library)) {
             throw new BenchException("the load tools are not in " + library
                     + ": run bench from a whole distribution (bin/tallygate bench)");
         }
@@ -80,7 +82,7 @@ final class LoadTools {
                 "-XX:+UseSerialGC",
                 "-XX:MaxDirectMemorySize=2g",
                 "-cp",
-                library + "/*",
+                library.toString(),
                 "tallygate.loadtest.Main"));
         command.addAll(arguments);
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
