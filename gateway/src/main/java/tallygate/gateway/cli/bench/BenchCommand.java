@@ -19,6 +19,7 @@ import tallygate.config.DatabaseConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.cli.support.BaseCommand;
+import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.embedded.EmbeddedException;
@@ -88,7 +89,7 @@ public final class BenchCommand extends BaseCommand implements Callable<Integer>
         if (config.isEmpty()) {
             return TemporaryDatabase.embedded(home, directory, this::printProgress);
         }
-        return switch (GatewayConfig.load(config.get(), System.getenv())) {
+        return switch (GatewayConfig.load(config.get(), ConfigFiles.environment(config.get()))) {
             case Loading.Loaded loaded ->
                 switch (loaded.config().database().location()) {
                     case DatabaseConfig.Location.Embedded _ ->

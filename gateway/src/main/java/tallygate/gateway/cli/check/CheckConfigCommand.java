@@ -23,6 +23,7 @@ import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
 import tallygate.gateway.bootstrap.factory.SagaDefinitionFactory;
 import tallygate.gateway.cli.support.BaseCommand;
+import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.DatabaseReport;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.mysql.MySqlStores;
@@ -55,7 +56,7 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
         List<Problem> warnings = new ArrayList<>();
         ProviderLoader own = ProviderLoader.beside(file);
         problems.addAll(own.problems());
-        switch (GatewayConfig.load(file, System.getenv())) {
+        switch (GatewayConfig.load(file, ConfigFiles.environment(file))) {
             case Loading.Loaded loaded -> {
                 warnings.addAll(loaded.warnings());
                 problems.addAll(ClientOptionsLoader.problems(loaded.config()));
@@ -71,7 +72,9 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
         warnings.forEach(warning -> out.println(message("check-config.warning", warning)));
         problems.forEach(out::println);
         int exit = problems.isEmpty() ? Exit.OK : Exit.CONFIG;
-        if (connects && exit == Exit.OK && GatewayConfig.load(file, System.getenv()) instanceof Loading.Loaded loaded) {
+        if (connects
+                && exit == Exit.OK
+                && GatewayConfig.load(file, ConfigFiles.environment(file)) instanceof Loading.Loaded loaded) {
             exit = connect(loaded.config(), out);
         }
         out.println(

@@ -10,13 +10,14 @@ import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
+import tallygate.gateway.cli.support.ConfigFiles;
 
 /** Binds endpoints from the configuration file on disk, so that new keys can be tested before a reload. */
 public record CandidateKeys(Path file) implements Function<String, Binding> {
     @Override
     public Binding apply(String endpoint) {
         ProviderLoader own = ProviderLoader.beside(file);
-        return switch (GatewayConfig.load(file, System.getenv())) {
+        return switch (GatewayConfig.load(file, ConfigFiles.environment(file))) {
             case Loading.Loaded loaded ->
                 bound(endpoint, EndpointBindings.of(loaded.config().endpoints(), own.providers()));
             case Loading.Broken broken -> refused(broken.problems());

@@ -18,7 +18,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -94,7 +94,7 @@ public final class RecordStartCommand extends BaseCommand implements Callable<In
                 serving.stop();
             }
         });
-        int exit = serving.run(Optional.of(file), Optional.empty());
+        int exit = serving.run(file, Map.of());
         visits.interrupt();
         visits.join();
         if (exit != Exit.OK) {

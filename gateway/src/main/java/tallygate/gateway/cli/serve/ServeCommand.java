@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tallygate.gateway.cli.support.BaseCommand;
+import tallygate.gateway.cli.support.ConfigFiles;
 
 /** Runs the gateway until it is told to stop. */
 @Command(name = "serve", mixinStandardHelpOptions = true)
@@ -27,6 +28,9 @@ public final class ServeCommand extends BaseCommand implements Callable<Integer>
 
     @Override
     public Integer call() throws InterruptedException {
-        return new ServerRunner(out(), err(), isPaused).run(config, demo);
+        var runner = new ServerRunner(out(), err(), isPaused);
+        return config.isPresent()
+                ? runner.run(config.get(), ConfigFiles.environment(config.get()))
+                : runner.runDemo(demo);
     }
 }

@@ -22,6 +22,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
@@ -48,6 +49,7 @@ import tallygate.gateway.bootstrap.factory.PrivacyFactory;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
 import tallygate.gateway.bootstrap.factory.RoutingWarnings;
 import tallygate.gateway.cli.serve.ServeCommand.DemoKind;
+import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.ManagementToken;
@@ -84,13 +86,24 @@ final class ServerRunner {
         this.isPaused = isPaused;
     }
 
-    int run(Optional<Path> file, Optional<DemoKind> demo) throws InterruptedException {
+    /** @param environment the variables that apply to the file */
+    int run(Path file, Map<String, String> environment) throws InterruptedException {
+        return run(() -> serve(new Origin(file, environment, false, Optional.empty(), _ -> {})));
+    }
+
+    int runDemo(Optional<DemoKind> demo) throws InterruptedException {
+        return run(() -> demo.equals(Optional.of(DemoKind.SAGA)) ? serveSagaDemo() : serveDemo(demo.isPresent()));
+    }
+
+    private interface Serving {
+        int untilStopped() throws IOException, InterruptedException;
+    }
+
+    private int run(Serving serving) throws InterruptedException {
         Thread hook = Thread.ofPlatform().name("stop").unstarted(this::stopAndWait);
         Runtime.getRuntime().addShutdownHook(hook);
         try {
-            return file.isPresent()
-                    ? serve(new Origin(file.get(), false, Optional.empty(), _ -> {}))
-                    : demo.equals(Optional.of(DemoKind.SAGA)) ? serveSagaDemo() : serveDemo(demo.isPresent());
+            return serving.untilStopped();
         } catch (EmbeddedException | UncheckedIOException | IOException e) {
             return Terminal.fail(err, Exit.UNAVAILABLE, e.getMessage());
         } finally {
@@ -118,7 +131,7 @@ final class ServerRunner {
     private int serveDemo(boolean playsAWeek) throws IOException, InterruptedException {
         try (DemoDownstream downstream = new DemoDownstream(0, out)) {
             var demo = new Demo(DEMO_DATA, new SecureRandom());
-            return serve(new Origin(demo.file(downstream.port()), true, Optional.empty(), callbacks -> {
+            return serve(Origin.ofDemo(demo.file(downstream.port()), Optional.empty(), callbacks -> {
                 if (playsAWeek) {
                     demo.playWeek(callbacks, downstream);
                 }
@@ -129,13 +142,13 @@ final class ServerRunner {
     private int serveSagaDemo() throws IOException, InterruptedException {
         try (SampleOrder sample = SampleOrder.listen()) {
             Path file = new Demo(DEMO_DATA, new SecureRandom()).sagaFile(sample.yaml());
-            return serve(new Origin(file, true, Optional.of(sample), _ -> {}));
+            return serve(Origin.ofDemo(file, Optional.of(sample), _ -> {}));
         }
     }
 
     private int serve(Origin origin) throws IOException, InterruptedException {
         Path file = origin.file();
-        Loading loading = GatewayConfig.load(file, System.getenv());
+        Loading loading = origin.load();
         if (!(loading instanceof Loading.Loaded loaded)) {
             return refuse(file, ((Loading.Broken) loading).problems());
         }
@@ -174,7 +187,24 @@ final class ServerRunner {
     }
 
     /** Where the configuration came from, and what the demo adds. */
-    private record Origin(Path file, boolean isDemo, Optional<SampleOrder> sample, Consumer<URI> whenReady) {}
+    private record Origin(
+            Path file,
+            Map<String, String> environment,
+            boolean isDemo,
+            Optional<SampleOrder> sample,
+            Consumer<URI> whenReady) {
+        static Origin ofDemo(Path file, Optional<SampleOrder> sample, Consumer<URI> whenReady) {
+            if (!ConfigFiles.isDemo(file)) {
+                throw new IllegalStateException(
+                        file + " is not recognized as the demo's, so overrides would apply to it");
+            }
+            return new Origin(file, ConfigFiles.environment(file), true, sample, whenReady);
+        }
+
+        Loading load() {
+            return GatewayConfig.load(file, environment);
+        }
+    }
 
     private int refuse(Path file, List<Problem> problems) {
         problems.forEach(problem -> err.println(file + ": " + problem));
@@ -203,7 +233,7 @@ final class ServerRunner {
         gateway.setWarmingUp(true);
         ManagementListener listener =
                 ManagementListener.of(loaded.config().server().management());
-        Supplier<Management.Reload> reload = () -> reload(gateway, listener, origin.file());
+        Supplier<Management.Reload> reload = () -> reload(gateway, listener, origin);
         AdminModule admin = gateway.adminModule(
                 new Management(gateway::health, meters::scrape, reload, token), new CandidateKeys(origin.file()));
         var jobs = runtime.newScheduler();
@@ -233,9 +263,7 @@ final class ServerRunner {
                 banner.printNextStep(origin.file(), origin.isDemo());
                 origin.sample().ifPresent(sample -> sample.lines().forEach(line -> out.println("[demo saga] " + line)));
                 out.flush();
-                try (var _ = StartRecorder.start()) {
-                    stopRequested.await();
-                }
+                stopRequested.await();
             }
             jobs.close();
             gateway.drain();
@@ -258,9 +286,9 @@ final class ServerRunner {
         }
     }
 
-    private static Management.Reload reload(Gateway gateway, ManagementListener listener, Path file) {
+    private static Management.Reload reload(Gateway gateway, ManagementListener listener, Origin origin) {
         listener.reloadCertificate();
-        return gateway.reload(GatewayConfig.load(file, System.getenv()), ProviderLoader.beside(file));
+        return gateway.reload(origin.load(), ProviderLoader.beside(origin.file()));
     }
 
     private static Spans exporter(TracingConfig config, RuntimeContext runtime) {

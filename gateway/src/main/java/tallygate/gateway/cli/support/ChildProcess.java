@@ -11,8 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import tallygate.config.source.EnvironmentOverrides;
 
-/** A server in a child process, which can be paused, killed and started again. */
+/**
+ * A private server in a child process, which can be paused, killed and started again. It inherits no configuration overrides,
+ * because they may name the real database or receiver.
+ */
 public final class ChildProcess implements AutoCloseable {
 
     private final List<String> command;
@@ -48,6 +52,7 @@ public final class ChildProcess implements AutoCloseable {
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().keySet().removeIf(name -> name.startsWith(EnvironmentOverrides.PREFIX));
         builder.environment().putAll(environment);
         return builder.start();
     }

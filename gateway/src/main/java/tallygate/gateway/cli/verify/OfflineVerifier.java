@@ -16,6 +16,7 @@ import tallygate.config.Loading;
 import tallygate.config.source.Problem;
 import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.bootstrap.factory.ProviderLoader;
+import tallygate.gateway.cli.support.ConfigFiles;
 
 /** Verifies recorded requests. A misconfigured endpoint fails only its own requests. */
 final class OfflineVerifier {
@@ -32,7 +33,7 @@ final class OfflineVerifier {
 
     static OfflineVerifier of(Path config) {
         ProviderLoader own = ProviderLoader.beside(config);
-        return switch (GatewayConfig.load(config, System.getenv())) {
+        return switch (GatewayConfig.load(config, ConfigFiles.environment(config))) {
             case Loading.Loaded loaded -> new OfflineVerifier(loaded.config().endpoints(), List.of(), own);
             case Loading.Broken broken -> new OfflineVerifier(broken.intact(), broken.problems(), own);
         };
