@@ -47,6 +47,25 @@ class BackupIT {
     }
 
     @Test
+    void restoresCompressedPayloadsFromTheDumpAndTheLog() throws Exception {
+        try (BackedUpServer server = installation(Kind.MARIADB)) {
+            TestDatabase database = server.database();
+            String insert = "INSERT INTO async_task (route, payload, event_id) VALUES ('mail', REPEAT('ab', 2000), ";
+            execute(database, Manual.block("database.md", "sql", "LONGBLOB COMPRESSED"), insert + "'long-dumped')");
+            assertSucceeds(server.backUp());
+            execute(database, insert + "'long-logged')", "UPDATE async_task SET attempts = 2", "FLUSH BINARY LOGS");
+            Map<String, String> before = server.checksums();
+            execute(database, "SET SESSION sql_log_bin = 0", "DELETE FROM async_task");
+
+            assertSucceeds(server.restore(""));
+
+            assertThat(server.checksums()).isEqualTo(before);
+            assertThat(query(database, "SELECT payload FROM async_task_view WHERE event_id LIKE 'long-%'"))
+                    .containsExactly("ab".repeat(2000), "ab".repeat(2000));
+        }
+    }
+
+    @Test
     @Tag("full")
     void restoresOnMySql() throws Exception {
         restoresEveryTaskAcrossAnUpgradeAndLeavesTheShopsTablesAlone(Kind.MYSQL);

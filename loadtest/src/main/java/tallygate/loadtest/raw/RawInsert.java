@@ -108,10 +108,7 @@ public final class RawInsert {
         long start = nanos.getAsLong();
         long from = start + plan.warmup().toNanos();
         long end = from + plan.window().toNanos();
-        // Like the gateway, it has MariaDB store large batches uncompressed.
-        String insert =
-                (plan.batch() < 16 ? "" : "/*M! SET STATEMENT column_compression_threshold = 4294967295 FOR */ ")
-                        + shape.insert(copy, plan.batch());
+        String insert = shape.insert(copy, plan.batch());
         var numbers = new AtomicLong();
         var writers = new ArrayList<Future<Histogram>>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {

@@ -4,12 +4,6 @@ import tallygate.gateway.mysql.jdbc.MultiRowSql;
 
 /** SQL for inserts into {@code async_task} and {@code callback_conflict}. */
 public final class IntakeSql {
-    /** A batch grows to this size only while callbacks wait for the database. */
-    private static final int BURST_ROWS = 16;
-
-    /** Compressing the payloads nearly doubles the cost of an insert, so a burst is stored as it is. Only MariaDB reads this. */
-    private static final String UNCOMPRESSED = "/*M! SET STATEMENT column_compression_threshold = 4294967295 FOR */ ";
-
     /** Without IGNORE, which hides refused data and id clashes. The row count says how many were new. */
     static final MultiRowSql INSERT = MultiRowSql.fineGrained("""
         INSERT INTO async_task (
@@ -25,7 +19,7 @@ public final class IntakeSql {
         (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, \
         ?, ?, ?, ?, UTC_TIMESTAMP(3), UTC_TIMESTAMP(3), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, \
         UTC_TIMESTAMP(3) + INTERVAL ? SECOND, SPACE(?), ?)\
-        """).prefixedFrom(BURST_ROWS, UNCOMPRESSED);
+        """);
 
     public static final MultiRowSql BY_ID = MultiRowSql.of("""
         SELECT id, source, event_id, content_digest, status, lease_epoch, lease_owner, effect_of

@@ -52,11 +52,6 @@ public final class MultiRowSql {
                 rows -> text(statement, part, between, rows));
     }
 
-    /** The same, with a prefix before the statements of at least so many rows. */
-    public MultiRowSql prefixedFrom(int rowsMin, String prefix) {
-        return new MultiRowSql(isSize, rows -> (rows < rowsMin ? "" : prefix) + make.apply(rows));
-    }
-
     private static String text(String statement, String part, String between, int rows) {
         return statement.replace("(…)", String.join(between, Collections.nCopies(rows, part)));
     }

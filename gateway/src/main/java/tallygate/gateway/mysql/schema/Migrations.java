@@ -93,14 +93,6 @@ public final class Migrations {
           FROM tallygate_schema
         """;
 
-    private static final String ANY_TASK = "SELECT 1 FROM async_task LIMIT 1";
-
-    /** MySQL has no compressed columns and reads this as an ALTER TABLE without changes. */
-    private static final String COMPRESS_PAYLOADS = """
-        ALTER TABLE async_task /*M! MODIFY payload LONGBLOB COMPRESSED NULL DEFAULT ('')
-              COMMENT 'the exact bytes of the body; NULL: emptied by retention' */
-        """;
-
     private final JdbcSession session;
 
     Migrations(JdbcSession session) {
@@ -157,24 +149,7 @@ public final class Migrations {
         for (MigrationScript script : pending) {
             applyRetryingConflicts(script);
         }
-        if (scripts.equals(MigrationScript.BUNDLED)) {
-            compressPayloadsIfEmpty();
-        }
         return pending.size();
-    }
-
-    /**
-     * Compression is transparent, so queries and earlier versions read the column as before. It is not in a script, because
-     * the change copies the table and would block a grown one. The gateway works the same without it.
-     */
-    private void compressPayloadsIfEmpty() {
-        try {
-            if (session.prepare(ANY_TASK).first(_ -> true).isEmpty()) {
-                session.execute(COMPRESS_PAYLOADS);
-            }
-        } catch (SQLException e) {
-            log.warn("error={} payloads stay uncompressed: {}", e.getErrorCode(), e.getMessage());
-        }
     }
 
     private void applyRetryingConflicts(MigrationScript script) throws SQLException {

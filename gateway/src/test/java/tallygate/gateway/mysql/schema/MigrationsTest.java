@@ -133,17 +133,13 @@ class MigrationsTest {
     }
 
     @Test
-    void doesNotCopyATableThatHasTasksToCompressIt() throws SQLException {
-        crashes(MigrationScript.BUNDLED.subList(0, MigrationScript.BUNDLED.size() - 1), new HashSet<>());
-        execute("INSERT INTO async_task (event_id, payload) VALUES ('earlier', 'its body')");
-
-        assertThat(migrate(DATABASE)).isOne();
+    void aNewSchemaHasNoCompressedColumnBecauseBinlogReadersFailOnOne() throws SQLException {
+        migrate(DATABASE);
 
         assertThat(query(
-                        DATABASE,
-                        "SELECT column_type FROM information_schema.columns WHERE table_schema = DATABASE()"
-                                + " AND table_name = 'async_task' AND column_name = 'payload'"))
-                .containsExactly("longblob");
+                        DATABASE, "SELECT column_type FROM information_schema.columns WHERE table_schema = DATABASE()"))
+                .contains("longblob")
+                .noneMatch(type -> type.contains("COMPRESSED"));
     }
 
     @Test
