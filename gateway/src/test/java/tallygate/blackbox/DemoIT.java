@@ -25,7 +25,7 @@ class DemoIT {
     @Test
     void takesACheckoutPaymentWithARefundToItsReceiver(@TempDir Path folder) throws Exception {
         TestServers.assumeServerProgram();
-        TestServers.linkPrograms(folder.resolve("data"));
+        TestServers.linkPrograms(folder.resolve("data/demo"));
         Map<String, String> environment = Map.of(
                 "TALLYGATE_LANG", "en",
                 "TALLYGATE__SERVER__CALLBACKS__BIND", "127.0.0.1:" + TestPorts.next(),

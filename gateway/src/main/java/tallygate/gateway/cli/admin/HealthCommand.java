@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class HealthCommand extends BaseCommand implements Callable<Integer
     private Optional<URI> baseUrl = Optional.empty();
 
     @Option(names = "--config", paramLabel = "FILE")
-    private Optional<Path> config = Optional.empty();
+    private Optional<Path> config = Optional.of(ConfigFiles.standard()).filter(Files::exists);
 
     @Override
     public Integer call() throws InterruptedException {

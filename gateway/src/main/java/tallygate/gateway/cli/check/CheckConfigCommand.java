@@ -41,16 +41,14 @@ public final class CheckConfigCommand extends BaseCommand implements Callable<In
     private Optional<Path> argument = Optional.empty();
 
     @Option(names = "--config", paramLabel = "FILE")
-    private Optional<Path> configFile = Optional.empty();
+    private Path configFile = ConfigFiles.standard();
 
     @Override
     public Integer call() {
-        if (argument.isPresent()
-                ? spec.commandLine().getParseResult().hasMatchedOption("--config")
-                : configFile.isEmpty()) {
+        if (argument.isPresent() && spec.commandLine().getParseResult().hasMatchedOption("--config")) {
             throw usageError(message("check-config.one-file"));
         }
-        Path file = argument.or(() -> configFile).orElseThrow();
+        Path file = argument.orElse(configFile);
         PrintWriter out = out();
         List<Problem> problems = new ArrayList<>();
         List<Problem> warnings = new ArrayList<>();

@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.gateway.bootstrap.factory.DatabaseSource;
+import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Distribution;
@@ -37,7 +38,7 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
     private int rounds;
 
     @Option(names = "--config", paramLabel = "FILE")
-    private Optional<Path> config = Optional.empty();
+    private Optional<Path> config = ConfigFiles.own();
 
     @Option(names = "--json")
     private boolean isJson;
@@ -86,15 +87,15 @@ public final class DrillCommand extends BaseCommand implements Callable<Integer>
         }
     }
 
-    /** @throws IOException if the configuration is invalid, so that this shows before the drill runs */
+    /** @throws IOException if the configuration is unreadable, so that this shows before the drill runs */
     private Optional<Path> dataDir() throws IOException {
-        if (config.isEmpty()) {
-            return Optional.empty();
+        try {
+            return config.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ConfigFiles.locate(config.get()).dataDir());
+        } catch (ApiAccess.Unreachable e) {
+            throw new IOException(e.getMessage(), e);
         }
-        if (!(ConfigFiles.load(config.get()) instanceof Loading.Loaded loaded)) {
-            throw new IOException(config.get() + " is not valid, see check-config");
-        }
-        return Optional.of(loaded.config().dataDir());
     }
 
     private DrillReport drill(PrintWriter out) throws IOException, InterruptedException {

@@ -36,8 +36,8 @@ import tallygate.gateway.task.StoreException;
 
 /** Options, database access and error reporting for the commands that open the database themselves. */
 public final class ReconcileMixin {
-    @Option(names = "--config", paramLabel = "FILE", required = true)
-    private Path config;
+    @Option(names = "--config", paramLabel = "FILE")
+    private Path config = ConfigFiles.standard();
 
     @Option(names = "--json")
     private boolean asJson;

@@ -30,7 +30,7 @@ import tallygate.gateway.task.StoreException;
 @Command(name = "restore-script", mixinStandardHelpOptions = true)
 public final class RestoreScriptCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE")
-    private Path configFile = Path.of("tallygate.yaml");
+    private Path configFile = ConfigFiles.standard();
 
     @Option(names = "--output", paramLabel = "FILE")
     private Path output = Path.of("restore.sql");

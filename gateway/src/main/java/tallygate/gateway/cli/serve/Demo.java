@@ -18,14 +18,11 @@ final class Demo {
     private static final Logger log = LoggerFactory.getLogger(Demo.class);
     private static final int RSA_BITS = 2048;
 
-    private final Path dataDir;
-
     private final Path folder;
     private final SecureRandom random;
 
-    /** @param dataDir where the keys and the written configuration are kept */
+    /** @param dataDir the demo keeps everything in {@code demo} below it, apart from a real installation's files */
     Demo(Path dataDir, SecureRandom random) {
-        this.dataDir = dataDir;
         this.folder = dataDir.resolve("demo");
         this.random = random;
     }
@@ -111,6 +108,6 @@ final class Demo {
             routes:
               demo:
                 handler: %s
-            """.formatted(ConfigFiles.scalar(dataDir.toAbsolutePath()), handler);
+            """.formatted(ConfigFiles.scalar(folder.toAbsolutePath()), handler);
     }
 }

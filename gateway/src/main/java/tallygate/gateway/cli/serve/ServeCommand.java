@@ -1,5 +1,7 @@
 package tallygate.gateway.cli.serve;
 
+import static tallygate.gateway.cli.support.Terminal.message;
+
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -12,9 +14,9 @@ import tallygate.gateway.cli.support.ConfigFiles;
 @Command(name = "serve", mixinStandardHelpOptions = true)
 public final class ServeCommand extends BaseCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE")
-    private Optional<Path> config = Optional.empty();
+    private Optional<Path> config = ConfigFiles.own();
 
-    @Option(names = "--demo", paramLabel = "week|saga")
+    @Option(names = "--demo", arity = "0..1", fallbackValue = "week", paramLabel = "week|saga")
     private Optional<DemoKind> demo = Optional.empty();
 
     @Option(names = "--paused")
@@ -29,8 +31,13 @@ public final class ServeCommand extends BaseCommand implements Callable<Integer>
     @Override
     public Integer call() throws InterruptedException {
         var runner = new ServerRunner(out(), err(), isPaused);
-        return config.isPresent()
-                ? runner.run(config.get(), ConfigFiles.environment(config.get()))
-                : runner.runDemo(demo);
+        boolean isNamed = spec.commandLine().getParseResult().hasMatchedOption("--config");
+        if (config.isEmpty() || (demo.isPresent() && !isNamed)) {
+            return runner.runDemo(demo);
+        }
+        if (demo.isPresent()) {
+            err().println(message("serve.demo-ignored"));
+        }
+        return runner.run(config.get(), ConfigFiles.environment(config.get()));
     }
 }

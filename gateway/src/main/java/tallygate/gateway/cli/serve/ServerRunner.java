@@ -152,6 +152,11 @@ final class ServerRunner {
         if (!(loading instanceof Loading.Loaded loaded)) {
             return refuse(file, ((Loading.Broken) loading).problems());
         }
+        if (!ConfigFiles.isDemo(file)
+                && ConfigFiles.isDemo(loaded.config().dataDir().resolve("tallygate.yaml"))) {
+            return Terminal.fail(
+                    err, Exit.CONFIG, message("serve.demo-data", loaded.config().dataDir()));
+        }
         ProviderLoader providers = ProviderLoader.beside(file);
         if (!providers.problems().isEmpty()) {
             return refuse(file, providers.problems());

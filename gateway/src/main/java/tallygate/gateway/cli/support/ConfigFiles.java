@@ -5,9 +5,11 @@ import static tallygate.gateway.cli.support.Terminal.message;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import tallygate.config.source.Problems;
 
 /** Finds a gateway's configuration and data directory for commands that run in another shell or folder. */
 public final class ConfigFiles {
+    private static final Path OWN = Path.of("tallygate.yaml");
     private static final Path DEMO = Path.of("data/demo/tallygate.yaml");
     private static final Pattern DEMO_HEADER =
             Pattern.compile("# (The demo overwrites this file|Written by each start of the demo)");
@@ -27,9 +30,14 @@ public final class ConfigFiles {
 
     private ConfigFiles() {}
 
-    /** The file to use without {@code --config}. */
+    /** The user's file in the working directory, if there is one. A broken link counts, so that it is reported. */
+    public static Optional<Path> own() {
+        return Optional.of(OWN).filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    /** The file to use without {@code --config}: the demo's only until the user has one. */
     public static Path standard() {
-        return Files.exists(DEMO) ? DEMO : Path.of("tallygate.yaml");
+        return own().orElse(Files.exists(DEMO) ? DEMO : OWN);
     }
 
     /** Reads the addresses and the data directory. No secret needs to be available. */

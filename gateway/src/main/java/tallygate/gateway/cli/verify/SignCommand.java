@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,8 +48,8 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String CONFIGURED_LISTENER = "local";
 
-    @Option(names = "--config", required = true, paramLabel = "FILE")
-    private Path config;
+    @Option(names = "--config", paramLabel = "FILE")
+    private Path config = ConfigFiles.standard();
 
     @Option(names = "--endpoint", required = true, paramLabel = "ENDPOINT")
     private String endpoint;
@@ -96,6 +97,9 @@ public final class SignCommand extends BaseCommand implements Callable<Integer> 
 
     @Override
     public Integer call() throws InterruptedException {
+        if (!Files.exists(config)) {
+            return fail(Exit.CONFIG, message("config.missing", config));
+        }
         OfflineVerifier verifier = OfflineVerifier.of(config);
         Optional<BoundProvider> provider = verifier.provider(endpoint);
         if (provider.isEmpty()) {

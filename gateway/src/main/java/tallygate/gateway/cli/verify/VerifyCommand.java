@@ -17,6 +17,7 @@ import tallygate.callback.provider.offline.JudgementReport;
 import tallygate.callback.provider.offline.RecordedRequest;
 import tallygate.callback.provider.read.UnreadableException;
 import tallygate.gateway.cli.support.BaseCommand;
+import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.json.PlainJson;
@@ -24,8 +25,8 @@ import tallygate.gateway.json.PlainJson;
 /** Verifies recorded requests without a database or network. */
 @Command(name = "verify", mixinStandardHelpOptions = true)
 public final class VerifyCommand extends BaseCommand implements Callable<Integer> {
-    @Option(names = "--config", required = true, paramLabel = "FILE")
-    private Path config;
+    @Option(names = "--config", paramLabel = "FILE")
+    private Path config = ConfigFiles.standard();
 
     @Option(names = "--endpoint", paramLabel = "ENDPOINT")
     private Optional<String> endpoint = Optional.empty();
