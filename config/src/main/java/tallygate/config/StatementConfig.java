@@ -73,20 +73,11 @@ public record StatementConfig(
      */
     public record Fees(Optional<String> percent, int fixedMinor) {}
 
-    private static final Key<String> FORMAT = Key.of(
-            "format",
-            Kinds.choice(List.of(
-                    "wechat",
-                    "alipay",
-                    "unionpay",
-                    "stripe",
-                    "paypal",
-                    "adyen",
-                    "square",
-                    "mollie",
-                    "razorpay",
-                    "csv")),
-            Words.of("statement.format"));
+    /** The built-in formats are named after their providers. */
+    public static final List<String> FORMATS =
+            List.of("wechat", "alipay", "unionpay", "stripe", "paypal", "adyen", "square", "mollie", "razorpay", "csv");
+
+    private static final Key<String> FORMAT = Key.of("format", Kinds.choice(FORMATS), Words.of("statement.format"));
     private static final Key<List<String>> MERCHANTS = Key.of(
                     "merchants", Kinds.list(Kinds.line(100), 0, 100), Words.of("statement.merchants"))
             .or("[]");

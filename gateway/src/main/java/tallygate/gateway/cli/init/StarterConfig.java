@@ -13,11 +13,11 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
+import tallygate.config.StatementConfig;
 import tallygate.config.source.Problem;
 import tallygate.config.text.Messages;
 import tallygate.gateway.cli.support.ConfigFiles;
@@ -37,9 +37,6 @@ final class StarterConfig {
     /** About 87 hours, so that a receiver that breaks on Friday evening can be repaired on Monday. */
     private static final String RETRY_SCHEDULE =
             "[1s, 4s, 16s, 64s, 5m, 30m, 2h, 4h, 8h, 12h, 12h, 12h, 12h, 12h, 12h]";
-
-    private static final Set<String> STATEMENT_FORMATS =
-            Set.of("stripe", "paypal", "adyen", "alipay", "unionpay", "wechat");
 
     /** The existing configuration cannot take the new sections. */
     static final class MergeException extends IOException {
@@ -106,9 +103,14 @@ final class StarterConfig {
                                 .map(CredentialKey::name)
                                 .collect(Collectors.joining(", ")))));
         keys.warnings().forEach(warning -> endpoints.append("    # " + warning + "\n"));
-        String format = name.startsWith("wechatpay-") ? "wechat" : name;
+        String format = switch (name) {
+            case "wechatpay-v2", "wechatpay-v3", "wechatpay-v3-sm" -> "wechat";
+            case "paypal-ipn" -> "paypal";
+            case "mollie-legacy" -> "mollie";
+            default -> name;
+        };
         statements.append(
-                STATEMENT_FORMATS.contains(format)
+                StatementConfig.FORMATS.contains(format) && !format.equals("csv")
                         ? "  %s: { format: %s }  # %s\n".formatted(name, format, text("init.comment.statement"))
                         : "  # %s: %s\n".formatted(name, text("init.comment.no-statement")));
     }
@@ -248,6 +250,7 @@ final class StarterConfig {
             %s
             alerts:
               %s
+              console-url: http://127.0.0.1:8081  # %s
               remind: 4h
             %s\
             """.formatted(
@@ -266,6 +269,7 @@ final class StarterConfig {
                 installation.alertKind().isPresent()
                         ? channels
                         : "# " + text("init.comment.alerts") + "\n  # " + channels,
+                text("init.comment.console-url"),
                 isProduction ? "\nprivacy: { keys: [{ id: first, key: \"${file:" + PAYLOAD_KEY + "}\" }] }\n" : "");
     }
 }

@@ -67,6 +67,40 @@ class InitCommandTest {
     }
 
     @Test
+    void alertsLinkToTheConsoleAndNotToThePublicUrl() {
+        run(0, "init", "--provider=stripe", "--forward-to", RECEIVER, "--public-url=https://pay.example.com");
+
+        GatewayConfig config =
+                ((Loading.Loaded) GatewayConfig.load(folder.resolve("tallygate.yaml"), Map.of())).config();
+        assertThat(config.alerts().consoleUrl().orElseThrow())
+                .hasToString("http://" + config.server().management().bind());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stripe, stripe",
+        "adyen, adyen",
+        "paypal, paypal",
+        "paypal-ipn, paypal",
+        "square, square",
+        "mollie, mollie",
+        "mollie-legacy, mollie",
+        "razorpay, razorpay",
+        "alipay, alipay",
+        "unionpay, unionpay",
+        "wechatpay-v2, wechat",
+        "wechatpay-v3, wechat",
+        "wechatpay-v3-sm, wechat"
+    })
+    void usesTheBuiltInStatementFormat(String provider, String format) {
+        run(0, "init", "--provider", provider, "--forward-to", RECEIVER);
+
+        assertThat(folder.resolve("tallygate.yaml"))
+                .content()
+                .contains("\nstatements:\n  " + provider + ": { format: " + format + " }");
+    }
+
+    @Test
     void namesTheCredentialsThatItCannotGenerate() {
         assertThat(run(0, "init", "--provider=unionpay", "--provider=mollie-legacy", "--forward-to", RECEIVER))
                 .contains("Add root-certificate", "api-key");
