@@ -85,8 +85,7 @@ class GoLiveIT {
                 .replace("127.0.0.1:8081", management)
                 .replace("tallygate reconcile import", PAYMENT + "tallygate reconcile import")
                 .replace("--production", "--production --set api-url=$STUB_URL")
-                .replace("tallygate drill\n", "")
-                .replace("tallygate checklist", "tallygate checklist || true");
+                .replaceFirst("tallygate checklist.*", "$0 || true");
         try (var receiver = new Receiver()) {
             receiver.answerBy(call -> new Receiver.Reply(status(call, receiver), Map.of()));
             String url = "http://127.0.0.1:" + receiver.port();
@@ -122,7 +121,7 @@ class GoLiveIT {
             assertThat(said.text().lines().filter(line -> line.startsWith("[failed]")))
                     .as(said.text())
                     .map(line -> line.substring(0, line.indexOf(':')))
-                    .containsExactly("[failed] reconciliation", "[failed] drill-dated");
+                    .containsExactly("[failed] reconciliation");
             assertThat(said.text()).contains("uploads a file: adyen.", "[passed] receiver-path");
         }
     }

@@ -15,7 +15,9 @@ final class Attestation {
             "merchant-identity",
             "receiver-path",
             "reconciliation",
-            "encryption");
+            "encryption",
+            "restore-tried",
+            "approvals");
 
     private Attestation() {}
 

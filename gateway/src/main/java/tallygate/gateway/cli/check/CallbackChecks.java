@@ -23,7 +23,7 @@ import tallygate.gateway.cli.drill.LastDrill;
 import tallygate.gateway.cli.support.OutputChannels;
 import tallygate.gateway.mysql.schema.Evidence;
 
-/** The go-live checks for webhooks, retries and auditing. */
+/** The go-live checks for webhooks, retries, backups and auditing. */
 final class CallbackChecks {
     private static final Duration DRILL_AGE_MAX = Duration.ofDays(90);
     /** Messages delayed longer are hard to observe, and are lost if the broker loses its state. */
@@ -43,8 +43,18 @@ final class CallbackChecks {
         this.attested = attested;
     }
 
-    List<Checkpoint> evaluate(Optional<LastDrill> drill) {
-        return List.of(index(), zones(), alerting(), drilled(drill), audited(), consumers(), bounds());
+    /** @param operators the active users who may change something */
+    List<Checkpoint> evaluate(Optional<LastDrill> drill, List<String> operators) {
+        return List.of(
+                index(),
+                zones(),
+                alerting(),
+                restored(),
+                drilled(drill),
+                approvals(operators),
+                audited(),
+                consumers(),
+                bounds());
     }
 
     private Checkpoint index() {
@@ -86,18 +96,47 @@ final class CallbackChecks {
                 BilingualText.of("checklist.alerts.remedy"));
     }
 
-    private Checkpoint drilled(Optional<LastDrill> drill) {
-        boolean hasPassed = drill.filter(LastDrill::hasPassedInFull)
-                .filter(last -> last.at().plus(DRILL_AGE_MAX).isAfter(evidence.now()))
-                .isPresent();
+    /** A restore is tried on another server, so only the operator knows of it. */
+    private Checkpoint restored() {
+        String key = "restore-tried";
         return Checkpoint.evaluated(
-                "drill-dated",
-                BilingualText.of("checklist.drill.title"),
-                hasPassed,
-                drill.map(last -> BilingualText.of(
-                                "checklist.drill.evidence", last.at(), last.rounds(), last.exercises(), last.broken()))
-                        .orElse(BilingualText.of("checklist.drill.missing", config.dataDir())),
-                BilingualText.of("checklist.drill.remedy"));
+                key,
+                BilingualText.of("checklist.restore.title"),
+                attested.containsKey(key),
+                BilingualText.of("checklist.restore.evidence", Attestation.words(attested, key)),
+                BilingualText.of("checklist.restore.remedy", key));
+    }
+
+    /** The drill is optional, but a recent one that found a violation counts. */
+    private Checkpoint drilled(Optional<LastDrill> drill) {
+        String key = "drill-dated";
+        BilingualText point = BilingualText.of("checklist.drill.title");
+        return drill.filter(last -> last.at().plus(DRILL_AGE_MAX).isAfter(evidence.now()))
+                .filter(last -> last.hasPassedInFull() || last.broken() > 0)
+                .map(last -> Checkpoint.evaluated(
+                        key,
+                        point,
+                        last.hasPassedInFull(),
+                        BilingualText.of(
+                                "checklist.drill.evidence", last.at(), last.rounds(), last.exercises(), last.broken()),
+                        BilingualText.of("checklist.drill.remedy")))
+                .orElseGet(() -> Checkpoint.notApplicable(
+                        key, point, BilingualText.of("checklist.drill.missing", config.dataDir())));
+    }
+
+    private Checkpoint approvals(List<String> operators) {
+        String key = "approvals";
+        boolean isRequired = config.server().management().requiresApproval();
+        return Checkpoint.evaluated(
+                key,
+                BilingualText.of("checklist.approvals.title"),
+                isRequired || operators.size() < 2 || attested.containsKey(key),
+                BilingualText.of(
+                        "checklist.approvals.evidence",
+                        isRequired ? "required" : "off",
+                        operators,
+                        Attestation.words(attested, key)),
+                BilingualText.of("checklist.approvals.remedy", key));
     }
 
     private Checkpoint audited() {

@@ -19,6 +19,8 @@ import tallygate.gateway.cli.reconcile.ReconcileMixin;
 import tallygate.gateway.cli.support.BaseCommand;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.cli.support.OfflineDatabase;
+import tallygate.gateway.identity.Role;
+import tallygate.gateway.identity.User;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.schema.Evidence;
 
@@ -64,8 +66,12 @@ public final class ChecklistCommand extends BaseCommand implements Callable<Inte
                 new ArrayList<>(new PaymentChecks(database.config(), database.bindings(), attested).evaluate());
         points.add(
                 new ReceiverChecks(database.config(), database.bindings()).checkpoint(attested, database::lacksSecret));
+        List<String> operators = database.stores().identity().users().stream()
+                .filter(user -> !user.isDisabled() && user.role() != Role.VIEWER)
+                .map(User::name)
+                .toList();
         points.addAll(new CallbackChecks(database.config(), evidence, audit, attested)
-                .evaluate(LastDrill.read(database.config().dataDir())));
+                .evaluate(LastDrill.read(database.config().dataDir()), operators));
         points.addAll(new SagaChecks(database.config(), evidence, attested).evaluate());
         return points;
     }

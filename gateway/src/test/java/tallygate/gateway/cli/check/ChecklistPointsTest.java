@@ -50,7 +50,8 @@ public class ChecklistPointsTest {
             "saga_log.PRIMARY", "unique request_id",
             "compensation_dead_letter.uk_request", "unique request_id"));
     private final List<Evidence.StepTimeout> timeouts = new ArrayList<>(List.of(timeout("stock"), timeout("payment")));
-    private final Map<String, String> attested = new HashMap<>(Map.of("saga-intermediate", "A. read the views"));
+    private final Map<String, String> attested =
+            new HashMap<>(Map.of("saga-intermediate", "A. read the views", "restore-tried", "A. on the spare server"));
     private List<String> guards = List.of("payment", "stock");
     private Evidence.Letters letters = new Evidence.Letters(0, Duration.ZERO);
     private Optional<LastDrill> drill = Optional.of(DRILL);
@@ -86,8 +87,8 @@ public class ChecklistPointsTest {
             throw new AssertionError(GatewayConfig.parse(yaml, Path.of("."), Map.of()));
         }
         var evidence = new Evidence(NOW, List.copyOf(findings.values()), indexes, timeouts, letters, guards);
-        List<Checkpoint> points =
-                new ArrayList<>(new CallbackChecks(loaded.config(), evidence, audit, attested).evaluate(drill));
+        List<Checkpoint> points = new ArrayList<>(
+                new CallbackChecks(loaded.config(), evidence, audit, attested).evaluate(drill, List.of("admin")));
         points.addAll(new SagaChecks(loaded.config(), evidence, attested).evaluate());
         return points;
     }
@@ -105,7 +106,7 @@ public class ChecklistPointsTest {
 
     @Test
     void passesAllChecksWhenNothingIsMissing() {
-        assertThat(judge(YAML)).hasSize(13).allSatisfy(point -> {
+        assertThat(judge(YAML)).hasSize(15).allSatisfy(point -> {
             assertThat(point.verdict()).as(point.toString()).isEqualTo(Checkpoint.Verdict.HELD);
             assertThat(point.evidence().english()).isNotBlank();
             assertThat(point.evidence().chinese()).isNotBlank();
@@ -133,13 +134,22 @@ public class ChecklistPointsTest {
     }
 
     @Test
-    void theDrill() {
+    void asksForATriedRestore() {
+        attested.remove("restore-tried");
+        assertThat(open()).containsExactly("restore-tried");
+    }
+
+    @Test
+    void failsOnlyForARecentDrillThatFoundAViolation() {
         drill = Optional.empty();
-        assertThat(open()).containsExactly("drill-dated");
-        drill = Optional.of(new LastDrill(NOW.minus(Duration.ofDays(91)), 3, 75, 0));
-        assertThat(open()).containsExactly("drill-dated");
+        assertThat(judge(YAML))
+                .filteredOn(point -> point.key().equals("drill-dated"))
+                .extracting(Checkpoint::verdict)
+                .containsExactly(Checkpoint.Verdict.NOT_APPLICABLE);
+        drill = Optional.of(new LastDrill(NOW.minus(Duration.ofDays(91)), 3, 75, 1));
+        assertThat(open()).isEmpty();
         drill = Optional.of(new LastDrill(NOW, 2, 50, 0));
-        assertThat(open()).containsExactly("drill-dated");
+        assertThat(open()).isEmpty();
         drill = Optional.of(new LastDrill(NOW, 3, 75, 1));
         assertThat(open()).containsExactly("drill-dated");
     }
@@ -235,7 +245,7 @@ public class ChecklistPointsTest {
     void flagsSagasWithoutIsolation() {
         assertThat(open(YAML.replace("order-create:\n", "order-create:\n      lock: none\n")))
                 .containsExactly("saga-intermediate");
-        attested.clear();
+        attested.remove("saga-intermediate");
         assertThat(open()).containsExactly("saga-intermediate");
     }
 

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,12 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.TestCommands.Result;
 import tallygate.gateway.cli.check.ChecklistPointsTest;
-import tallygate.gateway.cli.drill.LastDrill;
+import tallygate.gateway.identity.Role;
 import tallygate.gateway.mysql.TestDatabases;
 
 /** The checklist as an operator runs it, on a real database. */
 class ChecklistTest {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String RESTORED = "restore-tried=A. on the spare server";
     private static final String[] ATTESTED = {
         "--attest", "saga-idempotent=A. looked at both schemas", "--attest", "saga-intermediate=A. read the views"
     };
@@ -49,9 +49,10 @@ class ChecklistTest {
         return TestCommands.run(words.toArray(String[]::new));
     }
 
-    private static String[] json() {
+    private static String[] json(String... more) {
         List<String> words = new ArrayList<>(List.of(ATTESTED));
         words.add("--json");
+        words.addAll(List.of(more));
         return words.toArray(String[]::new);
     }
 
@@ -83,17 +84,16 @@ class ChecklistTest {
     }
 
     @Test
-    void aFreshDatabaseLacksTheDrillAndTheMeasurementsOnly() throws Exception {
+    void aFreshDatabaseLacksTheRestoreAndTheMeasurementsOnly() throws Exception {
         Result run = run(json());
         assertThat(run.exit()).as(run.err()).isEqualTo(Exit.REFUSED);
-        assertThat(open(run)).containsExactly("drill-dated", "saga-timeouts");
+        assertThat(open(run)).containsExactly("restore-tried", "saga-timeouts");
     }
 
     @Test
     void passesWhenCompleteAndDetectsManualChanges() throws Exception {
         measured();
-        new LastDrill(Instant.now(), 3, 75, 0).write(folder);
-        Result whole = run(json());
+        Result whole = run(json("--attest", RESTORED));
         assertThat(open(whole)).as(whole.out()).isEmpty();
         assertThat(whole.exit()).isEqualTo(Exit.OK);
         assertThat(whole.out()).contains("k_due = status,lane,next_retry_time").contains("EXPLAIN: ");
@@ -102,7 +102,7 @@ class ChecklistTest {
         sql("ALTER TABLE saga_instance DROP INDEX uk_saga");
         sql("INSERT INTO compensation_dead_letter (saga_id, step_seq, step_name, request_id, tries, last_error,"
                 + " created_at) VALUES ('s', 1, 'stock', 's:c:s1', 4, 'no', UTC_TIMESTAMP(3) - INTERVAL 2 DAY)");
-        Result broken = run(json());
+        Result broken = run(json("--attest", RESTORED));
         assertThat(broken.exit()).isEqualTo(Exit.REFUSED);
         assertThat(open(broken)).containsExactly("scan-index", "saga-idempotent", "saga-dead-letter");
     }
@@ -124,9 +124,30 @@ class ChecklistTest {
     }
 
     @Test
+    void asksForApprovalsOnceASecondUserCanAct() throws Exception {
+        endpoints = "server: { management: { approvals: \"off\" } }\n";
+        assertThat(open(run(json()))).doesNotContain("approvals");
+        addUser("ann", Role.ADMIN);
+        addUser("vic", Role.VIEWER);
+        assertThat(open(run(json()))).doesNotContain("approvals");
+
+        addUser("fay", Role.FINANCE);
+        assertThat(open(run(json()))).contains("approvals");
+        assertThat(open(run(json("--attest", "approvals=A. owns both accounts"))))
+                .doesNotContain("approvals");
+
+        endpoints = "";
+        assertThat(open(run(json()))).doesNotContain("approvals");
+    }
+
+    private void addUser(String name, Role role) throws SQLException {
+        sql("INSERT INTO user_account (name, role, password_hash) VALUES ('" + name + "', '" + role.word() + "', '')");
+    }
+
+    @Test
     void printsInTheChosenLanguage() throws Exception {
-        assertThat(run("--lang", "zh").out()).contains("[未通过] drill-dated").contains("项未通过");
-        assertThat(run().out()).contains("[failed] drill-dated").contains("checks failed");
+        assertThat(run("--lang", "zh").out()).contains("[未通过] restore-tried").contains("项未通过");
+        assertThat(run().out()).contains("[failed] restore-tried").contains("checks failed");
     }
 
     @Test
