@@ -28,6 +28,8 @@ import tallygate.project.TestPorts;
 /** The embedded server's lifecycle: installation, restarts, crashes, orphans and locking. */
 @Tag("ci")
 class EmbeddedDatabaseTest {
+    private static final Path GLIBC = Path.of("/lib64/ld-linux-x86-64.so.2");
+
     private static final Path BINARIES = Path.of("target", "embedded").toAbsolutePath();
 
     @TempDir
@@ -193,8 +195,31 @@ class EmbeddedDatabaseTest {
                         ServerProgram.installed(List.of(folder), settings().serverData(), "Mac OS X", "aarch64"))
                 .isInstanceOf(EmbeddedException.class)
                 .hasMessageEndingWith("brew install mariadb");
-        assertThatThrownBy(() -> ServerArchive.find(Optional.of(folder)))
-                .isInstanceOf(EmbeddedException.class)
-                .hasMessageContaining("demo-database.tar.gz");
+    }
+
+    @Test
+    void namesBothWaysToGetAServerWhereTheBundledOneWouldRun() {
+        assumeTrue(Files.exists(GLIBC), "the bundled server does not run here");
+        assertThatThrownBy(() ->
+                        ServerProgram.installed(List.of(folder), settings().serverData(), "Linux", "amd64"))
+                .hasMessageContaining("demo-database.tar.gz")
+                .hasMessageEndingWith("install mariadb-server");
+    }
+
+    @Test
+    void selectsAnInstalledServerWhenTheBundledOneIsAbsent() {
+        assumeTrue(InstalledPrograms.program(Path.of("/usr/sbin/mariadbd")).isPresent(), "MariaDB is not installed");
+        var withoutArchive = EmbeddedSettings.below(folder, Optional.of(folder));
+
+        assertThat(ServerProgram.select(withoutArchive, (_, _) -> {}).kind()).isNotEqualTo(ServerProgram.Kind.BUNDLED);
+    }
+
+    @Test
+    void keepsTheUnpackedServerWhenItsArchiveIsGone() throws IOException {
+        assumeTrue(Files.exists(GLIBC), "the bundled server does not run here");
+        Path unpacked = Files.createDirectories(folder.resolve("mariadb/server-11.4.5"));
+        var withoutArchive = EmbeddedSettings.below(folder, Optional.of(folder));
+
+        assertThat(ServerProgram.select(withoutArchive, (_, _) -> {}).base()).isEqualTo(unpacked);
     }
 }
