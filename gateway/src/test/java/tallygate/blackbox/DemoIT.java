@@ -3,72 +3,187 @@ package tallygate.blackbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.deploy.Deployment;
+import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.embedded.TestServers;
+import tallygate.project.Repository;
 import tallygate.project.TestPorts;
 
-/** The README's run command, and the command that it prints. */
-@Tag("smoke")
+/** The README's commands, and those that they print. */
 class DemoIT {
     private static final Pattern DELIVERY =
-            Pattern.compile("\\[demo receiver] \\S+ order=(?!WEB-)(\\S+) effect=(\\S+) deltaMinor=(-?\\d+)");
+            Pattern.compile("\\[demo receiver] \\S+ order=(\\S+) effect=(\\S+) deltaMinor=(-?\\d+)");
 
-    @Test
-    void takesACheckoutPaymentWithARefundToItsReceiver(@TempDir Path folder) throws Exception {
+    private final String management = "127.0.0.1:" + TestPorts.next();
+    private final Map<String, String> environment = Map.of(
+            "TALLYGATE_LANG",
+            "en",
+            "TALLYGATE__SERVER__CALLBACKS__BIND",
+            "127.0.0.1:" + TestPorts.next(),
+            "TALLYGATE__SERVER__MANAGEMENT__BIND",
+            management);
+    private final List<Process> processes = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void linkDatabase() throws IOException {
         TestServers.assumeServerProgram();
         TestServers.linkPrograms(folder.resolve("data/demo"));
-        Map<String, String> environment = Map.of(
-                "TALLYGATE_LANG", "en",
-                "TALLYGATE__SERVER__CALLBACKS__BIND", "127.0.0.1:" + TestPorts.next(),
-                "TALLYGATE__SERVER__MANAGEMENT__BIND", "127.0.0.1:" + TestPorts.next());
-        Path output = folder.resolve("output.txt");
-        var builder = new ProcessBuilder(RunningGateway.launcher().toString(), "serve", "--demo", "week")
+    }
+
+    @AfterEach
+    void stopAll() throws InterruptedException {
+        for (Process process : processes) {
+            process.destroy();
+            process.waitFor();
+        }
+        processes.clear();
+    }
+
+    @Test
+    @Tag("smoke")
+    void quietlyShowsWhatTheReadmeClaims() throws Exception {
+        String output = serve("--demo", "week");
+
+        assertIsQuiet(output);
+        assertThat(output.lines().toList().getLast()).contains("one-time password");
+        assertThat(output.lines().filter(line -> line.contains("Webhook "))).hasSize(1);
+        assertThat(get("/sagas").findValuesAsText("status")).containsExactly("compensated", "completed");
+        assertThat(get("/tasks?bizId=" + find("recovered order (\\S+),", output))
+                        .path("items"))
+                .singleElement()
+                .satisfies(task -> {
+                    assertThat(task.path("eventType").asText()).isEqualTo("recovered");
+                    assertThat(task.path("status").asText()).isEqualTo("success");
+                });
+        closeLastMonth(output);
+
+        run(find("(?m)^ +(.* sign .*)", output));
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(DELIVERY.matcher(output())
+                                .results()
+                                .map(delivery ->
+                                        delivery.group(2) + " " + Long.signum(Long.parseLong(delivery.group(3)))))
+                        .containsOnlyOnce("paid 1", "refunded -1", "charged-back -1"));
+        assertThat(DELIVERY.matcher(output())
+                        .results()
+                        .map(delivery -> delivery.group(1))
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @Test
+    void startsAgainInEachFormAndThenLeavesTheFolderToInit() throws Exception {
+        String first = serve("--demo", "saga");
+        assertIsQuiet(first);
+        run(find("(?m)^ +(.* sign .*)", first));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> get("/sagas?status=completed").path("items").size() == 2);
+        stopAll();
+
+        JsonNode closed = closeLastMonth(serve());
+        stopAll();
+
+        String again = serve("--demo");
+        assertIsQuiet(again);
+        assertThat(get("/books/demo-stripe?month=" + find("month=(\\S+)", again)))
+                .isEqualTo(closed);
+        assertThat(get("/sagas").path("items")).hasSize(3);
+        stopAll();
+
+        int port = TestPorts.next();
+        Path deliveries = folder.resolve("deliveries.txt");
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String receiver =
+                Repository.root().resolve("docs/PrintingReceiver.java").toString();
+        start(List.of(java, receiver, Integer.toString(port)), deliveries);
+        TestServers.linkPrograms(folder.resolve("data"));
+        run(RunningGateway.launcher() + " init --provider stripe --forward-to http://127.0.0.1:" + port + "/");
+        assertThat(serve()).contains("/callbacks/stripe", "one-time password").doesNotContain("demo-stripe");
+        run(RunningGateway.launcher() + " sign --endpoint stripe --send");
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(deliveries).content().containsOnlyOnce("\"kind\":\"paid\""));
+    }
+
+    private void assertIsQuiet(String output) throws Exception {
+        assertThat(output).doesNotContain("INFO", "WARN", "ERROR", "[demo receiver]");
+        assertThat(output.lines().toList().reversed().get(1)).contains("Console", management);
+        assertThat(get("/alerts").path("items")).isEmpty();
+        assertThat(get("/discrepancies").path("items")).isEmpty();
+    }
+
+    private JsonNode closeLastMonth(String output) throws Exception {
+        var response = api().post("/api/v1/books/demo-stripe/close?month=" + find("month=(\\S+)", output), Map.of());
+        assertThat(response.isSuccess()).as(response.text()).isTrue();
+        JsonNode month = response.body();
+        assertThat(month.path("closing").isObject()).isTrue();
+        assertThat(month.at("/settled/0/status").asText()).isEqualTo("agrees");
+        assertThat(month.path("payouts").findValuesAsText("status")).containsOnly("explained");
+        assertThat(month.path("inTransit")).isEmpty();
+        return month;
+    }
+
+    /** Returns the output up to the password. */
+    private String serve(String... options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(RunningGateway.launcher().toString(), "serve"));
+        command.addAll(List.of(options));
+        Process serve = start(command, folder.resolve("output.txt"));
+        return await().atMost(Duration.ofMinutes(3))
+                .failFast(() -> assertThat(serve.isAlive()).as(output()).isTrue())
+                .until(this::output, text -> text.contains("password"));
+    }
+
+    private Process start(List<String> command, Path output) throws IOException {
+        var builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().putAll(environment);
-        Process serve = builder.start();
-        try {
-            String sign = await().atMost(Duration.ofMinutes(2))
-                    .failFast(() -> assertThat(serve.isAlive())
-                            .as(Files.readString(output))
-                            .isTrue())
-                    .until(
-                            () -> Files.readAllLines(output).stream()
-                                    .filter(line -> line.contains(" sign "))
-                                    .toList(),
-                            lines -> !lines.isEmpty())
-                    .getFirst();
+        processes.add(builder.start());
+        return processes.getLast();
+    }
 
-            var sent = Deployment.run(folder, environment, List.of("sh", "-c", sign));
+    private String output() throws IOException {
+        return Files.readString(folder.resolve("output.txt"));
+    }
 
-            assertThat(sent.exit()).as(sent.text()).isZero();
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() -> assertThat(DELIVERY.matcher(Files.readString(output))
-                                    .results()
-                                    .map(delivery ->
-                                            delivery.group(2) + " " + Long.signum(Long.parseLong(delivery.group(3)))))
-                            .containsOnlyOnce("paid 1", "refunded -1"));
-            assertThat(DELIVERY.matcher(Files.readString(output))
-                            .results()
-                            .map(delivery -> delivery.group(1))
-                            .distinct())
-                    .hasSize(1);
-            await().atMost(Duration.ofMinutes(1))
-                    .untilAsserted(() ->
-                            assertThat(Files.readString(output)).containsPattern("order=WEB-\\d+ effect=charged-back"));
-        } finally {
-            serve.destroy();
-            serve.waitFor();
-        }
+    private void run(String command) {
+        var said = Deployment.run(folder, environment, List.of("sh", "-c", command));
+        assertThat(said.exit()).as(said.text()).isZero();
+    }
+
+    private ApiAccess api() {
+        return ApiAccess.of(URI.create("http://" + management), folder.resolve("data/demo/management-token"));
+    }
+
+    private JsonNode get(String path) throws ApiAccess.Unreachable {
+        var response = api().get("/api/v1" + path);
+        assertThat(response.isSuccess()).as(response.text()).isTrue();
+        return response.body();
+    }
+
+    private static String find(String pattern, String text) {
+        Matcher matcher = Pattern.compile(pattern).matcher(text);
+        assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
+        return matcher.group(1);
     }
 }

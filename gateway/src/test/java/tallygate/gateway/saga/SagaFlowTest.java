@@ -53,7 +53,10 @@ class SagaFlowTest {
     @BeforeAll
     void open(@TempDir Path folder) throws IOException, SQLException {
         gateway = new SteppedGateway(
-                folder, "routes: { r: { handler: { kind: saga, saga: order-create } } }\n" + sample.yaml(), database);
+                folder,
+                "routes: { r: { handler: { kind: saga, saga: order-create } } }\n"
+                        + sample.yaml("whsec_" + "c2FnYS1r".repeat(4)),
+                database);
         stores = gateway.stores();
         starter = new SagaStarter(stores.sagas(), stores.definitions());
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The sample order saga's four services, as {@code serve --demo saga} and the drill run them. */
+/** The sample order saga's four services, as the demo runs them. */
 public final class SampleOrder implements AutoCloseable {
     private final Map<OrderFlow, SampleService> services = new EnumMap<>(OrderFlow.class);
 
@@ -71,11 +71,12 @@ public final class SampleOrder implements AutoCloseable {
         }
     }
 
-    /** The configuration of the participants and the {@code order-create} saga. */
-    public String yaml() {
+    /** The configuration of the participants and the {@code order-create} saga, whose calls are signed with the secret. */
+    public String yaml(String secret) {
         StringBuilder yaml = new StringBuilder("sagas:\n  participants:\n");
         for (OrderFlow flow : OrderFlow.values()) {
-            yaml.append("    %s: { url: \"http://127.0.0.1:%d/\" }\n".formatted(flow.label(), port(flow.label())));
+            yaml.append("    %s: { url: \"http://127.0.0.1:%d/\", secret: \"%s\" }\n"
+                    .formatted(flow.label(), port(flow.label()), secret));
         }
         yaml.append("  definitions:\n    order-create:\n      steps:\n");
         for (OrderFlow flow : OrderFlow.values()) {

@@ -34,12 +34,18 @@ final class Banner {
         return callbacks;
     }
 
-    void printAddresses() {
+    URI management() {
+        return management;
+    }
+
+    /** The console comes last, because its password follows. */
+    void printAddresses(Path file, boolean isDemo) {
         out.println();
         out.println(message("serve.ready"));
         for (EndpointConfig endpoint : config.endpoints()) {
             out.println("  Webhook   " + callbacks + "/callbacks/" + endpoint.name());
         }
+        printNextStep(file, isDemo);
         out.println(message("serve.console", management));
         out.flush();
     }
@@ -52,10 +58,11 @@ final class Banner {
 
     void printPasswordReset(Path file) {
         out.println(message("serve.password-reset", Terminal.command("user", "reset", "admin", "--config", file)));
+        out.flush();
     }
 
     /** Only the demo suggests a sample payment, because a real receiver would book it. */
-    void printNextStep(Path file, boolean isDemo) {
+    private void printNextStep(Path file, boolean isDemo) {
         out.println();
         out.println(message(isDemo ? "serve.try-demo" : "serve.try"));
         out.println("  "
@@ -65,10 +72,10 @@ final class Banner {
                                 "--config",
                                 file,
                                 "--endpoint",
-                                "demo-stripe",
+                                Demo.ACCOUNT,
                                 "--lifecycle",
                                 "--send",
-                                callbacks + "/callbacks/demo-stripe")
+                                callbacks + "/callbacks/" + Demo.ACCOUNT)
                         : Terminal.command("tasks", "list", "--config", file)));
         out.println();
     }

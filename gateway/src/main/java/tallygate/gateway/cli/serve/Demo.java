@@ -1,113 +1,154 @@
 package tallygate.gateway.cli.serve;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.callback.participant.sample.SampleOrder;
+import tallygate.gateway.cli.serve.ServeCommand.DemoKind;
+import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.ConfigFiles;
-import tallygate.gateway.cli.support.KeyPairs;
 import tallygate.gateway.cli.support.Secrets;
+import tallygate.gateway.cli.support.Terminal;
+import tallygate.gateway.mysql.jdbc.DatabaseSettings;
+import tallygate.gateway.reconcile.recovery.GapStore;
+import tallygate.gateway.task.StoreException;
 
-/** Writes the demo configuration: three endpoints whose keys are generated at the first start and then kept. */
-final class Demo {
+/** The demo: its configuration, the services that its gateway calls, and its history. */
+final class Demo implements AutoCloseable {
+    static final String ACCOUNT = "demo-stripe";
 
     private static final Logger log = LoggerFactory.getLogger(Demo.class);
-    private static final int RSA_BITS = 2048;
 
-    private final Path folder;
-    private final SecureRandom random;
+    /** Also the data directory, so that a configuration from {@code init} in the same folder gets a database of its own. */
+    private static final Path FOLDER = Path.of("data", "demo");
 
-    /** @param dataDir the demo keeps everything in {@code demo} below it, apart from a real installation's files */
-    Demo(Path dataDir, SecureRandom random) {
-        this.folder = dataDir.resolve("demo");
-        this.random = random;
+    private final DemoKind kind;
+    private final PrintWriter out;
+    private final Clock clock = Clock.systemUTC();
+    private final DemoDownstream receiver;
+    private final SampleOrder services;
+
+    Demo(DemoKind kind, PrintWriter out) throws IOException {
+        this.kind = kind;
+        this.out = out;
+        this.receiver = new DemoDownstream(out);
+        this.services = SampleOrder.listen();
     }
 
-    /** Returns the demo's configuration file, creating it if needed. */
-    Path file(int downstreamPort) throws IOException {
-        return write(
-                yaml("{ kind: http, url: \"http://127.0.0.1:%d/payment-events\", secret: \"${file:receiver.secret}\" }"
-                        .formatted(downstreamPort)));
-    }
-
-    /** The configuration of the saga demo, which starts a saga for each payment. */
-    Path sagaFile(String sagas) throws IOException {
-        return write(yaml("{ kind: saga, saga: order-create }\n    events: [\"effect:paid\"]") + sagas);
-    }
-
-    /** A failure leaves the demo running, with fewer payments. */
-    void playWeek(URI callbacks, DemoDownstream receiver) {
-        try {
-            String secret = Files.readString(folder.resolve("stripe.secret")).strip();
-            new DemoWeek(callbacks.resolve("/callbacks/demo-stripe"), secret, Clock.systemUTC()).play(receiver);
-        } catch (IOException e) {
-            log.warn("The demo's week of payments is incomplete: {}", e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+    /** Keeps the address and the password at the end of the output, unless the user has chosen a log level. */
+    static void logOnlyWarnings() {
+        if (System.getenv("TALLYGATE_LOG_LEVEL") == null
+                && LoggerFactory.getILoggerFactory() instanceof LoggerContext logging) {
+            List.of(Logger.ROOT_LOGGER_NAME, "tallygate")
+                    .forEach(name -> logging.getLogger(name).setLevel(Level.WARN));
         }
     }
 
-    private Path write(String yaml) throws IOException {
-        Files.createDirectories(folder);
-        secret("stripe.secret", "whsec_" + Secrets.hex(random, 24));
-        secret("wechat.apiv3", Secrets.hex(random, 16));
-        secret("receiver.secret", "whsec_" + Secrets.hex(random, 24));
-        keyPair("wechat");
-        keyPair("alipay");
-        Path file = folder.resolve("tallygate.yaml");
-        Files.writeString(file, yaml);
-        return file;
-    }
-
-    private void secret(String name, String value) throws IOException {
-        Path file = folder.resolve(name);
-        if (!Files.exists(file)) {
-            Secrets.write(file, value);
-        }
-    }
-
-    private void keyPair(String name) throws IOException {
-        if (Files.exists(folder.resolve(name + ".key")) && Files.exists(folder.resolve(name + ".pub"))) {
-            return;
-        }
-        KeyPairs.PemPair pair = KeyPairs.keyPair(random, "RSA", RSA_BITS);
-        Files.deleteIfExists(folder.resolve(name + ".key"));
-        secret(name + ".key", pair.privateKey());
-        Files.writeString(folder.resolve(name + ".pub"), pair.publicKey());
-    }
-
-    private String yaml(String handler) {
-        return """
+    /** Writes the configuration and returns its file. The secrets and the opening day are those of the first start. */
+    Path configure() throws IOException {
+        Files.createDirectories(FOLDER);
+        var random = new SecureRandom();
+        writeOnce("stripe.secret", "whsec_" + Secrets.hex(random, 24));
+        writeOnce("receiver.secret", "whsec_" + Secrets.hex(random, 24));
+        writeOnce("opened", lastMonth().atDay(1).toString());
+        String secret = "${file:receiver.secret}";
+        String route = switch (kind) {
+            case WEEK ->
+                "handler: { kind: http, url: \"http://127.0.0.1:%d/payment-events\", secret: \"%s\" }"
+                        .formatted(receiver.port(), secret);
+            case SAGA -> "handler: { kind: saga, saga: order-create }, events: [\"effect:paid\"]";
+        };
+        String yaml = """
             # The demo overwrites this file at every start. For your own configuration, run tallygate init.
             server:
               callbacks: { bind: "127.0.0.1:8080" }
               management: { approvals: "off" }
               drain: { delay: 0s }
-            data-dir: %s
+            data-dir: %1$s
             endpoints:
-              - name: demo-stripe
+              - name: %2$s
                 provider: stripe
                 secrets: ["${file:stripe.secret}"]
                 environment: test
                 route: demo
-              - name: demo-wechat
-                provider: wechatpay-v3
-                api-v3-key: ${file:wechat.apiv3}
-                public-keys: { PUB_KEY_ID_0000000000000000000000000001: "${file:wechat.pub}" }
-                test-private-key: ${file:wechat.key}
-                route: demo
-              - name: demo-alipay
-                provider: alipay
-                public-key: ${file:alipay.pub}
-                test-private-key: ${file:alipay.key}
-                route: demo
+            statements:
+              %2$s: { format: stripe, recover: statement }
             routes:
-              demo:
-                handler: %s
-            """.formatted(ConfigFiles.scalar(folder.toAbsolutePath()), handler);
+              demo: { %3$s }
+            """.formatted(ConfigFiles.scalar(FOLDER.toAbsolutePath()), ACCOUNT, route);
+        return Files.writeString(FOLDER.resolve("tallygate.yaml"), yaml + services.yaml(secret));
+    }
+
+    private YearMonth lastMonth() {
+        return YearMonth.now(clock).minusMonths(1);
+    }
+
+    private static void writeOnce(String name, String value) throws IOException {
+        if (!Files.exists(FOLDER.resolve(name))) {
+            Secrets.write(FOLDER.resolve(name), value);
+        }
+    }
+
+    private static String read(String name) throws IOException {
+        return Files.readString(FOLDER.resolve(name)).strip();
+    }
+
+    /** Gives the saga's services their schemas, beside that of the gateway. */
+    void openServices(DatabaseSettings database) throws IOException {
+        String url = database.url();
+        services.open(
+                url.substring(0, url.lastIndexOf('/') + 1),
+                database.username(),
+                database.password(),
+                "tallygate_demo_");
+    }
+
+    /** A failure leaves the demo running, with less history. */
+    void playHistory(URI callbacks, URI management, GapStore accounts, CountDownLatch stopRequested)
+            throws InterruptedException {
+        out.println(Terminal.message("serve.demo-history"));
+        out.flush();
+        var history =
+                new DemoHistory(ApiAccess.of(management, FOLDER.resolve("management-token")), clock, stopRequested);
+        try {
+            history.playSagas(services);
+            if (kind == DemoKind.SAGA) {
+                services.lines().forEach(line -> out.println("[demo saga] " + line));
+                return;
+            }
+            LocalDate opened = LocalDate.parse(read("opened"));
+            // A statement recovers nothing from before the account's opening.
+            accounts.backdate(ACCOUNT, opened.atStartOfDay(ZoneOffset.UTC).toInstant());
+            history.playPayments(
+                    opened,
+                    callbacks.resolve("/callbacks/" + ACCOUNT),
+                    read("stripe.secret"),
+                    Files.createDirectories(FOLDER.resolve("statements")));
+            out.println(Terminal.message(
+                    "serve.demo-tour",
+                    DemoStripe.lostOrder(lastMonth()),
+                    management.resolve("/books/" + ACCOUNT + "?month=" + lastMonth())));
+        } catch (IOException | ApiAccess.Unreachable | StoreException e) {
+            log.warn("The demo's history is incomplete: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        services.close();
+        receiver.close();
     }
 }

@@ -7,18 +7,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.util.Collection;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.privacy.DisplayText;
 
-/** The demo's receiver. It listens on loopback and prints a line per delivery. */
+/** The demo's receiver. It listens on loopback and prints a line per delivery, except for the invented history. */
 final class DemoDownstream implements AutoCloseable {
 
     private static final int BODY_BYTES_MAX = 1 << 20;
@@ -29,10 +25,9 @@ final class DemoDownstream implements AutoCloseable {
     private final PrintWriter out;
     private final Set<String> refusedOrders = ConcurrentHashMap.newKeySet();
 
-    /** @param port 0 for any free one */
-    DemoDownstream(int port, PrintWriter out) throws IOException {
+    DemoDownstream(PrintWriter out) throws IOException {
         this.out = out;
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 128);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 128);
         server.setExecutor(threads);
         server.createContext("/payment-events", this::handle);
 
@@ -43,24 +38,19 @@ final class DemoDownstream implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    /** Responds 503 to the deliveries of these orders for a while. */
-    void refuse(Collection<String> orders, Duration time) {
-        refusedOrders.addAll(orders);
-        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(refusedOrders::clear);
-    }
-
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX);
             JsonNode event = PlainJson.MAPPER.readTree(body);
-            if (event.has("effect") && event.path("bizId").asText().isEmpty()) {
+            String order = event.path("bizId").asText();
+            if (event.has("effect") && order.isEmpty()) {
                 // The effect comes again once its order is known; printing it now would look like a double booking.
                 exchange.sendResponseHeaders(425, -1);
                 return;
             }
-            if (refusedOrders.contains(event.path("bizId").asText())) {
-                exchange.sendResponseHeaders(503, -1);
+            if (order.startsWith(DemoStripe.ORDER_PREFIX)) {
+                // A few orders fail once, so that the console has retries to show.
+                exchange.sendResponseHeaders(order.matches(".*[05]0") && refusedOrders.add(order) ? 503 : 204, -1);
                 return;
             }
             String line = "%s order=%s effect=%s deltaMinor=%d %s"

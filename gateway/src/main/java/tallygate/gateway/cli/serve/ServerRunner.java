@@ -16,7 +16,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -27,11 +26,9 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tallygate.callback.participant.sample.SampleOrder;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
 import tallygate.config.TracingConfig;
@@ -59,7 +56,6 @@ import tallygate.gateway.cli.warmup.WarmUp;
 import tallygate.gateway.embedded.DataDirLock;
 import tallygate.gateway.embedded.EmbeddedException;
 import tallygate.gateway.mysql.MySqlStores;
-import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 import tallygate.gateway.node.ProcessInfo;
 import tallygate.gateway.runtime.DroppingAsyncAppender;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -71,7 +67,6 @@ import tallygate.gateway.trace.Spans;
 /** Runs {@code serve}: loads the configuration, starts the gateway, and drains it on shutdown. */
 final class ServerRunner {
     private static final Logger log = LoggerFactory.getLogger(ServerRunner.class);
-    private static final Path DEMO_DATA = Path.of("data");
 
     private final PrintWriter out;
     private final PrintWriter err;
@@ -88,11 +83,11 @@ final class ServerRunner {
 
     /** @param environment the variables that apply to the file */
     int run(Path file, Map<String, String> environment) throws InterruptedException {
-        return run(() -> serve(new Origin(file, environment, false, Optional.empty(), _ -> {})));
+        return run(() -> serve(new Origin(file, environment, Optional.empty())));
     }
 
     int runDemo(Optional<DemoKind> demo) throws InterruptedException {
-        return run(() -> demo.equals(Optional.of(DemoKind.SAGA)) ? serveSagaDemo() : serveDemo(demo.isPresent()));
+        return run(() -> serveDemo(demo.orElse(DemoKind.WEEK)));
     }
 
     private interface Serving {
@@ -128,21 +123,10 @@ final class ServerRunner {
         }
     }
 
-    private int serveDemo(boolean playsAWeek) throws IOException, InterruptedException {
-        try (DemoDownstream downstream = new DemoDownstream(0, out)) {
-            var demo = new Demo(DEMO_DATA, new SecureRandom());
-            return serve(Origin.ofDemo(demo.file(downstream.port()), Optional.empty(), callbacks -> {
-                if (playsAWeek) {
-                    demo.playWeek(callbacks, downstream);
-                }
-            }));
-        }
-    }
-
-    private int serveSagaDemo() throws IOException, InterruptedException {
-        try (SampleOrder sample = SampleOrder.listen()) {
-            Path file = new Demo(DEMO_DATA, new SecureRandom()).sagaFile(sample.yaml());
-            return serve(Origin.ofDemo(file, Optional.of(sample), _ -> {}));
+    private int serveDemo(DemoKind kind) throws IOException, InterruptedException {
+        Demo.logOnlyWarnings();
+        try (Demo demo = new Demo(kind, out)) {
+            return serve(Origin.ofDemo(demo.configure(), demo));
         }
     }
 
@@ -178,32 +162,14 @@ final class ServerRunner {
         }
     }
 
-    private static void open(SampleOrder sample, DatabaseSettings database) {
-        String url = database.url();
-        try {
-            sample.open(
-                    url.substring(0, url.lastIndexOf('/') + 1),
-                    database.username(),
-                    database.password(),
-                    "tallygate_demo_");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** Where the configuration came from, and what the demo adds. */
-    private record Origin(
-            Path file,
-            Map<String, String> environment,
-            boolean isDemo,
-            Optional<SampleOrder> sample,
-            Consumer<URI> whenReady) {
-        static Origin ofDemo(Path file, Optional<SampleOrder> sample, Consumer<URI> whenReady) {
+    private record Origin(Path file, Map<String, String> environment, Optional<Demo> demo) {
+        static Origin ofDemo(Path file, Demo demo) {
             if (!ConfigFiles.isDemo(file)) {
                 throw new IllegalStateException(
                         file + " is not recognized as the demo's, so overrides would apply to it");
             }
-            return new Origin(file, ConfigFiles.environment(file), true, sample, whenReady);
+            return new Origin(file, ConfigFiles.environment(file), Optional.of(demo));
         }
 
         Loading load() {
@@ -218,7 +184,9 @@ final class ServerRunner {
 
     private int serve(Loading.Loaded loaded, EndpointBindings bindings, DatabaseSource database, Origin origin)
             throws IOException, InterruptedException {
-        origin.sample().ifPresent(sample -> open(sample, database.settings()));
+        if (origin.demo().isPresent()) {
+            origin.demo().get().openServices(database.settings());
+        }
         PrometheusMeterRegistry meters = meters(loaded.config().tracing().isPresent());
         RuntimeContext runtime = new RuntimeContext(
                         Clock.systemUTC(),
@@ -262,11 +230,13 @@ final class ServerRunner {
             if (exit == Exit.OK && stopRequested.getCount() > 0) {
                 gateway.setWarmingUp(false);
                 Banner banner = new Banner(out, loaded.config(), gateway.callbackPort(), management.port());
-                origin.whenReady().accept(banner.callbacks());
-                banner.printAddresses();
+                if (origin.demo().isPresent() && !isPaused) {
+                    origin.demo()
+                            .get()
+                            .playHistory(banner.callbacks(), banner.management(), stores.gaps(), stopRequested);
+                }
+                banner.printAddresses(origin.file(), origin.demo().isPresent());
                 printFirstPassword(admin, banner, origin.file(), stopRequested);
-                banner.printNextStep(origin.file(), origin.isDemo());
-                origin.sample().ifPresent(sample -> sample.lines().forEach(line -> out.println("[demo saga] " + line)));
                 out.flush();
                 stopRequested.await();
             }

@@ -50,6 +50,13 @@ public final class ApiAccess {
         return access;
     }
 
+    public static ApiAccess of(URI url, Path tokenFile) {
+        ApiAccess access = new ApiAccess();
+        access.url = Optional.of(url);
+        access.tokenFile = Optional.of(tokenFile);
+        return access;
+    }
+
     boolean isJson() {
         return isJson;
     }

@@ -75,6 +75,14 @@ public final class MySqlGapStore implements GapStore {
         transactor.transaction("register account", session -> register(session, source));
     }
 
+    @Override
+    public void backdate(String source, Instant opening) {
+        transactor.transaction("backdate account", session -> {
+            register(session, source);
+            return session.update(BACKDATE, opening, IdColumns.column(source));
+        });
+    }
+
     /** An account that already has tasks, after an upgrade or a restore, was configured before its first one. */
     private static boolean register(JdbcSession session, String source) throws SQLException {
         boolean isNew = session.update(REGISTER, IdColumns.column(source)) > 0;
