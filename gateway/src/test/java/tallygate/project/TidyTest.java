@@ -42,7 +42,10 @@ class TidyTest {
             "CONTRIBUTING.md",
             "LICENSE",
             "target",
-            "data");
+            // What the README's commands leave in a clone.
+            "data",
+            "secrets",
+            "tallygate.yaml");
 
     @Test
     void sourcesContainNoBannedPattern() {
