@@ -20,9 +20,10 @@ class BenchIT {
     void printsItsFiguresAndCleansUp(@TempDir Path directory) throws Exception {
         List<String> command =
                 Distribution.packaged().gateway("bench", "--json", "--seconds", "1", "--dir", directory.toString());
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        // Invalid, so that a private gateway that inherits it does not start.
+        builder.environment().put("TALLYGATE__DATABASE__URL", "of-the-real-installation");
+        Process process = builder.start();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(out).isZero();
         JsonNode result = new ObjectMapper().readTree(out);
