@@ -50,7 +50,7 @@ public final class MySqlBulkStore implements BulkStore {
     private static final String LEASABLE = """
         SELECT id
           FROM bulk_job
-         WHERE status = {job.runs} AND (lease_owner = ? OR lease_until < UTC_TIMESTAMP(3))
+         WHERE status = {job.runs} AND (lease_owner = ? OR lease_until <= UTC_TIMESTAMP(3))
          ORDER BY id
            FOR UPDATE
         """;

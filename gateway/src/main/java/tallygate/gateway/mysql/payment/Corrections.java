@@ -25,10 +25,10 @@ public final class Corrections {
     /** The new epoch stops a node that is about to book the task from memory, where the correction is missing. */
     private static final String RECORD = """
         UPDATE async_task
-           SET payment_flags = ?, payment_facts = ?, link_due = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3),
+           SET payment_flags = ?, payment_facts = ?, link_due = UTC_TIMESTAMP(3), %s,
                lease_epoch = lease_epoch + (lane = %d AND status = {task.pending})
          WHERE id = ? AND payment_flags = ?
-        """.formatted(LaneIds.BOOKING);
+        """.formatted(JdbcSession.TOUCH, LaneIds.BOOKING);
 
     private Corrections() {}
 

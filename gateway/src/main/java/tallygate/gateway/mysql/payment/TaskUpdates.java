@@ -46,9 +46,9 @@ final class TaskUpdates {
                    t.lease_owner = IF(m.owner = 0, t.lease_owner, m.owner), t.lease_epoch = t.lease_epoch + (m.owner <> 0),
                    t.attempts = t.attempts + (m.owner <> 0), t.effect_of = m.effect_of, t.amount_minor = m.amount_minor,
                    t.currency = m.currency, t.biz_id = m.biz_id, t.effect_key = m.effect_key, t.link_due = NULL,
-                   t.padding = '', t.updated_at = UTC_TIMESTAMP(3)
+                   t.padding = '', t.%s
              WHERE t.lease_epoch * 100 + t.wait_reason * 10 + t.status = m.old_state AND t.payment_flags = m.old_flags
-            """,
+            """.formatted(JdbcSession.TOUCH),
             "SELECT CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED),"
                     + " CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED), CAST(? AS SIGNED),"
                     + " CAST(? AS SIGNED), CAST(? AS CHAR(16)), CAST(? AS BINARY), CAST(? AS BINARY)",

@@ -8,6 +8,7 @@ import java.util.Optional;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
@@ -48,9 +49,9 @@ public final class MySqlFetchStore implements FetchStore {
     private static final String RESCHEDULE = """
         UPDATE statement_fetch
            SET next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, going = ?, detail = ?,
-               updated_at = UTC_TIMESTAMP(3)
+               %s
          WHERE source = ? AND bill_day = ? AND report = ? AND status = {fetch.wanted} AND tries = ?
-        """;
+        """.formatted(JdbcSession.TOUCH);
 
     private static final String END = """
         UPDATE statement_fetch

@@ -52,9 +52,9 @@ public final class MySqlInquiryStore implements InquiryStore {
     private static final String RESCHEDULE = """
         UPDATE provider_question
            SET next_ask_time = LEAST(UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, ends_at), answer = ?, detail = ?,
-               updated_at = UTC_TIMESTAMP(3)
+               %s
          WHERE id = ? AND status = {inquiry.open} AND asked = ?
-        """;
+        """.formatted(JdbcSession.TOUCH);
 
     private static final String END = """
         UPDATE provider_question

@@ -41,6 +41,8 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
          WHERE name = ? AND (lease_owner = ? OR lease_until <= UTC_TIMESTAMP(3))
         """;
 
+    private static final String OWNS_DUTY = "SELECT 1 FROM duty WHERE name = ? AND lease_owner = ?";
+
     private static final String CLAIM_RUN = """
         UPDATE duty
            SET lease_until = ?
@@ -72,7 +74,9 @@ public final class MySqlSagaMonitorStore implements SagaMonitorStore {
     public boolean tryLease(String duty, long owner, Duration lease) {
         return transactor.transaction("lease duty", session -> {
             session.update(CREATE_DUTY, duty);
-            return session.update(LEASE_DUTY, owner, lease, duty, owner) == 1;
+            // A renewal within the same millisecond changes no row, so the owner is read back.
+            session.update(LEASE_DUTY, owner, lease, duty, owner);
+            return session.prepare(OWNS_DUTY, duty, owner).exists();
         });
     }
 

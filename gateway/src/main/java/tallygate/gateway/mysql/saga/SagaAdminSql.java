@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.saga;
 
 import java.util.Optional;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.saga.SagaStatus;
 
 /** SQL for saga administration. */
@@ -79,9 +80,9 @@ final class SagaAdminSql {
     static final String RETRY = """
         UPDATE saga_log
            SET action_status = {step.unknown}, tries = 0, misses = -1, asks = 1, next_try_time = UTC_TIMESTAMP(3),
-               updated_at = UTC_TIMESTAMP(3)
+               %s
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.failed}, {step.compensation_failed}, {step.unknown})
-        """;
+        """.formatted(JdbcSession.TOUCH);
 
     static final String SKIP = """
         UPDATE saga_log

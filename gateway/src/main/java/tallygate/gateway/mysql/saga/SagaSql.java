@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.saga;
 
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+
 /** Statements on the saga tables. Scans go along k_kind_due in its order; the instance's row is locked before its requests'. */
 public final class SagaSql {
     static final String FIND = """
@@ -130,9 +132,9 @@ public final class SagaSql {
         UPDATE saga_log
            SET action_status = ?, tries = ?, misses = ?, asks = ?, mark = ?,
                next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, status_url = ?, response = ?, last_error = ?,
-               updated_at = UTC_TIMESTAMP(3)
+               %s
          WHERE request_id = ? AND action_status = ? AND tries = ? AND misses = ? AND asks = ?
-        """;
+        """.formatted(JdbcSession.TOUCH);
 
     static final String DEAD_LETTER = """
         INSERT INTO compensation_dead_letter (saga_id, step_seq, step_name, request_id, tries, last_error)
@@ -167,9 +169,9 @@ public final class SagaSql {
         UPDATE saga_log
            SET action_status = ?, response = ?, last_error = ?,
                next_try_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND,
-               updated_at = UTC_TIMESTAMP(3)
+               %s
          WHERE request_id = ? AND action_status IN ({step.sent}, {step.unknown})
-        """;
+        """.formatted(JdbcSession.TOUCH);
 
     static final String WAKE = """
         UPDATE saga_instance

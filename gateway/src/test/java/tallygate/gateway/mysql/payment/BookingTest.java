@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,8 +28,10 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.PaymentFacts.Basis;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.RealRig;
 import tallygate.gateway.mysql.TestDatabases;
+import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
@@ -39,6 +42,7 @@ import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentStore;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.stepped.SteppedClock;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.EventSelector;
 import tallygate.gateway.task.Insertion;
@@ -148,6 +152,24 @@ class BookingTest {
             assertThat(deliverAll()).containsExactlyInAnyOrder("-100 on wrong-" + id, "100 on " + id);
         }
         assertThat(crashes).isGreaterThan(8);
+    }
+
+    @Test
+    void repeatedAssignmentsWithinOneMillisecondAreRecordedAndBooked() throws SQLException {
+        TaskId paid = book(event("paid", "paid:pay_1", 100).order("A"));
+        TestDatabases.TestDatabase database = rig.database();
+        try (var clock = new SteppedClock(Instant.now());
+                MySqlStores stopped = MySqlStores.open(clock.drive(database.settings()), clock::nanos)) {
+            ApprovalStore approvals = stopped.approvals(false);
+            for (int i = 0; i < 3; i++) {
+                long request = approvals.request(new AssignOrder(paid, "B"), OPERATOR, "wrong order");
+                assertThat(approvals.find(request).orElseThrow().state()).isEqualTo(Approval.State.DONE);
+            }
+            stopped.payments(BookingContext.NONE, rig.ids()::next).book(List.of(paid));
+        }
+        assertThat(rig.stores().ledger().ofOrder("B"))
+                .extracting(row -> row.amount().minor())
+                .containsExactly(100L);
     }
 
     @Test
