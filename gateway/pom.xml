@@ -16,7 +16,7 @@
   </properties>
 
   <dependencies>
-    <!-- These two only order the parallel build. -->
+    <!-- These two only order the parallel build: tests read their classes. -->
     <dependency>
       <groupId>tallygate</groupId><artifactId>tallygate-spring-boot-starter</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

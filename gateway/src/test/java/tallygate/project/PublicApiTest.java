@@ -1,7 +1,8 @@
-package tallygate.callback.saga;
+package tallygate.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Pins the classes that users compile against. {@code public-api.txt} is javap's output for the released jars. */
 @Tag("ci")
 class PublicApiTest {
+    private static final String CLASS_PATH = Stream.of(
+                    "signature",
+                    "callback-handlers",
+                    "callback-handlers/guard",
+                    "callback-handlers/receiver",
+                    "callback-handlers/spring-boot-starter",
+                    "loadtest")
+            .map(module -> Repository.root().resolve(module + "/target/classes").toString())
+            .collect(Collectors.joining(File.pathSeparator));
+
     static Stream<String> releasedClasses() throws IOException {
         try (InputStream in = Objects.requireNonNull(PublicApiTest.class.getResourceAsStream("public-api.txt"))) {
             return Stream.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).split("(?<=})\\R"));
@@ -26,13 +38,12 @@ class PublicApiTest {
 
     @ParameterizedTest
     @MethodSource("releasedClasses")
-    void keepsReleasedMembersAndAddsNoAbstractMethod(String declaration) throws ClassNotFoundException {
+    void keepsReleasedMembersAndAddsNoAbstractMethod(String declaration) {
         List<String> released = declaration.lines().toList();
         String name = released.getFirst().replaceFirst(".*?(tallygate\\S+).*", "$1");
-        String classFile = String.valueOf(Class.forName(name).getResource("/" + name.replace('.', '/') + ".class"));
         var current = new StringWriter();
         var out = new PrintWriter(current);
-        ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-protected", classFile);
+        ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-protected", "-cp", CLASS_PATH, name);
 
         assertThat(current.toString().lines())
                 .containsAll(released)
