@@ -3,6 +3,7 @@ name: Run on Debian with the test servers
 on:
   workflow_call:
     inputs:
+      name: { type: string, required: true }
       command: { type: string, required: true }
       minutes: { type: number, required: true }
 
@@ -30,5 +31,5 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ inputs.name }}
           path: "**/target/*-reports*/"

@@ -12,5 +12,9 @@ jobs:
   full:
     uses: ./.github/workflows/debian.yml
     with:
-      command: bash .ci/install-test-dependencies && mvn -B -ntp verify -Pfull
+      name: full
+      # Each night, the money simulation starts at a seed from the date.
+      command: >-
+        bash .ci/install-test-dependencies &&
+        mvn -B -ntp verify -Pfull -Dtallygate.test.fail-on-skip=true -Dmoney.seed="$(date -u +%Y%m%d)0000"
       minutes: 240

@@ -16,22 +16,21 @@ concurrency:
 jobs:
   # What a newcomer runs: nothing is installed but a JDK and Maven.
   default:
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-latest, macos-latest]
-    runs-on: ${{ matrix.os }}
+    runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25, cache: maven }
-      - if: runner.os == 'macOS'
-        run: brew install mariadb
       - run: mvn -B -ntp verify
 
   ci:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [default, lint, tests, mysql, packaged]
     uses: ./.github/workflows/debian.yml
     with:
-      command: bash .ci/run
-      minutes: 60
+      name: ${{ matrix.part }}
+      command: bash .ci/run ${{ matrix.part }}
+      minutes: 45

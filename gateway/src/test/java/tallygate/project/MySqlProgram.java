@@ -16,10 +16,14 @@ import java.util.stream.Stream;
 public final class MySqlProgram {
     private static final String VERSION = "8.4.2";
 
+    /** The installer uses {@code HOME}, which differs from Java's {@code user.home} in a container job. */
+    private static final Path CACHE =
+            Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".cache/tallygate");
+
     private MySqlProgram() {}
 
     public static Optional<Path> find() {
-        Path installed = Path.of(System.getProperty("user.home"), ".cache/tallygate/mysql-" + VERSION, "bin/mysqld");
+        Path installed = CACHE.resolve("mysql-" + VERSION + "/bin/mysqld");
         return Stream.of(named(), onPath("mysqld"), Optional.of(installed))
                 .flatMap(Optional::stream)
                 .filter(MySqlProgram::isMySql)
@@ -28,8 +32,7 @@ public final class MySqlProgram {
 
     /** The folder of MySQL's own {@code mysql} and {@code mysqldump}. */
     public static Optional<Path> clients() {
-        Path installed =
-                Path.of(System.getProperty("user.home"), ".cache/tallygate/mysql-client-" + VERSION, "bin/mysqldump");
+        Path installed = CACHE.resolve("mysql-client-" + VERSION + "/bin/mysqldump");
         return Stream.concat(onPath("mysqldump").stream(), Stream.of(installed))
                 .filter(MySqlProgram::isMySql)
                 .map(Path::getParent)
