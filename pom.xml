@@ -582,6 +582,27 @@
         <packaged.selected>any() | none()</packaged.selected>
       </properties>
     </profile>
+    <!-- Classes and methods in the random order of a seed. -->
+    <profile>
+      <id>random-order</id>
+      <activation><property><name>tallygate.test.order-seed</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <runOrder>random</runOrder>
+              <runOrderRandomSeed>${tallygate.test.order-seed}</runOrderRandomSeed>
+              <systemPropertyVariables>
+                <junit.jupiter.testmethod.order.default>org.junit.jupiter.api.MethodOrderer$Random</junit.jupiter.testmethod.order.default>
+                <junit.jupiter.execution.order.random.seed>${tallygate.test.order-seed}</junit.jupiter.execution.order.random.seed>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>release</id>
       <properties>

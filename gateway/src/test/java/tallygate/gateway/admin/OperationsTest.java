@@ -37,6 +37,7 @@ import tallygate.gateway.task.TaskTransition;
 /** Replay, search, stored responses and the overview's diagnosis. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("running-clock")
 class OperationsTest {
     private static final Actor LIN = new Actor("lin", "test");
     private static final String REASON = "{\"reason\":\"test\"}";
@@ -209,7 +210,7 @@ class OperationsTest {
             encrypted.approvals(false).request(new ErasePayload(erased), LIN, "customer request");
             assertThat(encrypted.operations().readResponses(erased, LIN)).isEmpty();
 
-            update(expired, "status = 2");
+            update(expired, "status = 2, next_retry_time = UTC_TIMESTAMP(3) - INTERVAL 1 SECOND");
             encrypted.retention().step(RetentionStore.Pass.PAYLOADS, Duration.ZERO, 100, Duration.ZERO);
             assertThat(rig.column("SELECT task_id FROM task_attempt WHERE response IS NOT NULL"))
                     .containsExactly(kept.toString());

@@ -37,6 +37,8 @@ public final class TestServers {
             "GRANT ALL ON `tallygate%`.* TO tallygate@'127.0.0.1';");
     private static final Path DEBIAN = Path.of("/usr/sbin/mariadbd");
     private static final Path PROGRAMS = Path.of("target", "embedded").toAbsolutePath();
+    private static final Path SERVERS = Path.of(System.getProperty("tallygate.test.servers", "target/servers"))
+            .toAbsolutePath();
 
     private TestServers() {}
 
@@ -102,7 +104,10 @@ public final class TestServers {
 
     private static ServerAddress startEmbedded() {
         Folder folder = Folder.free("embedded");
-        var settings = new EmbeddedSettings(folder.path, PROGRAMS, Optional.empty(), 256, 128, ROOT);
+        List<String> sql = new ArrayList<>(ROOT);
+        // By default the system tablespace grows by 64 MB at a time.
+        sql.add("SET GLOBAL innodb_autoextend_increment = 2;");
+        var settings = new EmbeddedSettings(folder.path, PROGRAMS, Optional.empty(), 256, 32, sql);
         return EmbeddedDatabase.start(settings, folder.lock, new SecureRandom(), (_, _) -> {})
                 .address();
     }
@@ -214,7 +219,7 @@ public final class TestServers {
 
         static Folder free(String name) {
             for (int i = 0; ; i++) {
-                Path path = Path.of("target", "servers", name + "-" + i).toAbsolutePath();
+                Path path = SERVERS.resolve(name + "-" + i);
                 try {
                     Folder folder = new Folder(path, DataDirLock.take(path));
                     HELD.add(folder.lock);

@@ -2,10 +2,12 @@ package tallygate.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tallygate.gateway.http.codec.HttpReply;
@@ -20,6 +22,7 @@ class ClientGoneTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @Tag("O-125")
     @EnumSource
     void countsClientResetAndFinishesRequest(Transport transport) {
@@ -38,6 +41,7 @@ class ClientGoneTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @Tag("O-125")
     @EnumSource
     void respondsToHalfClosedClient(Transport transport) {
@@ -54,6 +58,7 @@ class ClientGoneTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @EnumSource
     void aRequestThatIsCutShortNeverReachesTheHandler(Transport transport) {
         try (TestListener fixture = holding(transport);
@@ -66,6 +71,7 @@ class ClientGoneTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @EnumSource
     void deliversRejectionDespiteUnreadInput(Transport transport) {
         try (TestListener fixture = holding(transport)) {
@@ -81,6 +87,7 @@ class ClientGoneTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @EnumSource
     void expiresOrphanedRequestAtDeadline(Transport transport) {
         try (TestListener fixture = holding(transport)) {

@@ -2,6 +2,7 @@ package tallygate.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
 import tallygate.gateway.http.codec.HttpReply;
 
 /** Slow and silent senders, with a clock ticked by hand. */
@@ -29,6 +31,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("T-11")
     void tricklingDoesNotExtendHeadTimeout() {
         try (TestListener fixture = fixture();
@@ -46,6 +49,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void closesSilentConnectionWithoutResponse() {
         try (TestListener fixture = fixture();
                 RawClient client = fixture.connect()) {
@@ -57,6 +61,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void startsLaterHeadTimeoutAtFirstByte() {
         try (TestListener fixture = fixture();
                 RawClient client = fixture.connect()) {
@@ -70,6 +75,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("O-122")
     @Tag("F-07")
     void anIdleConnectionIsClosedAfterTheIdleTimeAndNotBefore() {
@@ -85,6 +91,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void timesOutStalledBody() {
         try (TestListener fixture = TestListener.answering(s -> s.deadlines = withoutRate());
                 RawClient client = fixture.connect()) {
@@ -98,6 +105,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("T-11")
     void abortsBodyBelowMinimumRate() {
         try (TestListener fixture = fixture();
@@ -113,6 +121,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void acceptsBodyAtMinimumRate() {
         try (TestListener fixture = fixture();
                 RawClient client = fixture.connect()) {
@@ -128,6 +137,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void returns503OnTimeoutAndDropsLateResponse() {
         try (TestListener fixture = TestListener.holding(s -> s.deadlines = LIMITS);
                 RawClient client = fixture.connect()) {
@@ -151,6 +161,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("T-11")
     void closesClientThatDoesNotRead() {
         String large = "x".repeat(1_000_000);
@@ -169,6 +180,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void closesAfterLingerTimeout() {
         try (TestListener fixture = fixture();
                 RawClient client = fixture.connect()) {
@@ -182,6 +194,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("O-121")
     @Tag("T-11")
     void dropsSlowClientsWhileServingOthers() {

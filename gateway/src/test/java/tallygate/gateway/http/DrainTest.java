@@ -3,6 +3,7 @@ package tallygate.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
 import tallygate.gateway.http.codec.HttpReply;
 
 /** How a listener ends while a load balancer still sends to it. */
@@ -42,6 +44,7 @@ class DrainTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("F-06")
     void servesWithoutKeepAliveDuringDelay() {
         try (TestListener fixture = answering();
@@ -63,6 +66,7 @@ class DrainTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void stopsAcceptingAndFinishesRequestsAfterDelay() {
         try (TestListener fixture = holding();
                 RawClient busy = fixture.connect();
@@ -91,6 +95,7 @@ class DrainTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void aRequestWhoseHeadHasBegunWhenTheDelayEndsIsStillServed() {
         try (TestListener fixture = answering();
                 RawClient client = fixture.connect()) {
@@ -105,6 +110,7 @@ class DrainTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void abortsAndCountsRequestsAfterTimeout() {
         try (TestListener fixture = TestListener.holding(s -> {
                     s.drain = new DrainTimes(Duration.ZERO, Duration.ofSeconds(10));
@@ -123,6 +129,7 @@ class DrainTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void repeatedDrainSkipsCurrentStep() {
         try (TestListener fixture = holding();
                 RawClient client = fixture.connect()) {
@@ -141,6 +148,7 @@ class DrainTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void aClosedListenerFreesItsAddressAndCanBeClosedAgain() {
         TestListener fixture = TestListener.answering();
         fixture.connect().close();
@@ -152,6 +160,7 @@ class DrainTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void explainsAddressInUse() {
         try (TestListener fixture = TestListener.answering()) {
             var settings = new Settings();
@@ -165,6 +174,7 @@ class DrainTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void anotherAddressNeedsARestart() {
         var settings = new Settings();
         try (TestListener fixture = TestListener.answering()) {

@@ -2,16 +2,19 @@ package tallygate.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Several requests on one connection, sent without waiting. */
 @ExtendWith(NoBufferLeaks.class)
 class PipeliningTest {
     @Test
+    @Execution(CONCURRENT)
     @Tag("O-126")
     void handlesPipelinedRequestsSequentially() {
         try (TestListener fixture = TestListener.holding(_ -> {});
@@ -29,6 +32,7 @@ class PipeliningTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void respondsToHundredPipelinedRequestsInOrder() {
         try (TestListener fixture = TestListener.answering();
                 RawClient client = fixture.connect()) {
@@ -44,6 +48,7 @@ class PipeliningTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void appliesTcpBackpressureWhileRequestIsPending() {
         try (TestListener fixture = TestListener.holding(_ -> {});
                 RawClient client = fixture.connect()) {

@@ -32,6 +32,7 @@ import tallygate.gateway.task.WorkStore;
 
 /** Two nodes claim from one ordered lane, with failing attempts, while a third inserts. */
 @Tag("mysql")
+@Tag("running-clock")
 class OrderRaceTest {
     private static final Ordering ORDER = new Ordering(Duration.ofMillis(300), true);
     private static final int KEYS = 40;

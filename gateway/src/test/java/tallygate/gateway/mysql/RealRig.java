@@ -139,6 +139,7 @@ public final class RealRig implements StoreRig, AutoCloseable {
         String back = " - INTERVAL " + time.toMillis() * 1000 + " MICROSECOND";
         execute("UPDATE async_task SET next_retry_time = next_retry_time" + back + ", created_at = created_at" + back
                 + ", updated_at = updated_at" + back);
+        execute("UPDATE task_probe SET due_at = due_at" + back);
         execute("UPDATE node SET lease_until = lease_until" + back + ", heartbeat_at = heartbeat_at" + back);
     }
 

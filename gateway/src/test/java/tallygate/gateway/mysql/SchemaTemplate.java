@@ -12,7 +12,7 @@ import tallygate.gateway.mysql.TestDatabases.TestDatabase;
 
 /** Copies a migrated database with one statement for each table, which is much quicker than running the migrations again. */
 final class SchemaTemplate {
-    private final List<String> statements = new ArrayList<>();
+    private final List<String> views = new ArrayList<>();
     private final List<String> tables = new ArrayList<>();
     private final List<String> seeds = new ArrayList<>();
     private final Map<String, String> definitions = new HashMap<>();
@@ -25,7 +25,6 @@ final class SchemaTemplate {
             for (String table : names(sql, "BASE TABLE")) {
                 tables.add(table);
                 definitions.put(table, definition(sql, table));
-                statements.add(definitions.get(table));
                 try (ResultSet row = sql.executeQuery("SELECT 1 FROM " + table + " LIMIT 1")) {
                     if (row.next()) {
                         seeds.add("INSERT INTO %1$s SELECT * FROM %2$s.%1$s".formatted(table, schema));
@@ -33,7 +32,9 @@ final class SchemaTemplate {
                 }
             }
             for (String view : names(sql, "VIEW")) {
-                statements.add(definition(sql, view).replace("`" + schema + "`.", ""));
+                views.add(definition(sql, view)
+                        .replace("`" + schema + "`.", "")
+                        .replaceFirst("CREATE", "CREATE OR REPLACE"));
             }
         }
     }
@@ -62,36 +63,56 @@ final class SchemaTemplate {
     void copyTo(TestDatabase empty) throws SQLException {
         try (Connection connection = empty.connect();
                 Statement sql = connection.createStatement()) {
-            for (String statement : statements) {
-                sql.execute(statement);
+            for (String table : tables) {
+                sql.execute(definitions.get(table));
             }
-            seed(sql);
+            addViewsAndSeeds(sql);
         }
     }
 
-    /** Returns a used copy to its first state, which is quicker still. A table that a test has altered is created again. */
+    /**
+     * Returns a used copy to its first state, which is quicker still. Tables with rows or changes are created again. Deleted rows would
+     * stay until they are purged, and make an insert of the same key lock its neighbours.
+     */
     void reset(TestDatabase used) throws SQLException {
         try (Connection connection = used.connect();
                 Statement sql = connection.createStatement()) {
-            for (String table : names(sql, "BASE TABLE")) {
-                sql.execute((tables.contains(table) ? "DELETE FROM " : "DROP TABLE ") + table);
-            }
-            List<String> present = names(sql, "BASE TABLE");
-            for (String table : tables) {
-                // The definition includes the next AUTO_INCREMENT value.
-                if (!present.contains(table) || !definition(sql, table).equals(definitions.get(table))) {
-                    sql.execute("DROP TABLE IF EXISTS " + table);
-                    sql.execute(definitions.get(table));
-                }
+            // A test names its further schemas after its own.
+            for (String schema : column(
+                    sql,
+                    "SELECT schema_name FROM information_schema.schemata"
+                            + " WHERE schema_name REGEXP CONCAT('^', DATABASE(), '[^0-9]')")) {
+                sql.execute("DROP DATABASE " + schema);
             }
             for (String trigger : column(sql, "SHOW TRIGGERS")) {
                 sql.execute("DROP TRIGGER " + trigger);
             }
-            seed(sql);
+            List<String> missing = new ArrayList<>(tables);
+            for (String table : names(sql, "BASE TABLE")) {
+                // The definition includes the next AUTO_INCREMENT value.
+                if (isUnused(sql, table) && definition(sql, table).equals(definitions.get(table))) {
+                    missing.remove(table);
+                } else {
+                    sql.execute("DROP TABLE " + table);
+                }
+            }
+            for (String table : missing) {
+                sql.execute(definitions.get(table));
+            }
+            addViewsAndSeeds(sql);
         }
     }
 
-    private void seed(Statement sql) throws SQLException {
+    /** Tests of lock waits use {@code async_task}, so it is replaced even if a test has emptied it. */
+    private static boolean isUnused(Statement sql, String table) throws SQLException {
+        return !table.equals("async_task")
+                && column(sql, "SELECT 1 FROM " + table + " LIMIT 1").isEmpty();
+    }
+
+    private void addViewsAndSeeds(Statement sql) throws SQLException {
+        for (String statement : views) {
+            sql.execute(statement);
+        }
         for (String statement : seeds) {
             sql.execute(statement);
         }

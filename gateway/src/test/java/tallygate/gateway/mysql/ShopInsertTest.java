@@ -38,6 +38,7 @@ class ShopInsertTest {
     }
 
     @Test
+    @Tag("running-clock")
     void oneStatementInsertsMoreTasksThanAMillisecondHasIds() throws SQLException {
         try (RealRig rig = new RealRig(TestDatabases.embedded());
                 Connection shop = rig.database().connect();

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Assumptions;
 import tallygate.gateway.embedded.ServerAddress;
@@ -19,16 +18,18 @@ import tallygate.gateway.mysql.jdbc.ConnectionFactory;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
 
 /**
- * Empty, migrated databases for tests, each its own: {@code TestDatabases.embedded()}. Dropped when the test JVM asks for
- * the first one the next time.
+ * Empty, migrated databases for tests, each its own: {@code TestDatabases.embedded()}. {@link DatabaseScopes} releases each when its
+ * test or class ends, and a later test gets it emptied.
  */
 public final class TestDatabases {
     private static final AtomicInteger made = new AtomicInteger();
     private static final Map<String, SchemaTemplate> TEMPLATES = new HashMap<>();
-    private static final Map<Integer, TestDatabase> RELEASED = new ConcurrentHashMap<>();
+    private static final List<TestDatabase> TAKEN = new ArrayList<>();
+    private static final List<TestDatabase> RELEASED = new ArrayList<>();
     public static final String NO_MYSQL = "MySQL is not installed";
     private static final String PREFIX = "tallygate_t";
     private static final String NO_TLS = "?sslMode=DISABLED&allowPublicKeyRetrieval=true";
+    private static final int UNKNOWN_DATABASE = 1049;
     /** It ended by itself after it was listed. */
     private static final int NO_SUCH_THREAD = 1094;
 
@@ -64,11 +65,15 @@ public final class TestDatabases {
 
         /** Ends every connection to this database that is not root's. */
         public void killConnections() throws SQLException {
+            killConnections("user <> '" + root.username() + "'");
+        }
+
+        private void killConnections(String condition) throws SQLException {
             try (Connection connection = connectAsRoot();
                     Statement statement = connection.createStatement()) {
                 List<Long> ids = new ArrayList<>();
-                try (var rows = statement.executeQuery("SELECT id FROM information_schema.processlist"
-                        + " WHERE db = DATABASE() AND user <> '" + root.username() + "'")) {
+                try (var rows = statement.executeQuery(
+                        "SELECT id FROM information_schema.processlist" + " WHERE db = DATABASE() AND " + condition)) {
                     while (rows.next()) {
                         ids.add(rows.getLong(1));
                     }
@@ -165,30 +170,55 @@ public final class TestDatabases {
                 });
     }
 
-    private static TestDatabase fresh(ServerAddress address) {
+    private static synchronized TestDatabase fresh(ServerAddress address) {
         String server = "jdbc:mysql://127.0.0.1:" + address.port();
         try {
             SchemaTemplate template = template(server, address);
-            TestDatabase used = RELEASED.remove(address.port());
-            if (used != null) {
-                used.killConnections();
-                template.reset(used);
-                return used;
+            TestDatabase database = reused(address.port(), template).orElse(null);
+            if (database == null) {
+                database = empty(server, address.user(), address.password(), "root", "root");
+                template.copyTo(database);
             }
-            TestDatabase database = empty(server, address.user(), address.password(), "root", "root");
-            template.copyTo(database);
+            TAKEN.add(database);
+            DatabaseScopes.setClock(database);
             return database;
         } catch (SQLException e) {
             throw new IllegalStateException("cannot copy the schema on " + server, e);
         }
     }
 
-    /** Lets the next test have a database from {@link #embedded}, emptied. Nothing may use it after this. */
-    public static void release(TestDatabase database) {
-        RELEASED.put(database.port(), database);
+    private static Optional<TestDatabase> reused(int port, SchemaTemplate template) throws SQLException {
+        for (TestDatabase used : List.copyOf(RELEASED)) {
+            if (used.port() == port) {
+                RELEASED.remove(used);
+                try {
+                    used.killConnections("id <> CONNECTION_ID()");
+                    template.reset(used);
+                    return Optional.of(used);
+                } catch (SQLException e) {
+                    // Its test may have dropped it.
+                    if (e.getErrorCode() != UNKNOWN_DATABASE) {
+                        throw e;
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
-    private static synchronized SchemaTemplate template(String server, ServerAddress address) throws SQLException {
+    /** The number of databases in use. */
+    static synchronized int taken() {
+        return TAKEN.size();
+    }
+
+    /** Releases the databases that were taken since {@link #taken} returned the count. */
+    static synchronized void releaseAllBut(int count) {
+        while (TAKEN.size() > count) {
+            RELEASED.addFirst(TAKEN.removeLast());
+        }
+    }
+
+    private static SchemaTemplate template(String server, ServerAddress address) throws SQLException {
         SchemaTemplate template = TEMPLATES.get(server);
         if (template == null) {
             template = new SchemaTemplate(migrated(empty(server, address.user(), address.password(), "root", "root")));

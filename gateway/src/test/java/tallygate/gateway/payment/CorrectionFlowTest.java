@@ -18,7 +18,6 @@ import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.task.BackoffStore;
 
 /** Operators' corrections, from the command to the receiver. */
-@Tag("ci")
 @Tag("mysql")
 class CorrectionFlowTest {
     private static final String CONFIG = """

@@ -16,7 +16,6 @@ import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.stepped.SteppedGateway;
 
 /** Damage to the ledger's tables is found, named and repaired. */
-@Tag("ci")
 @Tag("mysql")
 class LedgerCheckFlowTest {
     private static final String CONFIG = """

@@ -24,7 +24,6 @@ import tallygate.gateway.task.TaskRow;
 /** Routes that select payments by content, on two nodes. */
 @Tag("mysql")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("ci")
 class SelectionFlowTest {
     private static final String CONFIG = """
         endpoints:

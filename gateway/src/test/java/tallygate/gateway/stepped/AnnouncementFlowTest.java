@@ -18,7 +18,6 @@ import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 
-@Tag("ci")
 @Tag("mysql")
 class AnnouncementFlowTest {
 

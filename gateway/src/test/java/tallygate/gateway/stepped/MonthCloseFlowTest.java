@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.json.PlainJson;
 
 /** A month from its webhooks and files to its closing, through the API. */
-@Tag("ci")
 @Tag("mysql")
 class MonthCloseFlowTest {
     private static final String CONFIG = """

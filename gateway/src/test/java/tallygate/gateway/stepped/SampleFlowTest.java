@@ -3,13 +3,11 @@ package tallygate.gateway.stepped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Samples from {@code sign} never count as live money. */
-@Tag("ci")
 class SampleFlowTest {
     @ParameterizedTest
     @CsvSource({"'environment: live,', 0", "'environment: test,', 1099", "'', 1099"})

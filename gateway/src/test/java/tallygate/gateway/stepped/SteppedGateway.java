@@ -76,11 +76,9 @@ public final class SteppedGateway implements AutoCloseable {
     private final Connection sql;
     private HttpClient client = newClient();
     private int nodesStarted;
-    private boolean ownsDatabase;
 
     public SteppedGateway(Path folder, String config) throws IOException, SQLException {
         this(folder, config, TestDatabases.embedded());
-        ownsDatabase = true;
     }
 
     /** @param database migrated; it may already hold data */
@@ -356,10 +354,6 @@ public final class SteppedGateway implements AutoCloseable {
                 sql) {
             for (SteppedNode node : nodes) {
                 node.stop(false);
-            }
-            if (ownsDatabase) {
-                ownsDatabase = false;
-                TestDatabases.release(database);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -94,10 +94,8 @@ interface ShopContract extends StoreContract {
         TaskId id = rig().ids().next();
         rig().insert(Samples.leased(id, "evt_1").task());
         rig().work().apply(List.of(new TaskTransition.Done(new Lease(id, 1), Duration.ofMillis(50))));
-        org.awaitility.Awaitility.await().pollDelay(Duration.ZERO).until(() -> {
-            rig().advance(Duration.ofMillis(10));
-            return !rig().probes().claim("orders", 10, Duration.ofHours(1)).isEmpty();
-        });
+        rig().advance(Duration.ofMillis(50));
+        assertThat(rig().probes().claim("orders", 10, Duration.ofHours(1))).hasSize(1);
         assertThat(rig().probes().claim("orders", 10, Duration.ofHours(1)))
                 .as("another node")
                 .isEmpty();

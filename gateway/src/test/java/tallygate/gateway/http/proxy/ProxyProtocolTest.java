@@ -2,6 +2,7 @@ package tallygate.gateway.http.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,6 +41,7 @@ class ProxyProtocolTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @EnumSource(names = {"OPTIONAL", "REQUIRED"})
     void aTrustedProxyNamesTheClientOfAllRequestsOfItsConnection(ProxyProtocol protocol) {
         try (TestListener fixture = trusting(protocol)) {
@@ -57,6 +60,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("O-123")
     void reassemblesFragmentedHeader() {
         try (TestListener fixture = trusting(ProxyProtocol.REQUIRED);
@@ -70,6 +74,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("O-123")
     void aHealthCheckOfTheProxyItselfIsServedWithTheSocketsAddress() {
         try (TestListener fixture = trusting(ProxyProtocol.REQUIRED);
@@ -80,6 +85,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void aHealthCheckWithoutHeaderIsServedWhereTheHeaderIsOptional() {
         try (TestListener fixture = trusting(ProxyProtocol.OPTIONAL);
                 RawClient client = fixture.connect()) {
@@ -89,6 +95,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void aConnectionWithoutHeaderIsClosedWhereTheHeaderIsRequired() {
         try (TestListener fixture = trusting(ProxyProtocol.REQUIRED);
                 RawClient client = fixture.connect()) {
@@ -101,6 +108,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     @Tag("T-09")
     void rejectsHeaderFromUntrustedPeer() {
         try (TestListener fixture = fixture(ProxyProtocol.OPTIONAL, "10.0.0.0/8");
@@ -113,6 +121,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void closesUntrustedPeerIfHeaderIsRequired() {
         try (TestListener fixture = fixture(ProxyProtocol.REQUIRED, "10.0.0.0/8");
                 RawClient client = RawClient.to(fixture.listener.boundAddress())) {
@@ -123,6 +132,7 @@ class ProxyProtocolTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @Tag("T-09")
     @ValueSource(
             strings = {
@@ -150,6 +160,7 @@ class ProxyProtocolTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @ValueSource(
             strings = {
                 "ff000000",
@@ -165,6 +176,7 @@ class ProxyProtocolTest {
     }
 
     @ParameterizedTest
+    @Execution(CONCURRENT)
     @CsvSource({"01, https", "00, http", "06, http"})
     void readsAnIpv6ClientAndWhetherItUsedTls(String clientBits, String scheme) {
         String address = "20010db8" + "00".repeat(11) + "07";
@@ -181,6 +193,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void timesOutIncompleteHeader() {
         try (TestListener fixture = trusting(ProxyProtocol.REQUIRED);
                 RawClient client = fixture.connect()) {
@@ -192,6 +205,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void connectionsAreCountedUnderTheAddressTheProxyNamed() {
         try (TestListener fixture = TestListener.answering(s -> {
             s.proxies = new Proxies(ProxyProtocol.REQUIRED, List.of(Cidr.parse("127.0.0.1")));
@@ -213,6 +227,7 @@ class ProxyProtocolTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void appliesForwardingHeadersAfterProxyHeader() {
         try (TestListener fixture = TestListener.answering(s -> s.proxies = new Proxies(
                         ProxyProtocol.REQUIRED, List.of(Cidr.parse("127.0.0.1"), Cidr.parse("203.0.113.7"))));

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.gateway.mysql.RealRig;
@@ -37,9 +38,20 @@ class MoneySimulationTest {
     @Test
     @Tag("scales")
     void theLedgerAndEveryReceiverEndAtTheProvidersNet() throws SQLException {
+        playSeeds(FIRST_SEED, SEEDS);
+    }
+
+    @Test
+    @Tag("ci")
+    @DisabledIfSystemProperty(named = "money.seed", matches = ".+", disabledReason = "a seed was chosen")
+    void soDoTwoHundredMoreSeeds() throws SQLException {
+        playSeeds(SEEDS, 200);
+    }
+
+    private void playSeeds(long first, int count) throws SQLException {
         try (Connection connection = rig.database().connect();
                 Statement sql = connection.createStatement()) {
-            for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            for (long seed = first; seed < first + count; seed++) {
                 MoneyHistory history = MoneyHistory.of(seed);
                 Optional<String> failure = failure(sql, history);
                 if (failure.isPresent()) {
