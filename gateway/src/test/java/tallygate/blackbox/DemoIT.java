@@ -116,7 +116,7 @@ class DemoIT {
         String receiver =
                 Repository.root().resolve("docs/PrintingReceiver.java").toString();
         start(List.of(java, receiver, Integer.toString(port)), deliveries);
-        TestServers.linkPrograms(folder.resolve("data"));
+        TestServers.linkPrograms(folder.resolve("tallygate-data"));
         run(RunningGateway.launcher() + " init --provider stripe --forward-to http://127.0.0.1:" + port + "/");
         assertThat(serve()).contains("/callbacks/stripe", "one-time password").doesNotContain("demo-stripe");
         run(RunningGateway.launcher() + " sign --endpoint stripe --send");

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The checkout that the tests run in. */
 public final class Repository {
-    private static final Set<String> NOT_OURS = Set.of("target", ".git", "node_modules", "data");
+    private static final Set<String> NOT_OURS = Set.of("target", ".git", "node_modules", "data", "tallygate-data");
 
     private Repository() {}
 

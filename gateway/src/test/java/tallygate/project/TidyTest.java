@@ -45,6 +45,7 @@ class TidyTest {
             // What the README's commands leave in a clone.
             "data",
             "secrets",
+            "tallygate-data",
             "tallygate.yaml");
 
     @Test

@@ -32,7 +32,7 @@ final class Demo implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Demo.class);
 
-    /** Also the data directory, so that a configuration from {@code init} in the same folder gets a database of its own. */
+    /** Also the data directory, so that a real configuration in the same folder gets a database of its own. */
     private static final Path FOLDER = Path.of("data", "demo");
 
     private final DemoKind kind;
