@@ -1,6 +1,8 @@
 package tallygate.callback;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The booking metadata of an event: which payment it belongs to and how its amount counts. Absent strings are empty.
@@ -25,6 +27,8 @@ import java.util.List;
  * @param announcement money that the event does not book. For an event with an effect, it says that the effect must be
  *     reported if its payment or its target is not stored
  * @param customer who paid, as far as the event says
+ * @param restatedAt if the event only repeats a movement, as an update or a later state of a dispute does, when that movement was
+ *     made
  */
 public record PaymentFacts(
         String paymentId,
@@ -38,7 +42,8 @@ public record PaymentFacts(
         String formerEffectKey,
         int orderRank,
         Announcement announcement,
-        Customer customer) {
+        Customer customer,
+        Optional<Instant> restatedAt) {
 
     /** The rank of an order read from the endpoint's {@code order-field}. */
     public static final int ORDER_FIELD_RANK = 0;
@@ -84,7 +89,8 @@ public record PaymentFacts(
                 formerEffectKey,
                 orderRank,
                 announcement,
-                Customer.NONE);
+                Customer.NONE,
+                Optional.empty());
     }
 
     /** Facts of an event whose order has the first rank and that announces nothing. */
@@ -112,39 +118,27 @@ public record PaymentFacts(
                 Announcement.NOTHING);
     }
 
+    public boolean restatesMovementBefore(Instant time) {
+        return restatedAt.filter(time::isAfter).isPresent();
+    }
+
     public PaymentFacts withOrderRank(int rank) {
-        return new PaymentFacts(
-                paymentId,
-                references,
-                inheritsOrder,
-                basis,
-                reverses,
-                uncapturedMinor,
-                mode,
-                formerEventId,
-                formerEffectKey,
-                rank,
-                announcement,
-                customer);
+        return copy(mode, rank, announcement, restatedAt);
     }
 
     public PaymentFacts withMode(Mode other) {
-        return new PaymentFacts(
-                paymentId,
-                references,
-                inheritsOrder,
-                basis,
-                reverses,
-                uncapturedMinor,
-                other,
-                formerEventId,
-                formerEffectKey,
-                orderRank,
-                announcement,
-                customer);
+        return copy(other, orderRank, announcement, restatedAt);
     }
 
     public PaymentFacts withAnnouncement(Announcement other) {
+        return copy(mode, orderRank, other, restatedAt);
+    }
+
+    public PaymentFacts withoutRestatement() {
+        return copy(mode, orderRank, announcement, Optional.empty());
+    }
+
+    private PaymentFacts copy(Mode mode, int orderRank, Announcement announcement, Optional<Instant> restatedAt) {
         return new PaymentFacts(
                 paymentId,
                 references,
@@ -156,8 +150,9 @@ public record PaymentFacts(
                 formerEventId,
                 formerEffectKey,
                 orderRank,
-                other,
-                customer);
+                announcement,
+                customer,
+                restatedAt);
     }
 
     /** How the ledger counts an event's amount, since providers report increments, totals or states. */

@@ -1,6 +1,10 @@
 package tallygate.config;
 
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.Optional;
 import tallygate.config.key.Group;
@@ -10,6 +14,7 @@ import tallygate.config.key.Section;
 import tallygate.config.key.Words;
 import tallygate.config.value.Cidr;
 import tallygate.config.value.Size;
+import tallygate.config.value.UnfitException;
 
 /**
  * A URL that a provider calls.
@@ -17,6 +22,7 @@ import tallygate.config.value.Size;
  * @param name the last part of {@code /callbacks/NAME}
  * @param account the scope of event ids
  * @param formerly accounts whose tasks this endpoint has taken over
+ * @param opened when the gateway took the account over: a {@link LocalDate} or an {@link OffsetDateTime}
  * @param path an additional path, exactly as registered with the provider
  * @param credentials validated by the provider definition
  * @param allowFrom empty allows all addresses
@@ -29,6 +35,7 @@ public record EndpointConfig(
         String provider,
         String account,
         List<String> formerly,
+        Optional<Temporal> opened,
         Optional<String> path,
         String route,
         List<String> additionalRoutes,
@@ -44,6 +51,16 @@ public record EndpointConfig(
     private static final Key<List<String>> FORMERLY = Key.of(
                     "formerly", Kinds.list(Kinds.name(), 0, 20), Words.of("endpoint.formerly"))
             .or("[]");
+    private static final Key<Temporal> OPENED = Key.of(
+                    "opened",
+                    Kinds.text(
+                            EndpointConfig::parseOpening,
+                            Temporal::toString,
+                            Words.of("endpoint.opened.format"),
+                            "^[0-9]{4}-[0-9]{2}-[0-9]{2}(T.+)?$"),
+                    Words.of("endpoint.opened"))
+            .orAbsent(Words.of("endpoint.opened.default"))
+            .since("0.5.0");
     private static final Key<String> PATH =
             Key.of("path", AliasPath.KIND, Words.of("endpoint.path")).orAbsent(Words.of("endpoint.path.default"));
     private static final Key<String> ROUTE = Key.of("route", Kinds.name(), Words.of("endpoint.route"));
@@ -71,6 +88,7 @@ public record EndpointConfig(
                     PROVIDER,
                     ACCOUNT,
                     FORMERLY,
+                    OPENED,
                     PATH,
                     ROUTE,
                     ADDITIONAL_ROUTES,
@@ -90,6 +108,14 @@ public record EndpointConfig(
         }
     }
 
+    private static Temporal parseOpening(String text) {
+        try {
+            return text.contains("T") ? OffsetDateTime.parse(text) : LocalDate.parse(text);
+        } catch (DateTimeParseException _) {
+            throw new UnfitException("is neither a date nor a time with its offset");
+        }
+    }
+
     static Optional<EndpointConfig> from(Section section) {
         Optional<String> name = section.required(NAME);
         Optional<String> provider = section.required(PROVIDER);
@@ -97,6 +123,7 @@ public record EndpointConfig(
         List<String> additionalRoutes = section.value(ADDITIONAL_ROUTES);
         String account = section.optional(ACCOUNT, () -> name.orElse("?"));
         List<String> formerly = section.value(FORMERLY);
+        Optional<Temporal> opened = section.optional(OPENED);
         Optional<String> path = section.optional(PATH);
         EndpointCredentials credentials = new CredentialReader(section).read();
         List<Cidr> allowFrom = section.value(ALLOW_FROM);
@@ -111,6 +138,7 @@ public record EndpointConfig(
                 provider.get(),
                 account,
                 formerly,
+                opened,
                 path,
                 route.get(),
                 additionalRoutes,

@@ -81,8 +81,13 @@ public interface EventList {
      * @param eventId the same id as in its callback
      * @param type the provider's event type
      * @param body the JSON that its callback would carry; must not be modified
+     * @param version the API version of the body, if a webhook can have another; otherwise empty
      */
-    record ListedEvent(String eventId, String type, Instant createdAt, byte[] body) {
+    record ListedEvent(String eventId, String type, Instant createdAt, byte[] body, String version) {
+        public ListedEvent(String eventId, String type, Instant createdAt, byte[] body) {
+            this(eventId, type, createdAt, body, "");
+        }
+
         /** Omits the body, which may contain personal data. */
         @Override
         public String toString() {

@@ -14,17 +14,30 @@ public sealed interface Webhooks {
         }
     }
 
-    /** The provider has no such list, or it could not be read. */
-    record Unknown(String why) implements Webhooks {}
+    /**
+     * The provider has no such list, or it could not be read.
+     *
+     * @param isRefused the credentials may not read it
+     */
+    record Unknown(String why, boolean isRefused) implements Webhooks {
+        public Unknown(String why) {
+            this(why, false);
+        }
+    }
 
     /**
      * One registered URL.
      *
      * @param types the event types that it is subscribed to; a trailing {@code *} matches any ending
+     * @param version the API version that it is pinned to; empty if it has that of the event list
      */
-    record Webhook(String url, boolean isEnabled, Set<String> types) {
+    record Webhook(String url, boolean isEnabled, Set<String> types, String version) {
         public Webhook {
             types = Set.copyOf(types);
+        }
+
+        public Webhook(String url, boolean isEnabled, Set<String> types) {
+            this(url, isEnabled, types, "");
         }
 
         /** Those of the given types that it is not subscribed to. */

@@ -130,8 +130,7 @@ public final class ConfirmationHandler implements Handler {
             throws InterruptedException {
         return switch (found) {
             case Found.Known(var _, var events) -> {
-                Instant opening =
-                        openings.openedAt(endpoint.account(), endpoint.routing().formerAccounts());
+                Instant opening = openings.openedAt(endpoint.account(), endpoint.routing());
                 Predicate<PaymentEvent> isNotified = NotifiedEvents.of(hint.claimed(), delivery.receivedAt(), events);
                 yield storeEvents(delivery, endpoint, OpeningFacts.mark(events, opening, isNotified));
             }

@@ -31,7 +31,7 @@ public record Fact(
         WEBHOOK,
         /** Rebuilt from a statement or a status query. */
         RECOVERED,
-        /** Returned by a query, and older than the account's opening. It is known but not entered. */
+        /** Returned by a query or only restated, and older than the account's opening. It is known but not entered. */
         OPENING,
         OPERATOR,
         /** Version 0.2.0 stored the event and finished its task. */

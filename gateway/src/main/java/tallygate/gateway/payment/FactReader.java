@@ -168,7 +168,7 @@ final class FactReader {
                 return Fact.Source.HISTORY;
             }
         }
-        if (OpeningFacts.isOpeningFact(event.id())) {
+        if (OpeningFacts.isOpeningFact(event.id()) || row.info().ledger().isOpeningFact()) {
             return Fact.Source.OPENING;
         }
         return info.isRecovered() ? Fact.Source.RECOVERED : Fact.Source.WEBHOOK;

@@ -1,7 +1,10 @@
 package tallygate.gateway.task;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
@@ -14,9 +17,14 @@ import tallygate.gateway.task.PaymentInfo.Flag;
  * @param main the route that gets a task for every event, selected or not, and that reconciliation looks at
  * @param additional routes that get a task for the events they select
  * @param statesEnvironment whether the endpoint's {@code environment} is set and so decides about test events
+ * @param opened the account's opening, if the configuration states it
  */
 public record EventRouting(
-        Subscription main, List<Subscription> additional, boolean statesEnvironment, List<String> formerAccounts) {
+        Subscription main,
+        List<Subscription> additional,
+        boolean statesEnvironment,
+        List<String> formerAccounts,
+        Optional<Instant> opened) {
     /** Event and order ids of the test webhooks that the console sends start with this. */
     public static final String TRIAL_PREFIX = "tallygate-test-";
 
@@ -50,20 +58,28 @@ public record EventRouting(
     /** One route that selects every event. */
     public static EventRouting to(String route, boolean everyEvent, boolean originalFormat) {
         return new EventRouting(
-                new Subscription(route, EventSelector.ALL, everyEvent, originalFormat), List.of(), false, List.of());
+                new Subscription(route, EventSelector.ALL, everyEvent, originalFormat),
+                List.of(),
+                false,
+                List.of(),
+                Optional.empty());
     }
 
     public boolean forwardsOriginals() {
         return main.originalFormat() || additional.stream().anyMatch(Subscription::originalFormat);
     }
 
-    /** For an event that the provider would not have sent as a webhook: a route that expects webhooks ignores it. */
-    public EventRouting withoutOriginals() {
-        UnaryOperator<Subscription> closed = route -> route.originalFormat()
-                ? new Subscription(route.route(), EventSelector.NONE, route.everyEvent(), true)
+    /** The same routing, but the named routes select nothing. */
+    public EventRouting without(Set<String> routes) {
+        UnaryOperator<Subscription> closed = route -> routes.contains(route.route())
+                ? new Subscription(route.route(), EventSelector.NONE, route.everyEvent(), route.originalFormat())
                 : route;
         return new EventRouting(
-                closed.apply(main), additional.stream().map(closed).toList(), statesEnvironment, formerAccounts);
+                closed.apply(main),
+                additional.stream().map(closed).toList(),
+                statesEnvironment,
+                formerAccounts,
+                opened);
     }
 
     /** Whether a route's type patterns ask for the event. */
@@ -88,10 +104,13 @@ public record EventRouting(
         String hold =
                 undecided ? "recovered without its webhook's event type: release it if the route should get it" : "";
         boolean ignored = !selected && !undecided;
+        // A stated opening decides about a restatement here. The stored one does so when the task is inserted.
+        PaymentEvent decided =
+                opened.isPresent() ? event.withFacts(event.facts().withoutRestatement()) : event;
         List<Routed> tasks = new ArrayList<>(1 + additional.size());
         String key = effectKey(ignored ? EffectKeys.ignoredScope(account) : account, event);
         tasks.add(new Routed(
-                account, main.route(), event, key, info(main, event, key, origin, Flag.IGNORED.when(ignored)), hold));
+                account, main.route(), decided, key, info(main, event, key, origin, Flag.IGNORED.when(ignored)), hold));
         for (Subscription route : additional) {
             if (isNews && route.events().selects(event)) {
                 String scope = EffectKeys.routeScope(account, route.route());
@@ -99,7 +118,7 @@ public record EventRouting(
                 tasks.add(new Routed(
                         scope,
                         route.route(),
-                        event,
+                        decided,
                         routeKey,
                         info(route, event, routeKey, origin, Flag.ADDITIONAL_ROUTE.when(true)),
                         ""));
@@ -149,7 +168,9 @@ public record EventRouting(
                 facts.uncapturedMinor(),
                 origin.batchId(),
                 formerAccounts,
-                PaymentInfo.Ledger.of("", facts.orderRank(), facts.announcement()));
+                PaymentInfo.Ledger.of("", facts.orderRank(), facts.announcement())
+                        .asOpeningFact(
+                                opened.filter(facts::restatesMovementBefore).isPresent()));
     }
 
     private static List<String> ids(String paymentId, List<String> references) {

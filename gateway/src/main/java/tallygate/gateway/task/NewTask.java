@@ -119,6 +119,11 @@ public record NewTask(
                 id, source, endpoint, provider, route, event.withContent(content), effectKey, stored, start, payment);
     }
 
+    public NewTask asOpeningFact() {
+        return new NewTask(
+                id, source, endpoint, provider, route, event, effectKey, request, start, payment.asOpeningFact());
+    }
+
     public NewTask held(String why) {
         return new NewTask(
                 id, source, endpoint, provider, route, event, effectKey, request, new Start.Held(why), payment);

@@ -38,6 +38,7 @@ public record PaymentInfo(
      * @param sourceEvent that task's event id
      * @param assignedOrder an operator's choice
      * @param reportedMinor the event's own amount, if booking has replaced it with that of an entry
+     * @param isOpeningFact the event only restates a movement from before the account's opening
      */
     public record Ledger(
             String effect,
@@ -47,11 +48,13 @@ public record PaymentInfo(
             String assignedOrder,
             long assignedAtMillis,
             OptionalLong reportedMinor,
-            Announcement announcement) {
+            Announcement announcement,
+            boolean isOpeningFact) {
         public static final Ledger NONE = of("", PaymentFacts.FIRST_RANK, Announcement.NOTHING);
 
         public static Ledger of(String effect, int orderRank, Announcement announcement) {
-            return new Ledger(effect, orderRank, Optional.empty(), "", "", 0, OptionalLong.empty(), announcement);
+            return new Ledger(
+                    effect, orderRank, Optional.empty(), "", "", 0, OptionalLong.empty(), announcement, false);
         }
 
         public static Ledger followUp(String effect, Optional<TaskId> sourceTask, String sourceEvent) {
@@ -63,19 +66,34 @@ public record PaymentInfo(
                     "",
                     0,
                     OptionalLong.empty(),
-                    Announcement.NOTHING);
+                    Announcement.NOTHING,
+                    false);
         }
 
         Ledger withEffect(String other) {
+            return copy(other, assignedOrder, assignedAtMillis, reportedMinor, isOpeningFact);
+        }
+
+        Ledger asOpeningFact(boolean isOne) {
+            return copy(effect, assignedOrder, assignedAtMillis, reportedMinor, isOne);
+        }
+
+        private Ledger copy(
+                String effect,
+                String assignedOrder,
+                long assignedAtMillis,
+                OptionalLong reportedMinor,
+                boolean isOpeningFact) {
             return new Ledger(
-                    other,
+                    effect,
                     orderRank,
                     sourceTask,
                     sourceEvent,
                     assignedOrder,
                     assignedAtMillis,
                     reportedMinor,
-                    announcement);
+                    announcement,
+                    isOpeningFact);
         }
     }
 
@@ -285,27 +303,20 @@ public record PaymentInfo(
     }
 
     public PaymentInfo withAssignment(String order, long atMillis) {
-        return with(new Ledger(
-                ledger.effect,
-                ledger.orderRank,
-                ledger.sourceTask,
-                ledger.sourceEvent,
-                order,
-                atMillis,
-                ledger.reportedMinor,
-                ledger.announcement));
+        return with(ledger.copy(ledger.effect, order, atMillis, ledger.reportedMinor, ledger.isOpeningFact));
     }
 
     public PaymentInfo withReportedAmount(long minor) {
-        return with(new Ledger(
+        return with(ledger.copy(
                 ledger.effect,
-                ledger.orderRank,
-                ledger.sourceTask,
-                ledger.sourceEvent,
                 ledger.assignedOrder,
                 ledger.assignedAtMillis,
                 OptionalLong.of(minor),
-                ledger.announcement));
+                ledger.isOpeningFact));
+    }
+
+    PaymentInfo asOpeningFact() {
+        return with(ledger.asOpeningFact(true));
     }
 
     private PaymentInfo with(Ledger other) {
@@ -320,7 +331,7 @@ public record PaymentInfo(
         return has(flag) ? withFlags(flags & ~flag.bit) : this;
     }
 
-    private PaymentInfo withFlags(int other) {
+    public PaymentInfo withFlags(int other) {
         return new PaymentInfo(other, ids, reverses, uncapturedMinor, batchId, formerAccounts, ledger);
     }
 

@@ -8,5 +8,19 @@ public final class RecoveredRequests {
     /** The request's body is an event from the provider's event list, as its webhook would have carried it. */
     public static final String FROM_EVENT_LIST = MARK + "event-list";
 
+    /** Ends the stored id of a webhook whose own id is taken by a recovered copy. */
+    private static final String AFTER_COPY = "#webhook";
+
     private RecoveredRequests() {}
+
+    public static String idAfterCopy(String eventId) {
+        return eventId + AFTER_COPY;
+    }
+
+    /** The id as the provider sent it. */
+    public static String providerId(String storedId) {
+        return storedId.endsWith(AFTER_COPY)
+                ? storedId.substring(0, storedId.length() - AFTER_COPY.length())
+                : storedId;
+    }
 }

@@ -5,6 +5,7 @@ import tallygate.callback.Delivery;
 import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.Lease;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.TaskContent;
 import tallygate.gateway.task.TaskRow;
 
@@ -36,7 +37,7 @@ public final class DeliveryFactory {
                 task.route(),
                 task.bizType(),
                 task.bizId(),
-                task.eventId(),
+                RecoveredRequests.providerId(task.eventId()),
                 task.eventType(),
                 task.carriedEffectKey(),
                 task.amountMinor(),

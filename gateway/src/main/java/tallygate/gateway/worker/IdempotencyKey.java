@@ -2,6 +2,7 @@ package tallygate.gateway.worker;
 
 import java.util.HexFormat;
 import tallygate.gateway.task.LeasedTask;
+import tallygate.gateway.task.RecoveredRequests;
 import tallygate.signature.HashAlgorithm;
 
 /**
@@ -22,7 +23,7 @@ final class IdempotencyKey {
     }
 
     static String of(String source, String effectKey, String eventId) {
-        String plain = effectKey.isEmpty() ? source + ":event:" + eventId : effectKey;
+        String plain = effectKey.isEmpty() ? source + ":event:" + RecoveredRequests.providerId(eventId) : effectKey;
         return isPlain(plain) ? plain : "sha256:" + sha256(plain);
     }
 

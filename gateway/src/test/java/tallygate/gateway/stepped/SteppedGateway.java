@@ -163,10 +163,16 @@ public final class SteppedGateway implements AutoCloseable {
             clock.pass(time.dividedBy(steps));
             runDueJobs();
         }
+        pass(Duration.ZERO);
+        return runUntilIdle();
+    }
+
+    /** Lets time pass while no job runs. */
+    public void pass(Duration time) {
+        clock.pass(time);
         // The listener may close a connection that has been idle for that long just as the client reuses it.
         client.shutdownNow();
         client = newClient();
-        return runUntilIdle();
     }
 
     /** Runs what is due and waits for the calls that it starts. No time passes. */

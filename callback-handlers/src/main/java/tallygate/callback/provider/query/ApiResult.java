@@ -134,7 +134,7 @@ sealed interface ApiResult {
     static Webhooks queryWebhooks(OutboundRequest request, QueryTools tools, WebhookReader reader)
             throws InterruptedException {
         return switch (send(request, tools)) {
-            case Failure failure -> new Webhooks.Unknown(failure.why());
+            case Failure failure -> new Webhooks.Unknown(failure.why(), failure.needsOperator());
             case Response response
             when !response.isSuccess() -> new Webhooks.Unknown("the provider returned HTTP " + response.status());
             case Response response -> {

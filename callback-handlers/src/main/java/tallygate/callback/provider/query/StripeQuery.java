@@ -97,7 +97,8 @@ record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) im
                         .map(webhook -> new Webhooks.Webhook(
                                 webhook.scalarAt("/url"),
                                 webhook.scalarAt("/status").equals("enabled"),
-                                ApiJson.texts(webhook.member("enabled_events"), "")))
+                                ApiJson.texts(webhook.member("enabled_events"), ""),
+                                webhook.scalarAt("/api_version")))
                         .toList());
     }
 
@@ -282,7 +283,8 @@ record StripeQuery(Api api, Set<String> assumedTypes, Set<String> eventTypes) im
                     event.scalarAt("/id"),
                     event.scalarAt("/type"),
                     seconds(event.scalarAt("/created")).orElseThrow(() -> ApiJson.missing("created")),
-                    JsonWriter.write(event).getBytes(StandardCharsets.UTF_8)));
+                    JsonWriter.write(event).getBytes(StandardCharsets.UTF_8),
+                    event.scalarAt("/api_version")));
         }
         boolean hasMore = list.scalarAt("/has_more").equals("true") && !events.isEmpty();
         return new Page(

@@ -58,6 +58,7 @@ public final class EventDraft {
     private String announcedReference = "";
     private boolean announcesTotal;
     private Customer customer = Customer.NONE;
+    private Optional<Instant> restatedAt = Optional.empty();
 
     /** @param eventId the provider's event id, or one derived from other fields */
     public EventDraft(String eventId) {
@@ -127,6 +128,12 @@ public final class EventDraft {
 
     public EventDraft occurredAt(Optional<Instant> instant) {
         occurredAt = instant;
+        return this;
+    }
+
+    /** The event only repeats a movement that was made at this time. See {@link PaymentFacts#restatedAt}. */
+    public EventDraft restates(Optional<Instant> madeAt) {
+        restatedAt = madeAt;
         return this;
     }
 
@@ -415,7 +422,8 @@ public final class EventDraft {
                 formerEffectKey,
                 orderRank,
                 announcement,
-                customer);
+                customer,
+                restatedAt);
     }
 
     /** Replaces NUL and lone surrogates. The database rejects them, so a valid event would fail on every retry. */

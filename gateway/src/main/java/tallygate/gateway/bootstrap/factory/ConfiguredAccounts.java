@@ -156,9 +156,14 @@ public final class ConfiguredAccounts {
                 endpoint.name(), endpoint.provider(), EndpointFactory.routing(config.get(), endpoint));
     }
 
-    private Account account(StatementConfig statement, List<Account.Target> targets) {
+    /** The zone in which the account's days begin. */
+    static ZoneId zone(StatementConfig statement) {
+        return statement.zone().orElse(format(statement).zone());
+    }
+
+    private static StatementFormat format(StatementConfig statement) {
         ZoneId zone = statement.zone().orElse(ZoneOffset.UTC);
-        StatementFormat format = switch (statement.format()) {
+        return switch (statement.format()) {
             case "wechat" -> new StatementFormat.Wechat();
             case "alipay" -> new StatementFormat.Alipay();
             case "unionpay" -> new StatementFormat.UnionPay();
@@ -171,6 +176,10 @@ public final class ConfiguredAccounts {
             case "csv" -> new StatementFormat.Mapped(mapping(statement.csv().orElseThrow(), zone));
             default -> throw new IllegalStateException("unknown statement format " + statement.format());
         };
+    }
+
+    private Account account(StatementConfig statement, List<Account.Target> targets) {
+        StatementFormat format = format(statement);
         Account.RecoveryMode recoveryMode = switch (statement.recover()) {
             case NEVER -> Account.RecoveryMode.NEVER;
             case ASK -> Account.RecoveryMode.ASK;
@@ -179,7 +188,7 @@ public final class ConfiguredAccounts {
         return new Account(
                 statement.account(),
                 format,
-                statement.zone().orElse(format.zone()),
+                zone(statement),
                 Set.copyOf(statement.merchants()),
                 new Account.Rules(
                         statement.orderPrefix(),

@@ -1,10 +1,16 @@
 package tallygate.gateway.bootstrap.factory;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -76,6 +82,12 @@ public final class EndpointFactory {
     }
 
     static EventRouting routing(GatewayConfig config, EndpointConfig endpoint) {
+        List<EndpointConfig> ofAccount = config.endpoints().stream()
+                .filter(other -> other.account().equals(endpoint.account()))
+                .toList();
+        ZoneId zone = Optional.ofNullable(config.statements().get(endpoint.account()))
+                .map(ConfiguredAccounts::zone)
+                .orElse(ZoneOffset.UTC);
         return new EventRouting(
                 subscription(config.routeOf(endpoint)),
                 endpoint.additionalRoutes().stream()
@@ -83,11 +95,14 @@ public final class EndpointFactory {
                                 Objects.requireNonNull(config.routes().get(name), name)))
                         .toList(),
                 endpoint.credentials().values().containsKey("environment"),
-                config.endpoints().stream()
-                        .filter(other -> other.account().equals(endpoint.account()))
+                ofAccount.stream()
                         .flatMap(other -> other.formerly().stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                ofAccount.stream()
+                        .flatMap(other -> other.opened().stream())
+                        .map(time -> Instant.from(time instanceof LocalDate day ? day.atStartOfDay(zone) : time))
+                        .min(Comparator.naturalOrder()));
     }
 
     private static EventRouting.Subscription subscription(RouteConfig route) {

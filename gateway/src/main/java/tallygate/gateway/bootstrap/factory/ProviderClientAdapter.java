@@ -67,12 +67,12 @@ record ProviderClientAdapter(
         Set<String> paths = new HashSet<>();
         for (EndpointConfig own : config.get().endpoints()) {
             if (own.account().equals(account)) {
-                paths.add("/callbacks/" + own.name());
-                own.path().ifPresent(paths::add);
-                bindings.get()
-                        .provider(own.name())
-                        .flatMap(BoundProvider::publicUrl)
-                        .ifPresent(paths::add);
+                Optional<String> url = bindings.get().provider(own.name()).flatMap(BoundProvider::publicUrl);
+                // Another installation of the same account may use the same path.
+                String origin = url.orElse("").replaceFirst("^(\\w+://[^/?#]*).*", "$1");
+                paths.add(origin + "/callbacks/" + own.name());
+                own.path().ifPresent(path -> paths.add(origin + path));
+                url.ifPresent(paths::add);
             }
         }
         return new Subscription.Expected(

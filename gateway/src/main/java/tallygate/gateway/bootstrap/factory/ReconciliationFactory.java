@@ -98,7 +98,8 @@ public final class ReconciliationFactory {
     }
 
     public GapCheck gapCheck() {
-        return new GapCheck(stores.gaps(), recovery("gap-check"), providerClients(), runtime.clock());
+        return new GapCheck(
+                stores.gaps(), recovery("gap-check"), stores.discrepancies(), providerClients(), runtime.clock());
     }
 
     public Backfill backfill() {

@@ -37,7 +37,8 @@ record ExistingEndpoint(List<String> report, List<String> addedTypes) {
                 Clock.systemUTC(),
                 new SecureRandom());
         return switch (api.get().webhooks(tools)) {
-            case Webhooks.Unknown(String why) -> unknown(needed, List.of(text("init.adopt.unreadable", why)));
+            case Webhooks.Unknown(String why, boolean _) ->
+                unknown(needed, List.of(text("init.adopt.unreadable", why)));
             case Webhooks.Listed(List<Webhooks.Webhook> all) ->
                 find(all, shop, gatewayUrl)
                         .map(found -> of(found, needed))

@@ -47,6 +47,9 @@ public final class PaymentColumns {
         if (ledger.announcement().isOfMoney()) {
             lines.add(new Header("announces", ledger.announcement().encoded()));
         }
+        if (ledger.isOpeningFact()) {
+            lines.add(new Header("opening", "true"));
+        }
         return lines.isEmpty() ? null : RequestBytes.headers(lines);
     }
 
@@ -80,6 +83,7 @@ public final class PaymentColumns {
         // Version 0.3.0 stored only the flag.
         Announcement announcement =
                 (flags & PaymentInfo.Flag.ANNOUNCES.bit()) == 0 ? Announcement.NOTHING : Announcement.UNKNOWN;
+        boolean isOpeningFact = false;
         String[] source = {"", ""};
         String[] assigned = {"0", ""};
         for (Header line : RequestBytes.headers(RowValues.bytes(row, column + 1))) {
@@ -95,6 +99,7 @@ public final class PaymentColumns {
                 case "reported" -> reported = OptionalLong.of(Long.parseLong(line.value()));
                 case "announces" -> announcement = Announcement.decode(line.value());
                 case "assigned" -> assigned = pair(line);
+                case "opening" -> isOpeningFact = true;
                 default -> {
                     // Written by a newer version.
                 }
@@ -103,7 +108,15 @@ public final class PaymentColumns {
         Optional<TaskId> sourceTask =
                 source[0].isEmpty() ? Optional.empty() : Optional.of(new TaskId(Long.parseLong(source[0])));
         var ledger = new PaymentInfo.Ledger(
-                effect, rank, sourceTask, source[1], assigned[1], Long.parseLong(assigned[0]), reported, announcement);
+                effect,
+                rank,
+                sourceTask,
+                source[1],
+                assigned[1],
+                Long.parseLong(assigned[0]),
+                reported,
+                announcement,
+                isOpeningFact);
         return new PaymentInfo(flags, ids, reverses, uncaptured, batchId, formerAccounts, ledger);
     }
 

@@ -17,8 +17,10 @@ import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 
@@ -60,13 +62,38 @@ public final class InsertConflictResolver {
                 continue;
             }
             StoredRow stored = byKey.get(StoredRow.Key.of(row.task()));
-            results.add(stored != null ? duplicateOrConflict(row.task(), stored) : insertAlone(row, own != null));
+            results.add(stored != null ? besideStored(row, stored) : insertAlone(row, own != null));
         }
         return results;
     }
 
     private static boolean isMine(InsertRow row, @Nullable StoredRow stored) {
         return stored != null && stored.key().equals(StoredRow.Key.of(row.task())) && stored.hasContentOf(row.task());
+    }
+
+    /** The provider's webhook outranks a recovered copy, and is then stored under an id of its own. */
+    private Insertion besideStored(InsertRow row, StoredRow stored) throws SQLException {
+        NewTask task = row.task();
+        boolean outranks = stored.isCopy()
+                && !task.request().remoteAddress().startsWith(RecoveredRequests.MARK)
+                && !task.payment().isIgnored()
+                && (stored.fallsShortOf(task) || isOvertaken(stored, task));
+        if (!outranks) {
+            return duplicateOrConflict(task, stored);
+        }
+        var key = new DedupKey(
+                task.source(), RecoveredRequests.idAfterCopy(task.event().eventId()));
+        return resolve(List.of(row.with(task.withKey(key), row.id()))).getFirst();
+    }
+
+    /** An older webhook has followed the copy to a plugin, which only this one can bring forward again. */
+    private boolean isOvertaken(StoredRow copy, NewTask webhook) throws SQLException {
+        return webhook.payment().forwardsOriginal()
+                && RelatedTasks.of(session, webhook.source(), webhook.event(), webhook.payment()).stream()
+                        .anyMatch(other -> other.task().value() > copy.id().value()
+                                && webhook.occurredAt()
+                                        .filter(other.time()::isBefore)
+                                        .isPresent());
     }
 
     /** Distinguishes duplicates from conflicts, and records each distinct conflicting content once. */
@@ -115,7 +142,7 @@ public final class InsertConflictResolver {
             if (stored != null) {
                 return stored.id().equals(row.id()) && stored.hasContentOf(row.task())
                         ? stored.resultOfRetry(row, owner)
-                        : duplicateOrConflict(row.task(), stored);
+                        : besideStored(row, stored);
             }
             if (byId(List.of(row.id())).containsKey(row.id())) {
                 row = renumbered(row);
@@ -129,7 +156,7 @@ public final class InsertConflictResolver {
     private InsertRow renumbered(InsertRow row) {
         TaskId id = newIds.get();
         log.error("task={} id collision; inserting as {}. Is a node number used twice?", row.id(), id);
-        return row.withId(id);
+        return row.with(row.task(), id);
     }
 
     Map<TaskId, StoredRow> byId(List<TaskId> ids) throws SQLException {

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.task.AccountOpenings;
 import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
@@ -30,11 +30,13 @@ final class InsertPreparation {
 
     private final Transactor database;
     private final LiveAccounts liveAccounts;
+    private final AccountOpenings openings;
     private final PayloadCipher cipher;
 
     InsertPreparation(Transactor database, LiveAccounts liveAccounts, PayloadCipher cipher) {
         this.database = database;
         this.liveAccounts = liveAccounts;
+        this.openings = new MySqlOpenings(database);
         this.cipher = cipher;
     }
 
@@ -43,7 +45,7 @@ final class InsertPreparation {
         List<NewTask> prepared = new ArrayList<>(tasks.size());
         Map<String, List<NewTask>> batches = new HashMap<>();
         for (NewTask given : RenamedAccounts.match(database, tasks)) {
-            NewTask task = matchUntracked(applyEnvironment(given));
+            NewTask task = matchUntracked(applyOpening(applyEnvironment(given)));
             if (task.payment().sharesRequest()) {
                 batches.computeIfAbsent(task.payment().batchId(), _ -> new ArrayList<>())
                         .add(task);
@@ -64,6 +66,16 @@ final class InsertPreparation {
                 ? task.held(
                         "test event on an account that receives live events; set the endpoint's environment to allow"
                                 + " it")
+                : task;
+    }
+
+    private NewTask applyOpening(NewTask task) {
+        PaymentFacts facts = task.event().facts();
+        return facts.restatedAt().isPresent()
+                        && facts.restatesMovementBefore(openings.openedAt(
+                                task.payment().account(task.source()),
+                                task.payment().formerAccounts()))
+                ? task.asOpeningFact()
                 : task;
     }
 
@@ -108,11 +120,11 @@ final class InsertPreparation {
     /** Duplicates store nothing, so a redelivery does not bring back a request that was erased. */
     private void storeRequest(List<NewTask> batch) {
         database.run("store batch request", Transactor.Mode.AUTOCOMMIT, session -> {
-            Set<StoredRow.Key> known = InsertConflictResolver.byKey(
-                            session, batch.stream().map(StoredRow.Key::of).toList())
-                    .keySet();
+            Map<StoredRow.Key, StoredRow> known = InsertConflictResolver.byKey(
+                    session, batch.stream().map(StoredRow.Key::of).toList());
+            known.values().removeIf(StoredRow::isCopy);
             List<NewTask> fresh = batch.stream()
-                    .filter(task -> !known.contains(StoredRow.Key.of(task)))
+                    .filter(task -> !known.containsKey(StoredRow.Key.of(task)))
                     .toList();
             if (!fresh.isEmpty()) {
                 new BatchRequests(session, cipher).store(fresh);

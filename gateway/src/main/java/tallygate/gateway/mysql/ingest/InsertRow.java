@@ -90,8 +90,8 @@ record InsertRow(
         return new InsertRow(task, task.id(), lane, status, 0, 0, Duration.ZERO, WaitReason.NONE, error);
     }
 
-    InsertRow withId(TaskId other) {
-        return new InsertRow(task, other, lane, status, epoch, owner, dueIn, waitReason, error);
+    InsertRow with(NewTask otherTask, TaskId otherId) {
+        return new InsertRow(otherTask, otherId, lane, status, epoch, owner, dueIn, waitReason, error);
     }
 
     /** The result if this row was inserted. */

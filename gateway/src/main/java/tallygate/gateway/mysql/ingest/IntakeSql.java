@@ -22,13 +22,15 @@ public final class IntakeSql {
         """);
 
     public static final MultiRowSql BY_ID = MultiRowSql.of("""
-        SELECT id, source, event_id, content_digest, status, lease_epoch, lease_owner, effect_of
+        SELECT id, source, event_id, content_digest, status, lease_epoch, lease_owner, effect_of, wait_reason, payment_flags,
+               remote_address LIKE 'recovered:%' AS is_copy
           FROM async_task
          WHERE id IN ((…))
         """, "?");
 
     public static final MultiRowSql BY_KEY = MultiRowSql.of("""
-        SELECT id, source, event_id, content_digest, status, lease_epoch, lease_owner, effect_of
+        SELECT id, source, event_id, content_digest, status, lease_epoch, lease_owner, effect_of, wait_reason, payment_flags,
+               remote_address LIKE 'recovered:%' AS is_copy
           FROM async_task
          WHERE source = ? AND event_id IN ((…))
         """, "?");

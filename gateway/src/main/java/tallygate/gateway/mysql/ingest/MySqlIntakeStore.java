@@ -135,7 +135,7 @@ public final class MySqlIntakeStore implements IntakeStore {
         Map<StoredRow.Key, StoredRow> found = InsertConflictResolver.byKey(session, List.of(key));
         StoredRow stored = found.get(key);
         if (stored == null) {
-            return quarantine(session, row.withId(newIds.get()), task, why);
+            return quarantine(session, row.with(row.task(), newIds.get()), task, why);
         }
         return stored.id().equals(row.id())
                 ? new Insertion.Quarantined(row.id(), why)

@@ -8,10 +8,27 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
 
-/** The columns of a stored task needed to classify an insert. */
-record StoredRow(TaskId id, Key key, byte[] digest, int status, int epoch, long owner, Optional<TaskId> effectOf) {
+/**
+ * The columns of a stored task needed to classify an insert.
+ *
+ * @param isCopy the event was recovered, and did not come as a webhook
+ */
+record StoredRow(
+        TaskId id,
+        Key key,
+        byte[] digest,
+        int status,
+        int epoch,
+        long owner,
+        Optional<TaskId> effectOf,
+        boolean isHeld,
+        PaymentInfo payment,
+        boolean isCopy) {
 
     /** The dedup key as the columns hold it. */
     record Key(byte[] source, byte[] eventId) {
@@ -45,7 +62,22 @@ record StoredRow(TaskId id, Key key, byte[] digest, int status, int epoch, long 
                 row.getInt("status"),
                 row.getInt("lease_epoch"),
                 row.getLong("lease_owner"),
-                row.optionalTaskId("effect_of"));
+                row.optionalTaskId("effect_of"),
+                row.getInt("status") == TaskStatus.PENDING.code()
+                        && row.getInt("wait_reason") == WaitReason.HELD.code(),
+                PaymentInfo.NONE.withFlags(row.getInt("payment_flags")),
+                row.getBoolean("is_copy"));
+    }
+
+    /** Whether this copy does not bring the route what the webhook would. One that an operator has resolved was booked by hand. */
+    boolean fallsShortOf(NewTask webhook) {
+        if (payment.isIgnored()) {
+            return !payment.isDeclinedBySelect();
+        }
+        if (webhook.payment().forwardsOriginal()) {
+            return payment.isRecovered() || isHeld || status == TaskStatus.FAILED.code() || !hasContentOf(webhook);
+        }
+        return payment.isRecovered() && payment.isSibling() && webhook.payment().deliversSiblings();
     }
 
     /** The result if an earlier call stored this row under the same id. */

@@ -1,39 +1,24 @@
 package tallygate.gateway.mysql.reconcile;
 
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BinaryOperator;
+import tallygate.gateway.mysql.ingest.MySqlOpenings;
+import tallygate.gateway.mysql.ingest.RelatedTasks;
 import tallygate.gateway.mysql.jdbc.IdColumns;
-import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.reconcile.recovery.GapStore;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.RelatedEvent;
 
 /** Stores the checkpoints of gap checks. */
 public final class MySqlGapStore implements GapStore {
-    private static final String REGISTER = """
-        INSERT INTO event_gap_mark (source, confirmed_until, configured_at)
-        VALUES (?, '1970-01-01 00:00:00', UTC_TIMESTAMP(3))
-        ON DUPLICATE KEY UPDATE configured_at = COALESCE(configured_at,
-            IF(confirmed_until < '1971-01-01', UTC_TIMESTAMP(3), confirmed_until - INTERVAL 1 DAY))
-        """;
-
-    /** Exact for up to 100,000 tasks. A larger account is sampled so that the statement stays short. */
-    private static final String EARLY_TASK = """
-        SELECT created_at FROM async_task
-         WHERE id = (SELECT MIN(id) FROM (SELECT id FROM async_task WHERE source = ? LIMIT 100000) sampled)
-        """;
-
-    private static final String BACKDATE =
-            "UPDATE event_gap_mark SET configured_at = LEAST(configured_at, CAST(? AS DATETIME(3))) WHERE source = ?";
-
     private static final String LEASE = """
         UPDATE event_gap_mark
            SET lease_until = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
@@ -42,10 +27,27 @@ public final class MySqlGapStore implements GapStore {
 
     private static final String RELEASE = "UPDATE event_gap_mark SET lease_until = UTC_TIMESTAMP(3) WHERE source = ?";
 
-    private static final String READ = "SELECT confirmed_until, configured_at FROM event_gap_mark WHERE source = ?";
+    private static final String READ = """
+        SELECT confirmed_until, configured_at, confirmed_until < '1971-01-01' AND checked_at <= configured_at AS awaits_switch
+        FROM event_gap_mark WHERE source = ?
+        """;
 
-    private static final String OPENING =
-            "SELECT configured_at FROM event_gap_mark WHERE source = ? AND configured_at IS NOT NULL";
+    /** Sampled, so that the statement stays short. The tests of the console and of {@code sign} do not come from the provider. */
+    private static final String FIRST_WEBHOOK = """
+        SELECT created_at
+        FROM (SELECT created_at FROM async_task
+              WHERE source = ? AND remote_address <> '' AND remote_address NOT LIKE 'recovered:%%'
+                AND event_id NOT LIKE '%1$s%%' AND biz_id NOT LIKE '%1$s%%'
+              LIMIT 10000) sampled
+        ORDER BY created_at LIMIT 1
+        """.formatted(EventRouting.TRIAL_PREFIX);
+
+    private static final String MOVE_OPENING = """
+        UPDATE event_gap_mark
+        SET configured_at = GREATEST(configured_at, CAST(? AS DATETIME(3))), checked_at = CAST(? AS DATETIME(3)),
+            lease_until = UTC_TIMESTAMP(3)
+        WHERE source = ?
+        """;
 
     /** The checkpoint never moves backwards. */
     private static final String CONFIRM = """
@@ -57,6 +59,10 @@ public final class MySqlGapStore implements GapStore {
 
     private static final MultiRowSql KNOWN =
             MultiRowSql.of("SELECT event_id FROM async_task WHERE source = ? AND event_id IN ((…))", "?");
+
+    private static final String HAS_WEBHOOK =
+            "SELECT 1 FROM async_task WHERE source = ? AND event_id IN (?, ?) AND remote_address NOT LIKE"
+                    + " 'recovered:%'";
 
     private static final String RECEIVED_TYPES = """
         SELECT DISTINCT event_type
@@ -72,43 +78,12 @@ public final class MySqlGapStore implements GapStore {
 
     @Override
     public void register(String source) {
-        transactor.transaction("register account", session -> register(session, source));
-    }
-
-    @Override
-    public void backdate(String source, Instant opening) {
-        transactor.transaction("backdate account", session -> {
-            register(session, source);
-            return session.update(BACKDATE, opening, IdColumns.column(source));
-        });
-    }
-
-    /** An account that already has tasks, after an upgrade or a restore, was configured before its first one. */
-    private static boolean register(JdbcSession session, String source) throws SQLException {
-        boolean isNew = session.update(REGISTER, IdColumns.column(source)) > 0;
-        if (isNew) {
-            for (Instant first :
-                    session.prepare(EARLY_TASK, IdColumns.column(source)).list(row -> row.instant("created_at"))) {
-                session.update(BACKDATE, first, IdColumns.column(source));
-            }
-        }
-        return isNew;
+        new MySqlOpenings(transactor).register(source);
     }
 
     @Override
     public Instant openedAt(String account, List<String> formerNames) {
-        Instant own = opening(account).orElseGet(() -> {
-            register(account);
-            return opening(account).orElseThrow();
-        });
-        return formerNames.stream()
-                .flatMap(name -> opening(name).stream())
-                .reduce(own, BinaryOperator.minBy(Comparator.naturalOrder()));
-    }
-
-    private Optional<Instant> opening(String account) {
-        return transactor.first(
-                "read account opening", row -> row.instant("configured_at"), OPENING, IdColumns.column(account));
+        return new MySqlOpenings(transactor).openedAt(account, formerNames);
     }
 
     @Override
@@ -120,7 +95,7 @@ public final class MySqlGapStore implements GapStore {
     @Override
     public Optional<Mark> lease(String source, Duration lease) {
         return transactor.transaction("lease gap checkpoint", session -> {
-            register(session, source);
+            MySqlOpenings.register(session, source);
             int leased = session.update(LEASE, lease, IdColumns.column(source));
             if (leased > 1) {
                 throw new IllegalStateException(leased + " gap marks share account " + source);
@@ -129,8 +104,35 @@ public final class MySqlGapStore implements GapStore {
                 return Optional.empty();
             }
             return session.prepare(READ, IdColumns.column(source))
-                    .first(row -> new Mark(row.instant("confirmed_until"), row.instant("configured_at")));
+                    .first(row -> new Mark(
+                            row.instant("confirmed_until"),
+                            row.instant("configured_at"),
+                            row.getBoolean("awaits_switch")));
         });
+    }
+
+    @Override
+    public Optional<Instant> firstWebhook(String source) {
+        return transactor.first(
+                "find first webhook", row -> row.instant("created_at"), FIRST_WEBHOOK, IdColumns.column(source));
+    }
+
+    @Override
+    public void moveOpening(String source, Instant to) {
+        transactor.update("move account opening", MOVE_OPENING, to, to, IdColumns.column(source));
+    }
+
+    @Override
+    public List<RelatedEvent> related(EventRouting.Routed task) {
+        return transactor.read(
+                "find related events",
+                session -> RelatedTasks.of(session, task.source(), task.event(), task.payment()));
+    }
+
+    @Override
+    public void backdate(String source, Instant opening) {
+        register(source);
+        transactor.update("backdate account", MySqlOpenings.BACKDATE, opening, IdColumns.column(source));
     }
 
     @Override
@@ -142,6 +144,16 @@ public final class MySqlGapStore implements GapStore {
     public Set<String> known(String source, Collection<String> eventIds) {
         return transactor.read(
                 "known events", session -> AccountKeys.known(session, KNOWN, "event_id", source, eventIds));
+    }
+
+    @Override
+    public boolean hasWebhook(String scope, String eventId) {
+        return transactor.exists(
+                "find webhook",
+                HAS_WEBHOOK,
+                IdColumns.column(scope),
+                IdColumns.column(eventId),
+                IdColumns.column(RecoveredRequests.idAfterCopy(eventId)));
     }
 
     @Override

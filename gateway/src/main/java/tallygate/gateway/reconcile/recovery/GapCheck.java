@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -13,11 +14,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.EventList.ListedEvent;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.task.OpeningFacts;
 import tallygate.signature.RawRequest;
@@ -27,7 +28,6 @@ import tallygate.signature.RawRequest;
  * after a whole time range is compared, and repeating a range is harmless.
  */
 public final class GapCheck {
-    private static final Logger log = LoggerFactory.getLogger(GapCheck.class);
 
     /** Events can appear in the list late. */
     private static final Duration OVERLAP = Duration.ofHours(2);
@@ -43,13 +43,18 @@ public final class GapCheck {
     private static final int MISSING_MAX = 2_000;
 
     private final GapStore store;
-    private final Recovery recovery;
+    private final ListedEventRecovery recovery;
     private final ProviderClients providerClients;
     private final InstantSource clock;
 
-    public GapCheck(GapStore store, Recovery recovery, ProviderClients providerClients, InstantSource clock) {
+    public GapCheck(
+            GapStore store,
+            Recovery recovery,
+            DiscrepancyStore discrepancies,
+            ProviderClients providerClients,
+            InstantSource clock) {
         this.store = store;
-        this.recovery = recovery;
+        this.recovery = new ListedEventRecovery(store, recovery, discrepancies);
         this.providerClients = providerClients;
         this.clock = clock;
     }
@@ -95,18 +100,18 @@ public final class GapCheck {
         if (mark.isEmpty()) {
             return new Checked.Skipped("another node is checking account " + source);
         }
+        recovery.resolveArrived(source, target);
         Instant now = clock.instant();
         Instant settled = now.minus(SETTLE);
-        Instant since = rangeStart(mark.get(), now, isAfterFailover);
-        // Recent events are normally left to their webhooks. After a failover they are the ones that were lost. A new
-        // account has no others, and comparing them tests its credentials, unless a route needs the webhook itself.
-        boolean isNewAccount = !since.isBefore(settled);
-        boolean includesRecent =
-                isAfterFailover || (isNewAccount && !target.routing().forwardsOriginals());
-        Instant until = includesRecent ? now.plusSeconds(1) : settled;
+        if (mark.get().awaitsSwitch()) {
+            return awaitSwitch(source, target, list.get(), now);
+        }
+        Instant since = rangeStart(mark.get(), target, now, isAfterFailover);
+        // Recent events are normally left to their webhooks. After a failover they are the ones that were lost.
+        Instant until = isAfterFailover ? now.plusSeconds(1) : settled;
         if (!since.isBefore(until)) {
-            store.confirm(source, mark.get().confirmedUntil());
-            return new Checked.Skipped("account " + source + " was configured less than five minutes ago");
+            store.release(source);
+            return new Checked.Skipped("account " + source + " opened less than five minutes ago");
         }
         Instant oldest = now.minus(list.get().retention()).plus(SETTLE);
         boolean isTooLate = since.isBefore(oldest);
@@ -119,13 +124,33 @@ public final class GapCheck {
         return checked;
     }
 
-    /** Starts before the checkpoint, but never before the account was configured: earlier payments need an explicit backfill. */
-    private static Instant rangeStart(GapStore.Mark mark, Instant now, boolean isAfterFailover) {
+    /**
+     * The shop gets the provider's events itself until the webhook is switched, so the opening moves along until one has arrived or the
+     * provider lists it. The list is read only to test the credentials.
+     */
+    private Checked awaitSwitch(String source, Account.Target target, EventList list, Instant now)
+            throws InterruptedException {
+        Optional<Instant> switched = Stream.concat(Stream.of(source), target.routing().formerAccounts().stream())
+                .flatMap(account -> store.firstWebhook(account).stream())
+                .min(Comparator.naturalOrder());
+        store.moveOpening(source, switched.orElse(now));
+        if (switched.isPresent() || !subscription(source, target, list).own().isEmpty()) {
+            store.confirm(source, switched.orElse(now));
+        }
+        return list.page(new EventList.Span(now, now.plusSeconds(1)), "", providerClients.tools())
+                        instanceof EventList.Failed failed
+                ? new Checked.Failed(failed.why(), failed.notBefore(), failed.isOurs())
+                : new Checked.Complete(now, 0, 0, false);
+    }
+
+    /** Starts before the checkpoint, but never before the account was configured or opened: earlier payments need an explicit backfill. */
+    private static Instant rangeStart(GapStore.Mark mark, Account.Target target, Instant now, boolean isAfterFailover) {
         Instant since = mark.confirmedUntil().minus(OVERLAP);
         if (isAfterFailover && since.isAfter(now.minus(FAILOVER))) {
             since = now.minus(FAILOVER);
         }
-        return since.isBefore(mark.configuredAt()) ? mark.configuredAt() : since;
+        return Collections.max(
+                List.of(since, mark.configuredAt(), target.routing().opened().orElse(since)));
     }
 
     Optional<EventList> eventList(Account.Target target) {
@@ -152,8 +177,9 @@ public final class GapCheck {
      *
      * @param body what its webhook would have carried
      * @param isSubscribed false if the provider would not have sent it, so that only the ledger needs it
+     * @param canBeForwarded whether it can be given the form and signature of its webhook
      */
-    record Missing(PaymentEvent event, byte[] body, boolean isSubscribed) {}
+    record Missing(PaymentEvent event, byte[] body, boolean isSubscribed, boolean canBeForwarded) {}
 
     /** @param onMissing gets each missing event, oldest first, and returns whether it became a new task */
     Checked compare(
@@ -164,7 +190,7 @@ public final class GapCheck {
                 providerClients.expectedWebhooks(source, target.endpoint()).bookingTypes();
         Set<String> types = new HashSet<>(subscription.types());
         types.addAll(bookingTypes);
-        Instant opened = store.openedAt(source, target.routing().formerAccounts());
+        Instant opened = store.openedAt(source, target.routing());
         Instant opening = span.since().isBefore(opened) ? span.since() : opened;
         return compare(
                 source,
@@ -174,6 +200,9 @@ public final class GapCheck {
                 listed -> {
                     var request = new RawRequest(
                             "POST", "https", "", "/callbacks/" + target.endpoint(), List.of(), listed.body(), "");
+                    boolean canBeForwarded = target.routing().forwardsOriginals()
+                            && subscription.sendsVersionOf(listed)
+                            && providerClients.canSign(target.endpoint(), listed.body(), clock.instant());
                     long recovered = 0;
                     for (PaymentEvent event : OpeningFacts.mark(
                             providerClients.read(target.endpoint(), request),
@@ -183,7 +212,8 @@ public final class GapCheck {
                                 || target.routing().selectsByName(event);
                         boolean isWanted =
                                 isSubscribed || event.effect().isPresent() || bookingTypes.contains(event.eventType());
-                        if (isWanted && onMissing.test(new Missing(event, listed.body(), isSubscribed))) {
+                        if (isWanted
+                                && onMissing.test(new Missing(event, listed.body(), isSubscribed, canBeForwarded))) {
                             recovered++;
                         }
                     }
@@ -260,26 +290,6 @@ public final class GapCheck {
     }
 
     boolean recover(String source, Account.Target target, Missing missing) {
-        PaymentEvent event = missing.event();
-        if (!missing.isSubscribed() || OpeningFacts.isOpeningFact(event.eventId())) {
-            return recovery.bookListed(source, target, event, missing.body()) instanceof Recovery.Result.Fresh
-                    && event.effect().isPresent()
-                    && !target.routing().forwardsOriginals()
-                    && !OpeningFacts.isOpeningFact(event.eventId());
-        }
-        boolean canBeSigned = target.routing().forwardsOriginals()
-                && providerClients.canSign(target.endpoint(), missing.body(), clock.instant());
-        if (recovery.recoverListed(source, target, event, missing.body(), canBeSigned)
-                instanceof Recovery.Result.Fresh(var task)) {
-            log.warn(
-                    "task={} account={} eventId={} type={} no webhook arrived; recovered from the provider's event"
-                            + " list",
-                    task,
-                    source,
-                    event.eventId(),
-                    event.eventType());
-            return true;
-        }
-        return false;
+        return recovery.recover(source, target, missing);
     }
 }

@@ -3,9 +3,12 @@ package tallygate.gateway.reconcile.recovery;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.task.AccountOpenings;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.RelatedEvent;
 
 /** Checkpoints of the comparison between providers' event lists and stored events. */
 public interface GapStore extends AccountOpenings {
@@ -13,9 +16,10 @@ public interface GapStore extends AccountOpenings {
      * An account's checkpoint.
      *
      * @param confirmedUntil by the provider's clock; the epoch before the first check
-     * @param configuredAt the account's opening
+     * @param configuredAt the account's stored opening
+     * @param awaitsSwitch nothing has shown yet that the provider sends its webhooks here
      */
-    record Mark(Instant confirmedUntil, Instant configuredAt) {}
+    record Mark(Instant confirmedUntil, Instant configuredAt, boolean awaitsSwitch) {}
 
     /** Records that the account is configured, unless that is already known. */
     void register(String source);
@@ -29,8 +33,20 @@ public interface GapStore extends AccountOpenings {
     /** Leases the checkpoint. Empty while another node holds it. */
     Optional<Mark> lease(String source, Duration lease);
 
+    /** When the account's first webhook arrived. */
+    Optional<Instant> firstWebhook(String source);
+
+    /** Moves the stored opening forward and releases the lease. The account still awaits the switch until it is confirmed. */
+    void moveOpening(String source, Instant to);
+
+    /** What the task's route has about the same object, payment or order. */
+    List<RelatedEvent> related(EventRouting.Routed task);
+
     /** Ends the lease, whoever holds it. */
     void release(String source);
+
+    /** Whether the event has come as a webhook, in the scope of an account or of an additional route. */
+    boolean hasWebhook(String scope, String eventId);
 
     /** Which of these events the account has. */
     Set<String> known(String source, Collection<String> eventIds);

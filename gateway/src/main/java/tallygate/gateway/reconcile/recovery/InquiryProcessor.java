@@ -212,7 +212,7 @@ public final class InquiryProcessor {
     private List<PaymentEvent> withOpeningFacts(Inquiry inquiry, Account.Target target, List<PaymentEvent> events) {
         return OpeningFacts.mark(
                 events,
-                stores.openings().openedAt(inquiry.source(), target.routing().formerAccounts()),
+                stores.openings().openedAt(inquiry.source(), target.routing()),
                 event -> events.size() == 1
                         || event.effect()
                                 .filter(effect -> effect.key().equals(inquiry.reference()))

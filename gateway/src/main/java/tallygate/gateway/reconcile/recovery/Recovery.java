@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import tallygate.callback.PaymentEvent;
@@ -21,7 +22,7 @@ import tallygate.signature.RawRequest;
 
 /**
  * Stores an event whose callback never arrived, with the same insert and effect key as a callback. If the callback
- * arrives after all, only the first of the two is delivered.
+ * arrives after all, a route gets it unless the copy has brought it the same.
  */
 public final class Recovery {
 
@@ -72,47 +73,33 @@ public final class Recovery {
                 target.routing().route(source, event, EventRouting.Origin.RECONSTRUCTED),
                 target,
                 request(event.content(), target, RecoveredRequests.MARK + origin),
-                false,
                 !origin.equals(OPERATOR) && mayBeImported(source, event));
     }
 
     /**
      * Recovers an event from the provider's event list, which is a complete copy of the webhook's.
      *
-     * @param body what the webhook would have carried
-     * @param canBeSigned whether it can be forwarded to a route with {@code format: original}
+     * @param withheld the routes that must not get it
      */
     synchronized Result recoverListed(
-            String source, Account.Target target, PaymentEvent event, byte[] body, boolean canBeSigned) {
-        return insertAll(
-                target.routing().route(source, event, EventRouting.Origin.SINGLE),
-                target,
-                request(body, target, RecoveredRequests.FROM_EVENT_LIST),
-                canBeSigned,
-                mayBeImported(source, event));
-    }
-
-    /**
-     * Books a listed event of a type that the webhook is not subscribed to. It is delivered only if it carries an entry, and
-     * never in place of a webhook.
-     */
-    synchronized Result bookListed(String source, Account.Target target, PaymentEvent event, byte[] body) {
+            String source, Account.Target target, GapCheck.Missing missing, Set<String> withheld) {
+        // One that the provider would not have sent is delivered only if it carries an entry.
+        boolean isOnlyBooked = !missing.isSubscribed();
         List<EventRouting.Routed> tasks =
-                target.routing().withoutOriginals().route(source, event, EventRouting.Origin.SINGLE).stream()
+                target.routing().without(withheld).route(source, missing.event(), EventRouting.Origin.SINGLE).stream()
                         .map(task -> new EventRouting.Routed(
                                 task.source(),
                                 task.route(),
                                 task.event(),
                                 task.effectKey(),
-                                task.payment().with(Flag.RECONSTRUCTED),
+                                task.payment().with(Flag.RECONSTRUCTED, isOnlyBooked),
                                 task.hold()))
                         .toList();
         return insertAll(
                 tasks,
                 target,
-                request(body, target, RecoveredRequests.FROM_EVENT_LIST),
-                false,
-                mayBeImported(source, event));
+                request(missing.body(), target, RecoveredRequests.FROM_EVENT_LIST),
+                mayBeImported(source, missing.event()));
     }
 
     public boolean mayBeImported(String source, PaymentEvent event) {
@@ -122,14 +109,9 @@ public final class Recovery {
     }
 
     private Result insertAll(
-            List<EventRouting.Routed> tasks,
-            Account.Target target,
-            RawRequest request,
-            boolean canBeSigned,
-            boolean isInDoubt) {
-        Function<EventRouting.Routed, NewTask.Start> start = task -> isInDoubt
-                ? new NewTask.Start.Held("an imported task may have booked it already")
-                : start(task, canBeSigned);
+            List<EventRouting.Routed> tasks, Account.Target target, RawRequest request, boolean isInDoubt) {
+        Function<EventRouting.Routed, NewTask.Start> start =
+                task -> isInDoubt ? new NewTask.Start.Held("an imported task may have booked it already") : start(task);
         // The main route's task goes last: once it exists the event counts as known and is not recovered again.
         tasks.subList(1, tasks.size()).forEach(task -> insert(task, target, request, start.apply(task)));
         return insert(tasks.getFirst(), target, request, start.apply(tasks.getFirst()));
@@ -158,10 +140,11 @@ public final class Recovery {
         };
     }
 
-    private NewTask.Start start(EventRouting.Routed routed, boolean canBeSigned) {
+    private NewTask.Start start(EventRouting.Routed routed) {
         String hold = HoldRules.reason(routed, clock.instant(), dedupMemory);
-        boolean lacksWebhook =
-                routed.payment().forwardsOriginal() && !routed.payment().isIgnored() && !canBeSigned;
+        boolean lacksWebhook = routed.payment().forwardsOriginal()
+                && !routed.payment().isIgnored()
+                && routed.payment().isRecovered();
         if (hold.isEmpty() && lacksWebhook) {
             return new NewTask.Start.Held("recovered by reconciliation, but this route needs the original callback");
         }

@@ -5,15 +5,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import tallygate.callback.provider.EventList;
 import tallygate.callback.provider.Webhooks;
 
 /**
  * The event types that the provider sends to an account's endpoints. Recovery restores these, and only books the others.
  *
  * @param types a trailing {@code *} matches any ending
+ * @param own the account's webhooks that lead here, as far as the provider says
  * @param problem what an operator must correct at the provider; empty if nothing, or if the provider does not say
  */
-public record Subscription(Set<String> types, Optional<String> problem) {
+public record Subscription(Set<String> types, List<Webhooks.Webhook> own, Optional<String> problem) {
+
+    private static final String LIST_REFUSED =
+            "The API credentials may not list the account's webhooks, so some lost events cannot be"
+                    + " forwarded. Allow them to read webhook endpoints.";
 
     /**
      * What the account's webhooks should look like.
@@ -56,15 +62,21 @@ public record Subscription(Set<String> types, Optional<String> problem) {
         }
         types.addAll(assumed);
         return new Subscription(
-                types, webhooks instanceof Webhooks.Listed ? problem(own, enabled, missing) : Optional.empty());
+                types,
+                own,
+                switch (webhooks) {
+                    case Webhooks.Listed _ -> problem(own, enabled, missing);
+                    case Webhooks.Unknown(String _, boolean isRefused) ->
+                        Optional.of(LIST_REFUSED).filter(_ -> isRefused);
+                });
     }
 
     private static Optional<String> problem(
             List<Webhooks.Webhook> own, List<Webhooks.Webhook> enabled, List<String> missing) {
         if (own.isEmpty()) {
-            return Optional.of(
-                    "The provider has no webhook for this endpoint. Add it again, or set public-url if a proxy"
-                            + " rewrites its URL.");
+            return Optional.of("The provider has no webhook for this endpoint. Point the shop's webhook to it, or set"
+                    + " public-url if a proxy rewrites its URL. Until the first webhook, no lost event is"
+                    + " recovered.");
         }
         if (enabled.isEmpty()) {
             return Optional.of("The provider's webhook for this endpoint is disabled. Enable it.");
@@ -73,6 +85,14 @@ public record Subscription(Set<String> types, Optional<String> problem) {
                 ? Optional.empty()
                 : Optional.of("The provider's webhook lacks events that booking needs. Subscribe it to "
                         + String.join(", ", missing) + ".");
+    }
+
+    /** Whether the webhook is known to have the listed event's API version. Some SDKs refuse another, and others miss its fields. */
+    boolean sendsVersionOf(EventList.ListedEvent event) {
+        return event.version().isEmpty()
+                || own.stream()
+                        .anyMatch(webhook ->
+                                webhook.version().isEmpty() || webhook.version().equals(event.version()));
     }
 
     boolean has(String type) {

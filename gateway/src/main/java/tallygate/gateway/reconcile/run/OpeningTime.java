@@ -34,7 +34,8 @@ final class OpeningTime {
         this.stores = stores;
         this.account = account;
         this.period = period;
-        this.openedAt = stores.openings().openedAt(account.source(), account.formerNames());
+        this.openedAt = stores.openings()
+                .openedAt(account.source(), account.endpoints().getFirst().routing());
     }
 
     /** Replaces the result of an older row that the ledger does not know. */

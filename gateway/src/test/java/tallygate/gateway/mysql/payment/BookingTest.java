@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -353,7 +354,8 @@ class BookingTest {
                 new EventRouting.Subscription("orders", new EventSelector(List.of("other")), false, false),
                 List.of(),
                 true,
-                List.of());
+                List.of(),
+                Optional.empty());
         List<NewTask> held = Stream.of(
                         event("1", "paid:pay_1", 100).order("A"),
                         event("2", "authorised:q", 5).ids("q"),

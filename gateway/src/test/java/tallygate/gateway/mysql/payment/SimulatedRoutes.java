@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.payment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
@@ -44,7 +45,8 @@ record SimulatedRoutes(Kind main, boolean everyEvent, boolean isRenamed, boolean
                 new EventRouting.Subscription(mainName(), new EventSelector(main.events), everyEvent, false),
                 hasAdditional ? List.of(additional) : List.of(),
                 true,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     GatewayConfig config() {

@@ -183,7 +183,7 @@ class GapCheckTest {
         Clock clock = Clock.fixed(now, ZoneOffset.UTC);
         Recovery recovery = new Recovery(
                 rig().stores().intake("gap", ids::next), ids::next, Duration.ofDays(400), clock, (_, _, _) -> false);
-        return new GapCheck(rig().stores().gaps(), recovery, provider, clock);
+        return new GapCheck(rig().stores().gaps(), recovery, rig().stores().discrepancies(), provider, clock);
     }
 
     private void stored(String event) {

@@ -25,7 +25,8 @@ class SubscriptionTest {
     @CsvSource({"https://pay.example/gateway/callbacks/shop/", "https://shop.example/?wc-api=stripe"})
     void takesTheTypesOfItsOwnWebhook(String url) {
         assertThat(of(url, true, "paid", "refund*"))
-                .isEqualTo(new Subscription(Set.of("paid", "refund*"), Optional.empty()));
+                .returns(Set.of("paid", "refund*"), Subscription::types)
+                .returns(Optional.empty(), Subscription::problem);
     }
 
     @Test
@@ -51,6 +52,6 @@ class SubscriptionTest {
     @Test
     void withoutAnyEvidenceTheBookingTypesCount() {
         assertThat(Subscription.of(new Webhooks.Unknown("403"), EXPECTED, Set.of("extra"), Set::of))
-                .isEqualTo(new Subscription(Set.of("paid", "refunded", "extra"), Optional.empty()));
+                .isEqualTo(new Subscription(Set.of("paid", "refunded", "extra"), List.of(), Optional.empty()));
     }
 }

@@ -42,6 +42,7 @@ public final class DiscrepancyKinds {
             "not-selected",
             "selection-conflict",
             "signature-stale",
+            "webhook-missing",
             "fund-missing",
             "fund-unknown",
             "fund-differs",

@@ -1,0 +1,101 @@
+package tallygate.gateway.reconcile.recovery;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.callback.PaymentEvent;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.OpeningFacts;
+import tallygate.gateway.task.RelatedEvent;
+
+/**
+ * Decides which routes get an event from the provider's list. None gets a state that a later event has replaced, and a plugin gets only
+ * what its webhook would have been. The ledger books the event either way, and a shop that is left without it is reported.
+ */
+record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore discrepancies) {
+    private static final Logger log = LoggerFactory.getLogger(ListedEventRecovery.class);
+
+    private static final String KIND = "webhook-missing";
+
+    /** @return whether the event is new and counts as a lost webhook */
+    boolean recover(String source, Account.Target target, GapCheck.Missing missing) {
+        PaymentEvent event = missing.event();
+        Set<String> withheld = new HashSet<>();
+        Optional<String> cause = Optional.empty();
+        for (EventRouting.Routed task : target.routing().route(source, event, EventRouting.Origin.SINGLE)) {
+            boolean isOriginal = task.payment().forwardsOriginal();
+            // A receiver of envelopes adds up entries, in any order.
+            if (task.payment().isIgnored() || (!isOriginal && event.effect().isPresent())) {
+                continue;
+            }
+            boolean isReplaced = store.related(task).stream().anyMatch(other -> other.replaces(event));
+            if (isReplaced || (isOriginal && !(missing.isSubscribed() && missing.canBeForwarded()))) {
+                withheld.add(task.route());
+                if (isOriginal && missing.isSubscribed() && (!isReplaced || RelatedEvent.isOfMoney(event))) {
+                    cause = Optional.of(isReplaced ? "webhook.replaced" : "webhook.not-forwardable");
+                }
+            }
+        }
+        // Reported first, because a stored event is not recovered again.
+        cause.ifPresent(key -> report(source, event, Sentence.of(key, event.eventId(), event.eventType())));
+        if (!(recovery.recoverListed(source, target, missing, withheld) instanceof Recovery.Result.Fresh(var task))
+                || OpeningFacts.isOpeningFact(event.eventId())) {
+            return false;
+        }
+        if (missing.isSubscribed()) {
+            log.warn(
+                    "task={} account={} eventId={} type={} withheldFrom={} no webhook arrived; recovered from the"
+                            + " provider's event list",
+                    task,
+                    source,
+                    event.eventId(),
+                    event.eventType(),
+                    withheld);
+        }
+        return missing.isSubscribed()
+                || (event.effect().isPresent() && !target.routing().forwardsOriginals());
+    }
+
+    private void report(String source, PaymentEvent event, Sentence why) {
+        discrepancies.open(new DiscrepancyFinding(
+                KIND,
+                source,
+                event.eventId(),
+                "event list",
+                OptionalLong.empty(),
+                event.bizId(),
+                OptionalLong.empty(),
+                event.amountMinor(),
+                event.currency(),
+                why.english(),
+                Optional.empty(),
+                why,
+                DiscrepancyFinding.Delivery.UNAVAILABLE));
+    }
+
+    /** Resolves the reports of events whose webhook has come since. */
+    void resolveArrived(String source, Account.Target target) {
+        List<String> scopes = Stream.concat(
+                        Stream.of(source),
+                        target.routing().additional().stream()
+                                .map(route -> EffectKeys.routeScope(source, route.route())))
+                .toList();
+        DiscrepancyQuery open = DiscrepancyQuery.unsettled(1000);
+        discrepancies.stream(new DiscrepancyQuery(
+                        open.statuses(), Optional.of(source), Optional.of(KIND), open.before(), open.limit()))
+                .map(row -> row.finding().reference())
+                .filter(event -> scopes.stream().anyMatch(scope -> store.hasWebhook(scope, event)))
+                .forEach(event -> discrepancies.explain(source, event, KIND, "the webhook has arrived"));
+    }
+}

@@ -1,0 +1,54 @@
+package tallygate.gateway.task;
+
+import java.time.Instant;
+import tallygate.callback.Announcement.Direction;
+import tallygate.callback.EffectKind;
+import tallygate.callback.PaymentEvent;
+
+/**
+ * An event that a route gets, as far as it tells which of two events about one object, payment or order is the later state.
+ *
+ * @param object the provider's id of what the event is about
+ * @param time by the provider's clock, often in whole seconds
+ * @param effect as {@code kind:reference}; empty if it has none
+ * @param announced the money that it announces without booking it
+ * @param isCopy it was recovered, and did not come as a webhook
+ */
+public record RelatedEvent(
+        TaskId task, String object, Instant time, String effect, Direction announced, boolean isCopy) {
+
+    /**
+     * Whether a shop that has this event would move backwards if it got the other one now. A state is replaced by any later one of its
+     * object, and by money that has moved since. Money is replaced only by other money: a later movement of its object, or one that takes
+     * the payment back.
+     */
+    public boolean replaces(PaymentEvent other) {
+        int age = time.compareTo(other.occurredAt().orElse(Instant.MAX));
+        boolean isSameObject = !object.isEmpty() && object.equals(other.providerTxnId());
+        String otherEffect = other.effect().map(PaymentEvent.Effect::key).orElse("");
+        if (!isOfMoney(other)) {
+            // Within one second the order is unknown, and the shop keeps what the provider has sent it.
+            return isSameObject ? age > 0 || (age == 0 && !isCopy) : age > 0 && money() != Direction.NOTHING;
+        }
+        boolean takesBack = EffectKeys.collects(":" + otherEffect) && money() == Direction.OUT;
+        boolean isSameEffect = !effect.isEmpty() && effect.equals(otherEffect);
+        return age > 0 && money() != Direction.NOTHING && !isSameEffect && (isSameObject || takesBack);
+    }
+
+    /** Whether the event moves or announces money. */
+    public static boolean isOfMoney(PaymentEvent event) {
+        return money(
+                        event.effect().map(PaymentEvent.Effect::key).orElse(""),
+                        event.facts().announcement().direction())
+                != Direction.NOTHING;
+    }
+
+    private Direction money() {
+        return money(effect, announced);
+    }
+
+    private static Direction money(String effect, Direction announced) {
+        int sign = EffectKeys.kind(":" + effect).map(EffectKind::sign).orElse(0);
+        return sign == 0 ? announced : Direction.of(sign);
+    }
+}
