@@ -1,6 +1,7 @@
 package tallygate.callback.provider.recipe;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -107,7 +108,7 @@ final class EventReader {
         String bizType = fields.bizType().text(scope);
         draft.bizType(bizType.isEmpty() ? "payment" : bizType);
         Optional<Amounts> unit = amount(scope, draft);
-        time(scope, draft);
+        draft.occurredAt(time(scope, rule.times()));
         digest(scope, draft);
         override(scope, draft.freezeDigest());
         if (Condition.anyMatches(rule.links().provisionalOrder(), scope)) {
@@ -119,6 +120,7 @@ final class EventReader {
         draft.customer(fields.customer().all(scope).toArray(String[]::new));
         effect(scope, draft, unit);
         announce(scope, draft);
+        draft.restates(time(scope, rule.restates()));
         if (!rule.test().isEmpty()) {
             markLiveOrTest(scope, draft);
         }
@@ -215,14 +217,14 @@ final class EventReader {
         }
     }
 
-    private void time(Scope scope, EventDraft draft) throws UnreadableException {
-        for (EventRule.TimeChoice choice : rule.times()) {
+    private static Optional<Instant> time(Scope scope, List<EventRule.TimeChoice> choices) throws UnreadableException {
+        for (EventRule.TimeChoice choice : choices) {
             Optional<String> text = choice.value().renderIfComplete(scope);
             if (text.isPresent() && choice.when().matches(scope)) {
-                draft.occurredAt(choice.unit().read(text.get()));
-                return;
+                return choice.unit().read(text.get());
             }
         }
+        return Optional.empty();
     }
 
     private void digest(Scope scope, EventDraft draft) throws UnreadableException {

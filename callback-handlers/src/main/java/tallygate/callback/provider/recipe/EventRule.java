@@ -12,6 +12,7 @@ import tallygate.callback.provider.read.Amounts;
  *
  * @param each the location of a batch; empty for a single event
  * @param inner the location of JSON embedded as a string
+ * @param restates the events that only repeat a movement, each with the time of that movement
  * @param digest additional values for the content digest
  * @param test conditions of which any marks a test event
  * @param ping conditions of which any marks a signed URL test
@@ -24,6 +25,7 @@ record EventRule(
         Fields fields,
         List<AmountChoice> amounts,
         List<TimeChoice> times,
+        List<TimeChoice> restates,
         List<Template> digest,
         List<EffectChoice> effects,
         Identity identity,
@@ -37,6 +39,7 @@ record EventRule(
     EventRule {
         amounts = List.copyOf(amounts);
         times = List.copyOf(times);
+        restates = List.copyOf(restates);
         digest = List.copyOf(digest);
         effects = List.copyOf(effects);
         test = List.copyOf(test);

@@ -37,7 +37,8 @@ final class EventRuleReader {
                 inner(),
                 fields,
                 amounts(section),
-                times(),
+                times("time"),
+                times("restates"),
                 Expressions.templates(section, "digest"),
                 effects,
                 new EventRule.Identity(
@@ -128,9 +129,9 @@ final class EventRuleReader {
         return new Amounts(amount.enumValue("unit", AmountUnit.class, AmountUnit.MINOR), decimals);
     }
 
-    private List<EventRule.TimeChoice> times() {
+    private List<EventRule.TimeChoice> times(String key) {
         List<EventRule.TimeChoice> times = new ArrayList<>();
-        for (Section time : section.sections("time")) {
+        for (Section time : section.sections(key)) {
             Optional<Template> value = Expressions.template(time, "value");
             TimeUnit unit = ModeReader.unit(time);
             Condition when = Expressions.condition(time, "when");

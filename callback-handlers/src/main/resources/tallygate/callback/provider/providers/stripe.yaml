@@ -142,6 +142,12 @@ events:
     - { when: { "event:type": [charge.dispute.created, charge.dispute.closed], "event:status": [needs_response, under_review, lost] }, money: out }
     - { when: { "event:type": charge.dispute.closed, "event:status": won }, money: in }
     - { when: { "event:type": ["refund.*", "charge.refund.*"], "event:status": canceled }, money: nothing }
+  restates:
+    # A card refund is sent again days later, with the bank's reference.
+    - { when: { "event:type": [refund.updated, charge.refund.updated], "event:status": [succeeded, failed, canceled], "json:/data/previous_attributes/status": "" }, value: "json:/data/object/created", unit: s }
+    # The money was withdrawn when the dispute began, or when an inquiry became one.
+    - { when: { "event:type": charge.dispute.closed, "event:status": lost }, value: "json:/data/object/balance_transactions/0/created", unit: s }
+    - { when: { "event:type": charge.dispute.closed, "event:status": lost }, value: "json:/data/object/created", unit: s }
   no-movement:
     - { "event:type": [charge.succeeded, charge.captured, charge.pending, charge.failed, charge.expired, charge.updated, charge.refunded, charge.dispute.created, charge.dispute.updated, charge.dispute.closed] }
     - { "event:type": [payment_intent.created, payment_intent.processing, payment_intent.requires_action, payment_intent.amount_capturable_updated, payment_intent.partially_funded, payment_intent.payment_failed, payment_intent.canceled] }

@@ -44,7 +44,8 @@ class DefinitionReferenceTest {
             String shape = path.replaceAll("\\[\\d+]", "")
                     .replaceFirst("^keys\\.[^.]+", "keys.NAME")
                     .replaceFirst("^answers\\.[^.]+\\.", "answers.*.")
-                    .replaceFirst("^events\\.overrides\\.amount\\.", "events.amount.");
+                    .replaceFirst("^events\\.overrides\\.amount\\.", "events.amount.")
+                    .replaceFirst("^events\\.restates\\.", "events.time.");
             boolean isAlternative = shape.matches("events\\..*\\.(when|value)")
                     && !shape.matches("events\\.(amount|time|effects|announces)\\.(when|value)");
             if (!isAlternative) {

@@ -53,6 +53,7 @@ class LifecycleTest {
         return event.effect()
                         .map(PaymentEvent.Effect::key)
                         .orElse(event.facts().announcement().isOfMoney() ? "reported" : "none")
-                + (event.amountMinor().isPresent() ? " " + event.amountMinor().getAsLong() : "");
+                + (event.amountMinor().isPresent() ? " " + event.amountMinor().getAsLong() : "")
+                + event.facts().restatedAt().map(time -> " restates " + time).orElse("");
     }
 }

@@ -109,4 +109,4 @@
     - body: '{"id":"e1","type":"payment_intent.succeeded","created":1790000000,"data":{"object":{"id":"pi_1","amount":9000,"amount_received":4500,"currency":"eur","metadata":{"order_id":"A-7"}}}}'
       expect: "paid:pi_1 4500"
     - body: '{"id":"e2","type":"charge.refund.updated","created":1790090000,"data":{"object":{"id":"re_1","object":"refund","created":1790000001,"amount":4500,"currency":"eur","status":"succeeded","payment_intent":"pi_1","balance_transaction":"txn_1","destination_details":{"card":{"type":"reversal"}}}}}'
-      expect: "refunded:re_1 4500"
+      expect: "refunded:re_1 4500 restates 2026-09-21T14:13:21Z"
