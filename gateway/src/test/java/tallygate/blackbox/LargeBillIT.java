@@ -52,7 +52,7 @@ class LargeBillIT {
         Path config = Files.writeString(folder.resolve("tallygate.yaml"), """
             data-dir: %s
             endpoints:
-              - { name: shop, provider: stripe, account: shop-wechat, secrets: ["whsec_large0123456789"], route: orders }
+              - { name: shop, provider: stripe, account: shop-wechat, opened: 2020-01-01, secrets: ["whsec_large0123456789"], route: orders }
             routes:
               orders: { handler: { kind: log } }
             statements:

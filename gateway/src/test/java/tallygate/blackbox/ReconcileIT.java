@@ -39,7 +39,7 @@ class ReconcileIT {
     void start() throws Exception {
         gateway = new RunningGateway(folder, """
             endpoints:
-              - { name: shop, provider: stripe, account: shop-eu, secrets: ["%s"], route: orders }
+              - { name: shop, provider: stripe, account: shop-eu, opened: 2020-01-01, secrets: ["%s"], route: orders }
             routes:
               orders: { handler: { kind: log } }
             statements:

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.task.EffectKeys;
 
 /** Tells which of the events that a query returned the notification was sent for. The others are the object's history. */
 final class NotifiedEvents {
@@ -21,9 +22,15 @@ final class NotifiedEvents {
 
     private NotifiedEvents() {}
 
-    /** The notification's own events, and the latest of the others if it is recent enough to have caused it. */
+    /**
+     * The notification's own events, the payment that it announces, whatever its date, and the latest of the others if it is recent enough
+     * to have caused it.
+     */
     static Predicate<PaymentEvent> of(List<PaymentEvent> claimed, Instant receivedAt, List<PaymentEvent> fetched) {
-        Set<String> own = claimed.stream().map(PaymentEvent::eventId).collect(Collectors.toSet());
+        Set<String> own = fetched.stream()
+                .filter(event -> claimed.stream().anyMatch(notification -> isSameState(notification, event)))
+                .map(PaymentEvent::eventId)
+                .collect(Collectors.toSet());
         Instant earliest = claimed.stream()
                 .map(notification -> earliestCause(notification, receivedAt))
                 .min(Comparator.naturalOrder())
@@ -33,7 +40,27 @@ final class NotifiedEvents {
                 .flatMap(event -> event.occurredAt().stream())
                 .max(Comparator.naturalOrder())
                 .filter(earliest::isBefore);
-        return event -> own.contains(event.eventId()) || (latest.isPresent() && latest.equals(event.occurredAt()));
+        Optional<PaymentEvent> announced = fetched.stream()
+                .filter(event -> event.effect()
+                        .filter(effect -> EffectKeys.collects(":" + effect.key()))
+                        .isPresent())
+                .max(Comparator.comparing(event -> event.occurredAt().orElse(Instant.MIN)))
+                .filter(_ -> claimed.stream().anyMatch(NotifiedEvents::announcesPayment));
+        return event -> own.contains(event.eventId())
+                || announced.equals(Optional.of(event))
+                || (latest.isPresent() && latest.equals(event.occurredAt()));
+    }
+
+    private static boolean isSameState(PaymentEvent notification, PaymentEvent fetched) {
+        return notification.eventId().equals(fetched.eventId())
+                || (!notification.status().isEmpty()
+                        && notification.status().equals(fetched.status())
+                        && notification.providerTxnId().equals(fetched.providerTxnId()));
+    }
+
+    private static boolean announcesPayment(PaymentEvent notification) {
+        Announcement announcement = notification.facts().announcement();
+        return announcement.direction() == Announcement.Direction.IN && !announcement.isDispute();
     }
 
     /** The time in a notification that merely says "changed" may be that of the object's creation. */

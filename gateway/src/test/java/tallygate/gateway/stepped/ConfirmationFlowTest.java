@@ -115,6 +115,23 @@ class ConfirmationFlowTest {
     }
 
     @Test
+    void aTossDepositIsDeliveredAlthoughTheApiDatesItBeforeTheOpening() {
+        knows("/v1/payments/orders/A-1", """
+            {"paymentKey":"pay_2","orderId":"A-1","status":"DONE","totalAmount":5000,"currency":"KRW","approvedAt":"%s"}
+            """.formatted(gateway.now().minus(Duration.ofDays(3))));
+        String deposit = """
+            {"createdAt":"%s","secret":"s","status":"DONE","transactionKey":"t1","orderId":"A-1"}
+            """.formatted(gateway.now());
+
+        assertThat(gateway.webhook("/callbacks/toss", JSON, deposit.getBytes(StandardCharsets.UTF_8))
+                        .status())
+                .isEqualTo(200);
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(gateway.receiver().orders("/events")).isEqualTo(Map.of("A-1", 5000L));
+    }
+
+    @Test
     void trustsOnlyTheTossApiAndRetriesItAfterAnOutage() {
         gateway.receiver().respond("/v1/payments/pay_1", 503);
         String claim = """

@@ -54,6 +54,22 @@ class MonthCloseFlowTest {
         return first.plusDays(offset);
     }
 
+    @Test
+    void anOlderRowIsRecoveredOnlyOnceTheStatedOpeningCoversIt() throws Exception {
+        first = first.minusDays(30);
+        gateway.reload(CONFIG.formatted("", "recover: statement"));
+        upload(
+                "Itemized_balance_change_from_activity",
+                ACTIVITY + charge("A", 50, "50.00,eur", 0) + charge("B", 20, "20.00,eur", 2));
+        assertThat(gateway.receiver().requests("/orders")).isEmpty();
+        assertThat(open()).isEmpty();
+
+        gateway.reload(CONFIG.formatted(", opened: " + day(1), "recover: statement"));
+        run();
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("B", 2000L));
+    }
+
     private String books(String page) {
         return "/api/v1/books/shop" + page + "?from=" + first + "&through=" + day(3);
     }

@@ -2,6 +2,8 @@ package tallygate.callback.provider.code;
 
 import java.time.Instant;
 import java.util.Optional;
+import tallygate.callback.Announcement;
+import tallygate.callback.Announcement.Direction;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.read.AmountUnit;
@@ -58,7 +60,13 @@ final class TossEvents {
         String status = notification.scalarAt("/data/status");
         // A deposit callback has no envelope and names only the order.
         String order = notification.scalarAt(notification.members().containsKey("data") ? "/data/orderId" : "/orderId");
+        Direction announced = switch (notification.firstScalar("/data/status", "/status")) {
+            case "DONE" -> Direction.IN;
+            case "CANCELED", "PARTIAL_CANCELED" -> Direction.OUT;
+            default -> Direction.UNKNOWN;
+        };
         return draft(notification, body, payment.isEmpty() ? "" : payment + ":" + status)
+                .announces(announced, Announcement.ANY)
                 .order(order)
                 .transaction(payment)
                 .status(status)

@@ -169,6 +169,9 @@ final class ReconcileRunCommand implements Callable<Integer> {
                         .append(verdict.getValue().asLong())
                         .append(' ')
                         .append(verdict.getKey()));
+        if (dryRun) {
+            return line.toString();
+        }
         line.append("; ")
                 .append(text.get(
                         "run.counts",

@@ -11,7 +11,6 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -23,8 +22,6 @@ import tallygate.gateway.cli.support.ConfigFiles;
 import tallygate.gateway.cli.support.Secrets;
 import tallygate.gateway.cli.support.Terminal;
 import tallygate.gateway.mysql.jdbc.DatabaseSettings;
-import tallygate.gateway.reconcile.recovery.GapStore;
-import tallygate.gateway.task.StoreException;
 
 /** The demo: its configuration, the services that its gateway calls, and its history. */
 final class Demo implements AutoCloseable {
@@ -83,6 +80,7 @@ final class Demo implements AutoCloseable {
                 provider: stripe
                 secrets: ["${file:stripe.secret}"]
                 environment: test
+                opened: ${file:opened}
                 route: demo
             statements:
               %2$s: { format: stripe, recover: statement }
@@ -117,8 +115,7 @@ final class Demo implements AutoCloseable {
     }
 
     /** A failure leaves the demo running, with less history. */
-    void playHistory(URI callbacks, URI management, GapStore accounts, CountDownLatch stopRequested)
-            throws InterruptedException {
+    void playHistory(URI callbacks, URI management, CountDownLatch stopRequested) throws InterruptedException {
         out.println(Terminal.message("serve.demo-history"));
         out.flush();
         var history =
@@ -130,8 +127,7 @@ final class Demo implements AutoCloseable {
                 return;
             }
             LocalDate opened = LocalDate.parse(read("opened"));
-            // A statement recovers nothing from before the account's opening.
-            accounts.backdate(ACCOUNT, opened.atStartOfDay(ZoneOffset.UTC).toInstant());
+
             history.playPayments(
                     opened,
                     callbacks.resolve("/callbacks/" + ACCOUNT),
@@ -141,7 +137,7 @@ final class Demo implements AutoCloseable {
                     "serve.demo-tour",
                     DemoStripe.lostOrder(lastMonth()),
                     management.resolve("/books/" + ACCOUNT + "?month=" + lastMonth())));
-        } catch (IOException | ApiAccess.Unreachable | StoreException e) {
+        } catch (IOException | ApiAccess.Unreachable e) {
             log.warn("The demo's history is incomplete: {}", e.getMessage());
         }
     }

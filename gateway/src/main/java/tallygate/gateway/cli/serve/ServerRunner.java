@@ -231,9 +231,7 @@ final class ServerRunner {
                 gateway.setWarmingUp(false);
                 Banner banner = new Banner(out, loaded.config(), gateway.callbackPort(), management.port());
                 if (origin.demo().isPresent() && !isPaused) {
-                    origin.demo()
-                            .get()
-                            .playHistory(banner.callbacks(), banner.management(), stores.gaps(), stopRequested);
+                    origin.demo().get().playHistory(banner.callbacks(), banner.management(), stopRequested);
                 }
                 banner.printAddresses(origin.file(), origin.demo().isPresent());
                 printFirstPassword(admin, banner, origin.file(), stopRequested);

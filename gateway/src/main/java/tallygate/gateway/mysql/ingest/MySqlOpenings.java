@@ -26,7 +26,7 @@ public record MySqlOpenings(Transactor transactor) implements AccountOpenings {
          WHERE id = (SELECT MIN(id) FROM (SELECT id FROM async_task WHERE source = ? LIMIT 100000) sampled)
         """;
 
-    public static final String BACKDATE =
+    private static final String BACKDATE =
             "UPDATE event_gap_mark SET configured_at = LEAST(configured_at, CAST(? AS DATETIME(3))) WHERE source = ?";
 
     private static final String OPENING =

@@ -130,12 +130,6 @@ public final class MySqlGapStore implements GapStore {
     }
 
     @Override
-    public void backdate(String source, Instant opening) {
-        register(source);
-        transactor.update("backdate account", MySqlOpenings.BACKDATE, opening, IdColumns.column(source));
-    }
-
-    @Override
     public void release(String source) {
         transactor.update("release gap checkpoint", RELEASE, IdColumns.column(source));
     }

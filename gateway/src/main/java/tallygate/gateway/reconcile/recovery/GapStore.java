@@ -24,9 +24,6 @@ public interface GapStore extends AccountOpenings {
     /** Records that the account is configured, unless that is already known. */
     void register(String source);
 
-    /** Moves the account's opening back to this time, unless it is earlier already. For the demo's history. */
-    void backdate(String source, Instant opening);
-
     /** The event types of the account's webhooks among the latest 20,000 tasks. */
     Set<String> receivedTypes(String source);
 

@@ -95,7 +95,8 @@ final class ReconciliationRun {
         this.matcher = new BatchMatcher(store, stores.orders(), account, now);
         this.tracker = new DiscrepancyTracker(
                 stores.discrepancies(), account, stores.reports().accepted(account.source()));
-        this.opening = new OpeningTime(stores, account, period);
+        this.opening = new OpeningTime(stores.openings()
+                .openedAt(account.source(), account.endpoints().getFirst().routing()));
     }
 
     List<RunReport> execute(boolean dryRun, Progress progress) throws InterruptedException {
@@ -249,10 +250,11 @@ final class ReconciliationRun {
                     .filter(row -> row.result().equals(UNDECIDED) && imported.contains(row.file()))
                     .toList())) {
                 boolean isApproved = tracker.isDeliveryApproved(match.row());
-                RowRecovery.Outcome outcome = !isApproved && opening.forbidsRecovery(match.row())
-                        ? new RowRecovery.Outcome(match.result(), RecoveryPolicy.refusal("before-opening"))
-                        : recovery.tryRecover(
-                                match.row(), match.result(), match.known(), this::unlistedAmounts, isApproved);
+                RowRecovery.Outcome outcome =
+                        !isApproved && opening.precedes(match.row().occurredAt())
+                                ? new RowRecovery.Outcome(match.result(), RecoveryPolicy.refusal("before-opening"))
+                                : recovery.tryRecover(
+                                        match.row(), match.result(), match.known(), this::unlistedAmounts, isApproved);
                 if (outcome.isInconclusive()) {
                     listener.scheduleInquiry(recovery.inquiry(match.row(), Findings.reference(match.row())));
                 }

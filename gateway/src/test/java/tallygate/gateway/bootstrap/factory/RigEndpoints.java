@@ -21,6 +21,7 @@ public record RigEndpoints(Loading.Loaded configuration, EndpointBindings bindin
           - name: shop-stripe
             provider: stripe
             account: stripe-eu
+            opened: 2020-01-01
             secrets: ["whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "whsec_C2FVsBQIhrscChlQIMV+b5sSYspob7oD"]
             path: /pay/notify/stripe
             route: orders

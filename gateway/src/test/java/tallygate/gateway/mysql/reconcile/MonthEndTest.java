@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,13 +70,6 @@ class MonthEndTest extends ReconcileRig {
                 Set.of(),
                 SampleAccounts.rules("", 3, mode, 100),
                 List.of(SampleAccounts.target("shop", "stripe")));
-    }
-
-    @BeforeEach
-    void openTheAccount() {
-
-        rig().execute("INSERT INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('shop',"
-                + " '1970-01-01', '2026-01-01')");
     }
 
     private static String charge(int payment) {

@@ -69,6 +69,10 @@ abstract class ReconcileRig {
     void empty() {
         rig().empty();
         opened.clear();
+        for (String account : List.of("shop", "wechat-shop", "alipay-shop", "stripe-eu", "adyen-eu", "cup", "own")) {
+            rig().execute("INSERT INTO event_gap_mark (source, confirmed_until, configured_at) VALUES ('" + account
+                    + "', '1970-01-01', '2026-01-01')");
+        }
     }
 
     void ledgerIsComplete(boolean isComplete) {

@@ -1,0 +1,209 @@
+package tallygate.gateway.stepped;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLDecoder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** Events that the gap check finds in Stripe's list, for a plugin and a receiver of envelopes side by side. */
+@Tag("mysql")
+class ListedEventFlowTest {
+    private static final String CONFIG = """
+        endpoints:
+          - { name: shop, provider: stripe, secrets: [SECRET], api-key: rk_live_1, api-url: RECEIVER, route: plugin,
+              additional-routes: [books], public-url: "https://pay.example/callbacks/shop" }
+        routes:
+          plugin: { handler: { kind: http, url: "RECEIVER/plugin", format: original }, retry: { schedule: [1s] } }
+          books: { handler: { kind: http, url: "RECEIVER/books" } }
+        """;
+    private static final Duration NEXT_CHECK = Duration.ofMinutes(20);
+
+    private record Listed(long created, String json) {}
+
+    private final List<Listed> listed = new CopyOnWriteArrayList<>();
+    private SteppedGateway gateway;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG);
+        gateway.receiver().respond("/v1/events", request -> {
+            String[] range = URLDecoder.decode(request.target(), UTF_8).split("\\[(gte|lt)]=");
+            long since = Long.parseLong(range[1].split("&")[0]);
+            long until = Long.parseLong(range[2].split("&")[0]);
+            return Reply.json("{\"data\":"
+                    + listed.reversed().stream()
+                            .filter(event -> event.created() >= since && event.created() < until)
+                            .map(Listed::json)
+                            .toList()
+                    + "}");
+        });
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try (var closing = gateway) {
+            assertThat(closing.command("ledger", "verify").exit()).isZero();
+        }
+    }
+
+    private void webhookLeadsTo(String host, String version) {
+        gateway.receiver().respond("/v1/webhook_endpoints", _ -> Reply.json("""
+            {"data":[{"url":"https://%s/callbacks/shop","status":"enabled","enabled_events":["*"],"api_version":%s}]}
+            """.formatted(host, version)));
+        gateway.advance(NEXT_CHECK);
+    }
+
+    /** The event happens, and only the list has it so far. */
+    private String happen(String id, String type, String object) {
+        gateway.advance(Duration.ofSeconds(1));
+        String json = """
+            {"id":"%s","type":"%s","api_version":"2020-08-27","created":%d,"data":{"object":%s}}\
+            """.formatted(id, type, gateway.now().getEpochSecond(), object);
+        listed.add(new Listed(gateway.now().getEpochSecond(), json));
+        return json;
+    }
+
+    private String paid(String order) {
+        return happen("paid" + order, "payment_intent.succeeded", """
+            {"id":"pi_%1$s","amount_received":5000,"currency":"usd","status":"succeeded","metadata":{"order_id":"%1$s"}}\
+            """.formatted(order));
+    }
+
+    private String subscription(String status) {
+        return happen(status, "customer.subscription.updated", "{\"id\":\"sub_1\",\"status\":\"" + status + "\"}");
+    }
+
+    private void send(String event) throws Exception {
+        assertThat(gateway.stripe("shop", event)).isEqualTo(200);
+        gateway.advance(Duration.ofSeconds(10));
+    }
+
+    private List<String> plugin() {
+        return gateway.receiver().requests("/plugin").stream()
+                .map(request -> request.json().path("id").asText())
+                .toList();
+    }
+
+    private List<String> books() {
+        return gateway.receiver().requests("/books").stream()
+                .map(request -> request.json().path("eventId").asText())
+                .toList();
+    }
+
+    private List<String> open() throws Exception {
+        return gateway.column("SELECT CONCAT(kind, ' ', reference) FROM discrepancy WHERE resolved_at IS NULL");
+    }
+
+    @Test
+    void aCopyInAnotherVersionIsBookedAndReportedUntilItsWebhookIsDelivered() throws Exception {
+        webhookLeadsTo("pay.example", "\"2025-03-31.basil\"");
+        String webhook = paid("A").replace("2020-08-27", "2025-03-31.basil");
+        gateway.advance(NEXT_CHECK);
+        assertThat(plugin()).isEmpty();
+        assertThat(open()).containsExactly("webhook-missing paidA");
+        assertThat(gateway.receiver().orders("/books")).isEqualTo(Map.of("A", 5000L));
+
+        send(webhook);
+        gateway.restart();
+        send(webhook);
+        gateway.advance(NEXT_CHECK);
+
+        assertThat(gateway.receiver().requests("/plugin"))
+                .extracting(StubReceiver.Request::body)
+                .containsExactly(webhook);
+        assertThat(books()).containsExactly("paidA");
+        assertThat(open()).isEmpty();
+        assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(5000);
+    }
+
+    @Test
+    void aForwardedCopyStandsInForItsWebhookUnlessItsDeliveryFailed() throws Exception {
+        webhookLeadsTo("pay.example", "null");
+        String delivered = paid("A");
+        gateway.advance(NEXT_CHECK);
+        gateway.receiver().respond("/plugin", 502);
+        String failed = paid("B");
+        gateway.advance(NEXT_CHECK);
+        gateway.receiver().respond("/plugin", 204);
+
+        send(delivered);
+        send(failed);
+
+        assertThat(plugin()).containsExactly("paidA", "paidB", "paidB", "paidB");
+        assertThat(books()).containsExactly("paidA", "paidB");
+    }
+
+    @Test
+    void aReplacedStateIsWithheldAndALateWebhookDoesNotLeaveThePluginBehind() throws Exception {
+        webhookLeadsTo("pay.example", "null");
+        String oldest = subscription("past_due");
+        send(subscription("active"));
+        String newest = subscription("canceled");
+        gateway.advance(NEXT_CHECK);
+        assertThat(plugin()).containsExactly("active", "canceled");
+        assertThat(books()).containsExactly("active", "canceled");
+        assertThat(open()).isEmpty();
+
+        send(oldest);
+        send(newest);
+
+        assertThat(plugin()).containsExactly("active", "canceled", "past_due", "canceled");
+    }
+
+    @Test
+    void aLostPaymentIsNotForwardedAfterItsRefundButBookedAndReported() throws Exception {
+        webhookLeadsTo("pay.example", "null");
+        paid("A");
+        send(happen("refund", "refund.created", """
+            {"id":"re_1","object":"refund","payment_intent":"pi_A","amount":1000,"currency":"usd","status":"succeeded"}\
+            """));
+        gateway.advance(NEXT_CHECK);
+
+        assertThat(plugin()).containsExactly("refund");
+        assertThat(open()).containsExactly("webhook-missing paidA");
+        assertThat(gateway.receiver().orders("/books")).isEqualTo(Map.of("A", 4000L));
+    }
+
+    @Test
+    void nothingIsRecoveredFromBeforeTheSwitch() throws Exception {
+        webhookLeadsTo("other.example", "null");
+        paid("A");
+        gateway.advance(NEXT_CHECK);
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("has no webhook for this endpoint");
+        paid("B");
+        webhookLeadsTo("pay.example", "null");
+
+        paid("C");
+        gateway.advance(NEXT_CHECK);
+
+        assertThat(plugin()).containsExactly("paidC");
+        assertThat(books()).containsExactly("paidC");
+    }
+
+    @Test
+    void aRefusedListOfWebhooksIsReportedAndSwallowsNoWebhook() throws Exception {
+        gateway.receiver().respond("/v1/webhook_endpoints", 403);
+        send(paid("A"));
+        String firstOfItsType = happen("dispute", "charge.dispute.funds_withdrawn", """
+            {"id":"dp_1","object":"dispute","payment_intent":"pi_A","amount":5000,"currency":"usd"}\
+            """);
+        gateway.advance(NEXT_CHECK.multipliedBy(2));
+        assertThat(gateway.get("/api/v1/alerts").body()).contains("may not list the account's webhooks");
+        assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry")).isZero();
+
+        send(firstOfItsType);
+
+        assertThat(plugin()).containsExactly("paidA", "dispute");
+    }
+}
