@@ -13,19 +13,36 @@ import tallygate.config.value.StatusSet;
  *
  * @param body the required body, ignoring surrounding whitespace; empty accepts any
  */
-public record SuccessConfig(StatusSet status, Optional<String> body) {
+public record SuccessConfig(StatusSet status, Optional<String> body, HtmlPage htmlPage) {
+    /** What becomes of a response whose body is an HTML page. */
+    public enum HtmlPage {
+        ACCEPT,
+        RETRY
+    }
+
     private static final Key<StatusSet> STATUS =
             Key.of("status", Kinds.statuses(), Words.of("success.status")).or("[2xx]");
     private static final Key<String> BODY =
             Key.of("body", Kinds.line(1000), Words.of("success.body")).orAbsent(Words.of("success.body.default"));
+    private static final Key<HtmlPage> HTML_PAGE = Key.of(
+                    "html-page", Kinds.choice(HtmlPage.class), Words.of("success.html-page"))
+            .or("accept")
+            .since("0.5.0");
 
-    static final Group GROUP = Group.of("success-when", Words.of("success.section"), STATUS, BODY);
+    static final Group GROUP = Group.of("success-when", Words.of("success.section"), STATUS, BODY, HTML_PAGE);
 
     static SuccessConfig from(Section section) {
         StatusSet status = section.value(STATUS);
         if (status.isEmpty()) {
             section.problem("status", "must list at least one status");
         }
-        return new SuccessConfig(status, section.optional(BODY));
+        return new SuccessConfig(status, section.optional(BODY), section.value(HTML_PAGE));
+    }
+
+    /** Part of the handler version, so it must not change for an unchanged configuration. */
+    @Override
+    public String toString() {
+        return "SuccessConfig[status=%s, body=%s%s]"
+                .formatted(status, body, htmlPage == HtmlPage.ACCEPT ? "" : ", htmlPage=" + htmlPage);
     }
 }

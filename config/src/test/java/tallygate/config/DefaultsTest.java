@@ -78,6 +78,7 @@ class DefaultsTest {
                         "routes.orders.handler.resign = auto",
                         "routes.orders.handler.retry = []",
                         "routes.orders.handler.signing-key-id = PUB_KEY_ID_TALLYGATE",
+                        "routes.orders.handler.success-when.html-page = accept",
                         "routes.orders.handler.success-when.status = [200-299]",
                         "routes.orders.handler.timeout = 5s",
                         "routes.orders.order-wait = 0s",

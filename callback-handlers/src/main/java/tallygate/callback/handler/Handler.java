@@ -1,6 +1,8 @@
 package tallygate.callback.handler;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 
@@ -12,6 +14,15 @@ public interface Handler extends AutoCloseable {
      * @throws InterruptedException on shutdown or lease loss; the attempt's outcome is then unknown
      */
     Outcome handle(Delivery delivery) throws InterruptedException;
+
+    /**
+     * Delivers a provider's webhook under {@code format: original}.
+     *
+     * @param successTest the provider's test of the response body; empty if it reads only the status
+     */
+    default Outcome forward(Delivery delivery, Optional<Predicate<String>> successTest) throws InterruptedException {
+        return handle(delivery);
+    }
 
     /**
      * Gauges of the destination, such as {@code ready} and {@code consumers}. Polled every few seconds; may do I/O and

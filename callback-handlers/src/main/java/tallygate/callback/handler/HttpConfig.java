@@ -52,6 +52,8 @@ public record HttpConfig(
 
     /** What the receiver gets. */
     public sealed interface Format {
+        SuccessWhen success();
+
         /** Our JSON envelope, with Standard Webhooks headers. */
         record Envelope(SuccessWhen success) implements Format {
 
@@ -74,13 +76,18 @@ public record HttpConfig(
      *
      * @param statuses any of these statuses
      * @param body the expected body, ignoring surrounding whitespace and a byte order mark; empty matches any
+     * @param retriesHtmlPage whether an HTML page is a failure where no other rule reads the body
      */
-    public record SuccessWhen(Set<Integer> statuses, String body) {
+    public record SuccessWhen(Set<Integer> statuses, String body, boolean retriesHtmlPage) {
         public SuccessWhen {
             statuses = Set.copyOf(statuses);
             if (statuses.isEmpty()) {
                 throw new IllegalArgumentException("success-when names no status, so nothing could ever succeed");
             }
+        }
+
+        public SuccessWhen(Set<Integer> statuses, String body) {
+            this(statuses, body, false);
         }
     }
 

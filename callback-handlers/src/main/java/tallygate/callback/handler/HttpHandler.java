@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -66,9 +67,15 @@ final class HttpHandler implements NonBlockingHandler {
 
     @Override
     public Outcome handle(Delivery delivery) throws InterruptedException {
+        return forward(delivery, Optional.empty());
+    }
+
+    @Override
+    public Outcome forward(Delivery delivery, Optional<Predicate<String>> successTest) throws InterruptedException {
         return switch (config.format()) {
             case HttpConfig.Format.Envelope(HttpConfig.SuccessWhen success) -> sendEnvelope(delivery, success);
-            case HttpConfig.Format.Original(HttpConfig.SuccessWhen success) -> forwardOriginal(delivery, success);
+            case HttpConfig.Format.Original(HttpConfig.SuccessWhen success) ->
+                forwardOriginal(delivery, success, successTest);
         };
     }
 
@@ -92,14 +99,16 @@ final class HttpHandler implements NonBlockingHandler {
                         onFailedCall)));
     }
 
-    private Outcome forwardOriginal(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {
+    private Outcome forwardOriginal(
+            Delivery delivery, HttpConfig.SuccessWhen success, Optional<Predicate<String>> successTest)
+            throws InterruptedException {
         HttpCall call;
         try {
             call = OriginalRequest.of(delivery, target, commonHeaders(delivery));
         } catch (IllegalArgumentException e) {
             return new Outcome.Permanent("the callback cannot be forwarded: " + e.getMessage());
         }
-        return send(call, answer -> classifier.ofOriginal(answer, success));
+        return send(call, answer -> classifier.ofOriginal(answer, success, successTest));
     }
 
     private Outcome sendEnvelope(Delivery delivery, HttpConfig.SuccessWhen success) throws InterruptedException {

@@ -7,6 +7,8 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import tallygate.callback.Outcome;
 import tallygate.callback.outbound.Called;
 
@@ -16,6 +18,10 @@ final class ResponseClassifier {
     static final String DONE_HEADER = "Idempotency-Status";
     /** {@code early} on any error response: the order does not exist yet. */
     static final String WAIT_HEADER = "Tallygate-Wait";
+
+    /** The start of a page, after any comments and XML declaration. A comment may run past the size limit. */
+    private static final Pattern HTML_PAGE = Pattern.compile(
+            "(?is)(?:\\s|\uFEFF|<!--.*?-->|<\\?xml.*?>)*+<(?:!--|!doctype\\s+html|(?:html|head|body|title|meta|script)[\\s/>])");
 
     private final HttpConfig.Answers answers;
     private final InstantSource clock;
@@ -35,11 +41,12 @@ final class ResponseClassifier {
                     "the order does not exist yet: " + describe(answer),
                     retryAfter(answer).orElse(Duration.ZERO));
         }
-        return configured(answer, success).orElseGet(() -> byDefault(answer));
+        return configured(answer, success, Optional.empty()).orElseGet(() -> byDefault(answer));
     }
 
     /** Applies already-done, permanent, retry and success-when, in this order, for both formats. */
-    private Optional<Outcome> configured(Called.Answered answer, HttpConfig.SuccessWhen success) {
+    private Optional<Outcome> configured(
+            Called.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
         int status = answer.status();
         if (answers.alreadyDone().contains(status)) {
             return Optional.of(new Outcome.Done("HTTP " + status + ", which this route reads as already done"));
@@ -50,10 +57,27 @@ final class ResponseClassifier {
         if (answers.retry().contains(status)) {
             return Optional.of(new Outcome.Retry(describe(answer), retryAfter(answer)));
         }
-        boolean isSuccess = success.statuses().contains(status)
-                && (success.body().isEmpty()
-                        || (!answer.isCut() && success.body().strip().equals(trimmedBody(answer))));
-        return isSuccess ? Optional.of(new Outcome.Done("HTTP " + status)) : Optional.empty();
+        if (!success.statuses().contains(status)) {
+            return Optional.empty();
+        }
+        Optional<Outcome> done = Optional.of(new Outcome.Done("HTTP " + status));
+        if (!success.body().isEmpty()) {
+            return !answer.isCut() && success.body().strip().equals(trimmedBody(answer)) ? done : Optional.empty();
+        }
+        if (providerTest.isPresent()) {
+            return providerTest.get().test(trimmedBody(answer))
+                    ? done
+                    : Optional.of(new Outcome.Unknown(
+                            describe(answer) + ", whose body the provider would not count as success"));
+        }
+        return success.retriesHtmlPage() && isHtmlPage(trimmedBody(answer))
+                ? Optional.of(new Outcome.Unknown(describe(answer) + ", an HTML page, such as a maintenance page"))
+                : done;
+    }
+
+    /** The content type is no guide: WooCommerce accepts with an empty {@code text/html}. */
+    static boolean isHtmlPage(String body) {
+        return HTML_PAGE.matcher(body).lookingAt();
     }
 
     private static Outcome notSuccess(Called.Answered answer) {
@@ -89,8 +113,9 @@ final class ResponseClassifier {
     }
 
     /** Anything but the script's success response is retried, as the provider would do. */
-    Outcome ofOriginal(Called.Answered answer, HttpConfig.SuccessWhen success) {
-        return configured(answer, success).orElseGet(() -> switch (answer.status()) {
+    Outcome ofOriginal(
+            Called.Answered answer, HttpConfig.SuccessWhen success, Optional<Predicate<String>> providerTest) {
+        return configured(answer, success, providerTest).orElseGet(() -> switch (answer.status()) {
             case DeliveryMark.LOOP_STATUS ->
                 new Outcome.Misconfigured(describe(answer) + ": the route's url may lead back to the gateway");
             case 401, 403, 404 -> new Outcome.Misconfigured(describe(answer));

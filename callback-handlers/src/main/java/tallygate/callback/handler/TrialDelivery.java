@@ -1,6 +1,8 @@
 package tallygate.callback.handler;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.outbound.Called;
@@ -15,14 +17,25 @@ import tallygate.callback.outbound.Called;
 public record TrialDelivery(Outcome outcome, int status, String body) {
     public static TrialDelivery send(HttpConfig config, HandlerTools tools, Delivery delivery)
             throws InterruptedException {
+        return send(config, tools, delivery, Optional.empty());
+    }
+
+    /** @param successTest as for {@link Handler#forward} */
+    public static TrialDelivery send(
+            HttpConfig config, HandlerTools tools, Delivery delivery, Optional<Predicate<String>> successTest)
+            throws InterruptedException {
         var response = new AtomicReference<Called.Answered>();
         try (var handler = new HttpHandler(config, tools, response::set)) {
-            Outcome outcome = handler.handle(delivery);
+            Outcome outcome = handler.forward(delivery, successTest);
             Called.Answered answer = response.get();
             return answer == null
                     ? new TrialDelivery(outcome, 0, "")
                     : new TrialDelivery(outcome, answer.status(), ResponseClassifier.trimmedBody(answer));
         }
+    }
+
+    public boolean isHtmlPage() {
+        return ResponseClassifier.isHtmlPage(body);
     }
 
     public boolean isDone() {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
 import tallygate.signature.RawRequest;
@@ -23,6 +24,16 @@ public interface BoundProvider {
 
     /** The response that makes the provider retry, usually 503. */
     Answer tryAgain();
+
+    /**
+     * How the provider tells success from failure in the body of a response to this webhook. The test takes the body without a byte
+     * order mark and surrounding whitespace.
+     *
+     * @return empty if the provider reads only the status
+     */
+    default Optional<Predicate<String>> successTest(RawRequest webhook) {
+        return Optional.empty();
+    }
 
     /**
      * Whether verification takes over about 100 µs (SM2, ECDSA, RSA with decryption) and must run off the event loop.

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
@@ -122,6 +123,43 @@ class OriginalFormatTest {
         script(200, "\uFEFF\n success\r\n");
         assertThat(send("/", new HttpConfig.SuccessWhen(Set.of(200), "success"), callback("POST", "/", List.of(), "x")))
                 .isInstanceOf(Outcome.Done.class);
+    }
+
+    private Outcome sendRetryingPages(String body) throws InterruptedException {
+        script(200, body);
+        return send("/", new HttpConfig.SuccessWhen(Set.of(200), "", true), callback("POST", "/", List.of(), "x"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<!DOCTYPE html><title>Back soon</title>",
+                "\uFEFF\r\n\t<!doctype  HTML PUBLIC \"-//W3C//DTD HTML 4.01//EN\">",
+                "<HTML lang=en>",
+                "<!-- cached -->\n<!--[if IE]><p><![endif]-->\n<html>",
+                "<?xml version=\"1.0\"?>\n<!DOCTYPE html>",
+                "<head><meta http-equiv=refresh content=5>",
+                "<script>challenge()</script>"
+            })
+    void aPageIsNoSuccessWhateverItsLength(String start) throws InterruptedException {
+        assertThat(sendRetryingPages(start)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(sendRetryingPages(start + "x".repeat(70_000))).isInstanceOf(Outcome.Unknown.class);
+        assertThat(sendRetryingPages("<!--" + "x".repeat(70_000) + "-->" + start))
+                .isInstanceOf(Outcome.Unknown.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "OK",
+                "<!-- served in 0.1 s -->",
+                "{\"note\":\"<html>\"}",
+                "<?xml version=\"1.0\"?><header>ok</header>",
+                "<br />\n<b>Deprecated</b>: on line 3"
+            })
+    void otherBodiesAreNoPages(String body) throws InterruptedException {
+        assertThat(sendRetryingPages(body)).isInstanceOf(Outcome.Done.class);
     }
 
     @Test

@@ -90,8 +90,10 @@ public final class ForwardingHandler implements Handler {
         } catch (UnusableKeyException e) {
             return new Outcome.Misconfigured("signing-key does not fit " + delivery.provider() + ": " + e.getMessage());
         }
-        Outcome outcome = delegate.handle(delivery.withRequest(request.withTarget(
-                canonicalTarget(delivery.endpoint(), source.get().paths(), delivery.request()))));
+        Outcome outcome = delegate.forward(
+                delivery.withRequest(request.withTarget(
+                        canonicalTarget(delivery.endpoint(), source.get().paths(), delivery.request()))),
+                source.get().provider().successTest(request));
         if (!(outcome instanceof Outcome.Done)) {
             return outcome;
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tallygate.callback.Delivery;
 import tallygate.callback.FailedCall;
 import tallygate.callback.Outcome;
@@ -36,7 +37,12 @@ public final class RefusalWatch implements Handler {
 
     @Override
     public Outcome handle(Delivery delivery) throws InterruptedException {
-        Outcome outcome = delegate.handle(delivery);
+        return forward(delivery, Optional.empty());
+    }
+
+    @Override
+    public Outcome forward(Delivery delivery, Optional<Predicate<String>> successTest) throws InterruptedException {
+        Outcome outcome = delegate.forward(delivery, successTest);
         if (!(outcome instanceof Outcome.Done(String response))) {
             return outcome;
         }
@@ -65,8 +71,10 @@ public final class RefusalWatch implements Handler {
         Delivery forged = new HarmlessWebhook(
                         delivery.endpoint(), delivery.provider(), provider.get(), delivery.route(), clock.instant())
                 .forged();
+        var successTest = provider.get().successTest(forged.request());
         // The response is no part of the task's attempt.
-        return outcome.equals(ScopedValue.where(FailedCall.LISTENER, _ -> {}).call(() -> delegate.handle(forged)));
+        return outcome.equals(
+                ScopedValue.where(FailedCall.LISTENER, _ -> {}).call(() -> delegate.forward(forged, successTest)));
     }
 
     @Override

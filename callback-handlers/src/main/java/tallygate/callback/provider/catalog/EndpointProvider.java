@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.BoundProvider;
@@ -140,6 +141,11 @@ final class EndpointProvider implements BoundProvider {
         return isGenuine && judge(request, at) instanceof Judgement.Refused refused
                 ? List.of(new Finding(Finding.Cause.WRONG_KEY, refused.detail()))
                 : new Trial(provider, rules.options().publicUrl()).of(request, at);
+    }
+
+    @Override
+    public Optional<Predicate<String>> successTest(RawRequest webhook) {
+        return provider.successTest(webhook);
     }
 
     @Override

@@ -20,7 +20,8 @@ import tallygate.signature.TrustedRoots;
  * certificate.
  */
 final class Alipay {
-    static final Responses RESPONSES = Responses.of("text/plain", "success", "failure");
+    static final Responses RESPONSES =
+            Responses.of("text/plain", "success", "failure").accepting("success"::equalsIgnoreCase);
 
     /** RSA2 only. {@code sign_type} is not signed, so accepting SHA-1 would allow a downgrade. */
     static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;

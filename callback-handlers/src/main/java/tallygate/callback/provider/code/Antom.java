@@ -39,8 +39,9 @@ record Antom(String clientId, Map<String, KnownKey> keys, boolean booksCaptures,
         implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_SHA256;
     private static final String SIGNATURE = "signature=";
-    private static final Responses RESPONSES =
-            Responses.of("application/json", response("SUCCESS", "S"), response("FAIL", "F"));
+    private static final Responses RESPONSES = Responses.of(
+                    "application/json", response("SUCCESS", "S"), response("FAIL", "F"))
+            .accepting(body -> Responses.json(body, "/result/resultStatus").equals("S"));
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "antom",

@@ -3,6 +3,7 @@ package tallygate.callback.provider.code;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import tallygate.callback.Answer;
 import tallygate.callback.PaymentEvent;
@@ -70,6 +71,11 @@ record CodedProvider(
     @Override
     public Resigner resigner() {
         return scheme instanceof Resigner resigner ? resigner : Resigner.NONE;
+    }
+
+    @Override
+    public Optional<Predicate<String>> successTest(RawRequest webhook) {
+        return responses.successTest();
     }
 
     @Override

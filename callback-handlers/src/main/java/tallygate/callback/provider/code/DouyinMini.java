@@ -32,9 +32,10 @@ import tallygate.signature.WireText;
 /** Douyin mini-program guarantee payments: SHA-1 over the sorted values and a token; the content is JSON inside JSON. */
 record DouyinMini(List<Secret> tokens, EndpointOptions options) implements Scheme {
     private static final Responses RESPONSES = Responses.of(
-            "application/json",
-            "{\"err_no\":0,\"err_tips\":\"success\"}",
-            "{\"err_no\":400,\"err_tips\":\"business fail\"}");
+                    "application/json",
+                    "{\"err_no\":0,\"err_tips\":\"success\"}",
+                    "{\"err_no\":400,\"err_tips\":\"business fail\"}")
+            .accepting(body -> Responses.json(body, "/err_no").equals("0"));
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
 
     static final ProviderDefinition DEFINITION = Definition.signed(

@@ -35,7 +35,8 @@ import tallygate.signature.WireText;
 /** ECPay (Taiwan): forms with a CheckMacValue, or JSON whose Data is encrypted (developers.ecpay.com.tw). */
 record Ecpay(Secret hashKey, Secret hashIv, HashAlgorithm hash, BlockCipher cipher, EndpointOptions options)
         implements Scheme {
-    private static final Responses RESPONSES = Responses.of("text/plain", "1|OK", "0|FAIL");
+    private static final Responses RESPONSES =
+            Responses.of("text/plain", "1|OK", "0|FAIL").accepting("1|OK"::equals);
     private static final String MAC = "CheckMacValue";
 
     static final ProviderDefinition DEFINITION = Definition.signed(

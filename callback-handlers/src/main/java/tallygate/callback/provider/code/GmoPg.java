@@ -20,7 +20,8 @@ import tallygate.signature.RawRequest;
  * GMO Payment Gateway (Japan). Its notifications are unsigned forms in Shift_JIS, so each is confirmed through the API.
  */
 record GmoPg(EndpointOptions options) implements Scheme {
-    private static final Responses RESPONSES = Responses.of("text/plain", "0", "1");
+    private static final Responses RESPONSES =
+            Responses.of("text/plain", "0", "1").accepting("0"::equals);
     private static final Charset SHIFT_JIS = Charset.forName("Windows-31J");
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MAJOR);
 

@@ -41,7 +41,10 @@ import tallygate.signature.WireText;
  */
 record JdPay(List<KnownKey> keys, BlockCipher cipher, EndpointOptions options) implements Scheme {
     private static final PublicKeyAlgorithm ALGORITHM = PublicKeyAlgorithm.RSA_BARE;
-    private static final Responses RESPONSES = Responses.of("text/plain", "success", "fail");
+    /** Shops confirm with either word. */
+    private static final Responses RESPONSES =
+            Responses.of("text/plain", "success", "fail").accepting(body -> body.matches("(?i)success|ok"));
+
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final Pattern SIGN = Pattern.compile("<sign>([^<]*)</sign>");
     private static final Pattern BETWEEN_TAGS = Pattern.compile(">\\s+<");

@@ -80,7 +80,8 @@ record Opayo(String vendor, Secret key, Responses responses) implements Scheme {
 
     private static Supplier<BoundProvider> bindKeys(KeyReader reader, EndpointOptions options) {
         String redirect = reader.text("redirect-url");
-        Responses responses = Responses.of("text/plain", response("OK", redirect), response("ERROR", redirect));
+        Responses responses = Responses.of("text/plain", response("OK", redirect), response("ERROR", redirect))
+                .accepting(body -> body.startsWith("Status=OK"));
         var scheme =
                 new Opayo(reader.text("vendor").toLowerCase(Locale.ROOT), reader.secret("security-key"), responses);
         return () -> CodedProvider.of(scheme, responses, reader)

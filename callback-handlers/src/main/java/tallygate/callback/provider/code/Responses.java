@@ -1,11 +1,25 @@
 package tallygate.callback.provider.code;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.callback.Answer;
+import tallygate.callback.provider.read.JsonReader;
+import tallygate.callback.provider.read.UnreadableException;
+import tallygate.callback.provider.read.XmlReader;
 
-/** A provider's success, rejection and retry responses. */
-record Responses(Answer success, Answer refused, Answer tryAgain) {
+/**
+ * A provider's success, rejection and retry responses.
+ *
+ * @param successTest which bodies the provider takes for success; empty if it reads only the status
+ */
+record Responses(Answer success, Answer refused, Answer tryAgain, Optional<Predicate<String>> successTest) {
     private static final int REFUSED_STATUS = 401;
     private static final int TRY_AGAIN_STATUS = 503;
+
+    Responses(Answer success, Answer refused, Answer tryAgain) {
+        this(success, refused, tryAgain, Optional.empty());
+    }
 
     /** Responds 200 with the success body, and 401 or 503 with the failure body. */
     static Responses of(String contentType, String success, String failure) {
@@ -18,5 +32,25 @@ record Responses(Answer success, Answer refused, Answer tryAgain) {
     /** For providers that ignore the response body. */
     static Responses statusOnly() {
         return new Responses(Answer.empty(200), Answer.empty(REFUSED_STATUS), Answer.empty(TRY_AGAIN_STATUS));
+    }
+
+    Responses accepting(Predicate<String> body) {
+        return new Responses(success, refused, tryAgain, Optional.of(body));
+    }
+
+    /** The value at a pointer in a JSON body; empty if there is none. */
+    static String json(String body, String pointer) {
+        return JsonReader.readOrNothing(body).scalarAt(pointer);
+    }
+
+    /** The text of a child of the root element; empty if there is none. */
+    static String xml(String body, String name) {
+        // The body is already decoded, so a declared encoding no longer applies.
+        byte[] document = body.replaceFirst("^<\\?xml[^>]*>", "").getBytes(StandardCharsets.UTF_8);
+        try {
+            return XmlReader.read(document).textAt(name).strip();
+        } catch (UnreadableException _) {
+            return "";
+        }
     }
 }

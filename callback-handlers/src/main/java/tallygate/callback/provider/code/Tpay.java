@@ -48,8 +48,9 @@ record Tpay(List<KnownKey> keys, List<Secret> securityCodes, String certificateU
     private static final ZoneId POLAND = ZoneId.of("Europe/Warsaw");
 
     /** Never respond FALSE: it triggers a refund for merchants with two-step payments. */
-    private static final Responses RESPONSES =
-            new Responses(Answer.of(200, "text/plain", "TRUE"), Answer.empty(401), Answer.empty(503));
+    private static final Responses RESPONSES = new Responses(
+                    Answer.of(200, "text/plain", "TRUE"), Answer.empty(401), Answer.empty(503))
+            .accepting("TRUE"::equals);
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "tpay",

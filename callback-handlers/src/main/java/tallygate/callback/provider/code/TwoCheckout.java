@@ -31,7 +31,9 @@ import tallygate.signature.WireText;
  * with its length. The response must be signed too.
  */
 record TwoCheckout(List<Secret> secrets) implements Scheme {
-    private static final Responses RESPONSES = Responses.statusOnly();
+    /** The receipt may stand anywhere in a page. */
+    private static final Responses RESPONSES =
+            Responses.statusOnly().accepting(body -> body.contains("<sig ") || body.contains("<EPAYMENT>"));
 
     static final ProviderDefinition DEFINITION = Definition.signed(
             "2checkout",

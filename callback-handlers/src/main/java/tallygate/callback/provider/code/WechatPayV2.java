@@ -33,8 +33,12 @@ record WechatPayV2(List<Key> keys, String signType, EndpointOptions options) imp
     static final String MD5 = "MD5";
     static final String HMAC = "HMAC-SHA256";
 
-    private static final Responses RESPONSES =
-            Responses.of("text/xml", response("SUCCESS", "OK"), response("FAIL", "FAIL"));
+    /** Some shops confirm with the bare word. */
+    private static final Responses RESPONSES = Responses.of(
+                    "text/xml", response("SUCCESS", "OK"), response("FAIL", "FAIL"))
+            .accepting(body ->
+                    Responses.xml(body, "return_code").equalsIgnoreCase("SUCCESS") || body.equalsIgnoreCase("SUCCESS"));
+
     private static final String SIGN_TYPE = "sign-type";
 
     static final ProviderDefinition DEFINITION = Definition.signed(

@@ -44,7 +44,8 @@ import tallygate.signature.WireText;
  * because the signature of a plain one does not cover its body.
  */
 record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions options) implements Scheme {
-    private static final Responses RESPONSES = Responses.of("text/plain", "success", "fail");
+    private static final Responses RESPONSES =
+            Responses.of("text/plain", "success", "fail").accepting(WechatVirtual::isSuccess);
     private static final Amounts AMOUNTS = Amounts.in(AmountUnit.MINOR);
     private static final String DELIVER = "xpay_goods_deliver_notify";
     private static final Set<String> GAME_DELIVERIES =
@@ -81,6 +82,16 @@ record WechatVirtual(List<Secret> tokens, BlockCipher cipher, EndpointOptions op
         // The key is random text, so its last character may carry bits that strict base64 rejects.
         byte[] key = Arrays.copyOf(WireText.BASE64.decode(text + "A").orElseThrow(), KEY_BYTES);
         return BlockCipher.aesCbcUnpadded(key, Arrays.copyOf(key, RANDOM_BYTES));
+    }
+
+    /** An encrypted reply hides its code, so it is taken for success. */
+    private static boolean isSuccess(String body) {
+        UnaryOperator<String> field =
+                name -> body.startsWith("<") ? Responses.xml(body, name) : Responses.json(body, "/" + name);
+        return body.isEmpty()
+                || body.equalsIgnoreCase("success")
+                || field.apply("ErrCode").equals("0")
+                || !field.apply("Encrypt").isEmpty();
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.Answer;
@@ -99,6 +100,16 @@ final class RecipeProvider implements BoundProvider {
                 Reason.BODY_MALFORMED,
                 e.getMessage() + ", body of " + bytes + " bytes",
                 Answer.empty(UNREADABLE_STATUS));
+    }
+
+    @Override
+    public Optional<Predicate<String>> successTest(RawRequest webhook) {
+        Scope scope = new Scope(webhook, endpoint);
+        scope.innerFrom(recipe.events().inner());
+        return recipe.responses().success().stream()
+                .flatMap(rule -> rule.ifApplies(scope).map(answer -> rule.successTest(answer, endpoint)).stream())
+                .findFirst()
+                .flatMap(test -> test);
     }
 
     @Override

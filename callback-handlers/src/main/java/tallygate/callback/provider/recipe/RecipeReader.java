@@ -170,7 +170,8 @@ public final class RecipeReader {
                     Expressions.condition(rule, "when"),
                     rule.number("status", status),
                     rule.text("content-type", ""),
-                    Expressions.template(rule, "body").orElseGet(() -> Template.parse(""))));
+                    Expressions.template(rule, "body").orElseGet(() -> Template.parse("")),
+                    key.equals("success") ? Expressions.conditions(rule, "accepts") : List.of()));
             rule.rejectUnknownKeys();
         }
         return rules;

@@ -3,16 +3,22 @@ package tallygate.callback.provider.recipe;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tallygate.callback.Answer;
 import tallygate.callback.provider.read.UnreadableException;
+import tallygate.signature.RawRequest;
 
-/** A response template, which may echo request values such as an order id or challenge. */
-record ResponseRule(Condition when, int status, String contentType, Template body) {
+/**
+ * A response template, which may echo request values such as an order id or challenge.
+ *
+ * @param accepts the bodies that the provider takes in place of this one; empty if the definition does not say
+ */
+record ResponseRule(Condition when, int status, String contentType, Template body, List<Condition> accepts) {
     /** No provider's challenge is longer. */
     private static final int ECHO_BYTES_MAX = 512;
 
     static ResponseRule empty(int status) {
-        return new ResponseRule(Condition.ALWAYS, status, "", Template.parse(""));
+        return new ResponseRule(Condition.ALWAYS, status, "", Template.parse(""), List.of());
     }
 
     /** The response of the first rule that applies, or else the last rule's status without a body. */
@@ -36,6 +42,29 @@ record ResponseRule(Condition when, int status, String contentType, Template bod
             return when.matches(scope) ? Optional.of(answer(scope)) : Optional.empty();
         } catch (UnreadableException e) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Without {@code accepts}, a plain text must be repeated. Of JSON or XML it is unknown which part counts, so the status decides.
+     *
+     * @param answer what this rule responds to the webhook
+     */
+    Optional<Predicate<String>> successTest(Answer answer, Endpoint endpoint) {
+        if (accepts.isEmpty()) {
+            String text = new String(answer.body(), StandardCharsets.UTF_8).strip();
+            boolean isPlain = !text.isEmpty() && !text.startsWith("{") && !text.startsWith("<");
+            return isPlain ? Optional.of(text::equalsIgnoreCase) : Optional.empty();
+        }
+        return accepts.contains(Condition.ALWAYS) ? Optional.empty() : Optional.of(text -> isAccepted(text, endpoint));
+    }
+
+    private boolean isAccepted(String text, Endpoint endpoint) {
+        var response = new RawRequest("POST", "https", "", "/", List.of(), text.getBytes(StandardCharsets.UTF_8), "");
+        try {
+            return Condition.anyMatches(accepts, new Scope(response, endpoint));
+        } catch (UnreadableException _) {
+            return false;
         }
     }
 

@@ -40,7 +40,11 @@ events:
   test: [{ "json:/environment": test }]
 
 answers:
-  success: { status: 200, content-type: text/plain, body: "[accepted]" }
+  success:
+    status: 200
+    content-type: text/plain
+    body: "[accepted]"
+    accepts: {}
 
 samples:
   - mode: body

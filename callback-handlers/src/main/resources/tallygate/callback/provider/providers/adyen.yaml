@@ -87,7 +87,11 @@ events:
 
 answers:
   # The classic contract is this literal; newer set-ups take any 2xx.
-  success: { status: 200, content-type: text/plain, body: "[accepted]" }
+  success:
+    status: 200
+    content-type: text/plain
+    body: "[accepted]"
+    accepts: {}
 
 samples:
   - mode: item

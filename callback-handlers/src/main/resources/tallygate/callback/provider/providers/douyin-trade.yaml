@@ -49,7 +49,11 @@ events:
     - { "event:status": [CANCEL, FAIL, TIME_OUT] }
 
 answers:
-  success: { status: 200, content-type: application/json, body: '{{"err_no":0,"err_tips":"success"}' }
+  success:
+    status: 200
+    content-type: application/json
+    body: '{{"err_no":0,"err_tips":"success"}'
+    accepts: { "json:/err_no": "0" }
 
 samples:
   - defaults: { type: payment, currency: CNY }

@@ -54,7 +54,7 @@ events:
 answers:
   # The callback URL (nbcb=1) waits for this token (from memory); the notification URL reads nothing.
   success:
-    - { when: { "field:nbcb": "1" }, status: 200, content-type: text/plain, body: "CBTOKEN:MPSTATOK" }
+    - { when: { "field:nbcb": "1" }, status: 200, content-type: text/plain, body: "CBTOKEN:MPSTATOK", accepts: { body: "*CBTOKEN:MPSTATOK*" } }
     - { status: 200 }
 
 samples:

@@ -40,7 +40,12 @@ events:
   no-movement: [{ "event:status": [P, F, I] }, { "event:type": CLOSE }]
 
 answers:
-  success: { status: 200, content-type: text/plain, body: "RECV_ORD_ID_{inner:/req_seq_id}" }
+  success:
+    status: 200
+    content-type: text/plain
+    body: "RECV_ORD_ID_{inner:/req_seq_id}"
+    # The field that follows differs between notifications.
+    accepts: { body: "RECV_ORD_ID_*" }
 
 samples:
   - defaults: { type: T_JSAPI, currency: CNY }

@@ -42,7 +42,11 @@ events:
     - { "event:type": ORDER, "event:status": ["0", "1", "3", "4", "5", "7"] }
 
 answers:
-  success: { status: 200, content-type: application/json, body: '{{"code":"SUCCESS","message":"执行成功"}' }
+  success:
+    status: 200
+    content-type: application/json
+    body: '{{"code":"SUCCESS","message":"执行成功"}'
+    accepts: { "json:/code": SUCCESS }
 
 samples:
   - defaults: { currency: CNY }

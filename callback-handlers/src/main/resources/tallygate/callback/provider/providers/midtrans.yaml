@@ -100,14 +100,17 @@ answers:
       status: 200
       content-type: application/json
       body: '{{"responseCode":"2002500","responseMessage":"Successful","virtualAccountData":{{"partnerServiceId":"{json:/partnerServiceId|json-escape}","customerNo":"{json:/customerNo|json-escape}","virtualAccountNo":"{json:/virtualAccountNo|json-escape}","trxId":"{json:/trxId|json-escape}"}}'
+      accepts: { "json:/responseCode": "200*" }
     - when: { "header:X-Signature": "*", path: "*/qr/*" }
       status: 200
       content-type: application/json
       body: '{{"responseCode":"2005200","responseMessage":"Successful"}'
+      accepts: { "json:/responseCode": "200*" }
     - when: { "header:X-Signature": "*", path: "*" }
       status: 200
       content-type: application/json
       body: '{{"responseCode":"2005600","responseMessage":"Successful"}'
+      accepts: { "json:/responseCode": "200*" }
 
 samples:
   - mode: http notification

@@ -41,7 +41,12 @@ events:
 
 answers:
   # ipn-result-for-vnpay.constant.ts: 00 ends the retries, 97 is a bad checksum, 99 asks for a retry.
-  success: { status: 200, content-type: application/json, body: '{{"RspCode":"00","Message":"Confirm Success"}' }
+  success:
+    status: 200
+    content-type: application/json
+    body: '{{"RspCode":"00","Message":"Confirm Success"}'
+    # 02: the order was already confirmed.
+    accepts: { "json:/RspCode": ["00", "02"] }
   refuse: { status: 401, content-type: application/json, body: '{{"RspCode":"97","Message":"Invalid Checksum"}' }
   try-again: { status: 503, content-type: application/json, body: '{{"RspCode":"99","Message":"Unknown error"}' }
 

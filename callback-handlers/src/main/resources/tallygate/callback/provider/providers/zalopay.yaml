@@ -32,7 +32,12 @@ events:
 
 answers:
   # 1 success, -1 wrong mac, 0 try again (public integrations).
-  success: { status: 200, content-type: application/json, body: '{{"return_code":1,"return_message":"success"}' }
+  success:
+    status: 200
+    content-type: application/json
+    body: '{{"return_code":1,"return_message":"success"}'
+    # 2: the shop already has the transaction. Version 1 of the API writes returncode.
+    accepts: [{ "json:/return_code": ["1", "2"] }, { "json:/returncode": ["1", "2"] }]
   refuse: { status: 401, content-type: application/json, body: '{{"return_code":-1,"return_message":"mac not equal"}' }
   try-again: { status: 503, content-type: application/json, body: '{{"return_code":0,"return_message":"try again"}' }
 

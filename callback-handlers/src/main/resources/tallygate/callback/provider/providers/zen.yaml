@@ -33,7 +33,11 @@ events:
     - { "event:status": [PENDING, AUTHORIZED, REJECTED, CANCELED] }
 
 answers:
-  success: { status: 200, content-type: application/json, body: '{{"status":"ok"}' }
+  success:
+    status: 200
+    content-type: application/json
+    body: '{{"status":"ok"}'
+    accepts: { "json:/status": [ok, OK] }
 
 samples:
   - defaults: { type: TRT_PURCHASE, currency: PLN }

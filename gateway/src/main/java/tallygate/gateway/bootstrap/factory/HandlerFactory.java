@@ -26,6 +26,7 @@ import tallygate.config.KafkaHandlerConfig;
 import tallygate.config.LogHandlerConfig;
 import tallygate.config.RedisHandlerConfig;
 import tallygate.config.SagaHandlerConfig;
+import tallygate.config.SuccessConfig;
 import tallygate.config.value.Secret;
 import tallygate.config.value.StatusSet;
 
@@ -90,7 +91,9 @@ public final class HandlerFactory {
 
     public static HttpConfig http(HttpHandlerConfig http) {
         var success = new HttpConfig.SuccessWhen(
-                statuses(http.success().status()), http.success().body().orElse(""));
+                statuses(http.success().status()),
+                http.success().body().orElse(""),
+                http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY);
         HttpConfig.Format format = switch (http.format()) {
             case ENVELOPE -> new HttpConfig.Format.Envelope(success);
             case ORIGINAL -> new HttpConfig.Format.Original(success);

@@ -12,6 +12,7 @@ import tallygate.callback.handler.DeliveryMark;
 import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.HttpConfig;
 import tallygate.callback.handler.TrialDelivery;
+import tallygate.callback.provider.BoundProvider;
 import tallygate.gateway.worker.HarmlessWebhook;
 
 /** Proves the path to a shop under {@code format: original}: the route must tell its acceptance from its refusal. */
@@ -21,14 +22,14 @@ final class PluginCheck {
 
     private PluginCheck() {}
 
-    static ReceiverFinding run(HttpConfig route, HandlerTools tools, HarmlessWebhook webhook)
+    static ReceiverFinding run(HttpConfig route, HandlerTools tools, BoundProvider provider, HarmlessWebhook webhook)
             throws InterruptedException {
-        TrialDelivery forged = TrialDelivery.send(route, tools, webhook.forged());
+        TrialDelivery forged = send(route, tools, provider, webhook.forged());
         if (forged.status() == 0) {
             return failed("no-response", forged.summary());
         }
         Optional<Delivery> signed = webhook.signed();
-        TrialDelivery genuine = signed.isPresent() ? TrialDelivery.send(route, tools, signed.get()) : forged;
+        TrialDelivery genuine = signed.isPresent() ? send(route, tools, provider, signed.get()) : forged;
         if (genuine.status() == 0) {
             return failed("no-response", genuine.summary());
         }
@@ -39,13 +40,22 @@ final class PluginCheck {
                 && forged.status() == genuine.status()) {
             return failed("wrong-url", shown(genuine));
         }
+        if (signed.isPresent() && !genuine.isDone() && genuine.status() / 100 == 2 && genuine.isHtmlPage()) {
+            return failed("plugin.page", shown(genuine));
+        }
         if (signed.isEmpty()) {
             return unproven(forged.isDone() ? "plugin.unsigned-accepted" : "plugin.unsigned-refused", shown(forged));
         }
-        return compare(genuine, forged);
+        return compare(genuine, forged, route.format().success());
     }
 
-    private static ReceiverFinding compare(TrialDelivery genuine, TrialDelivery forged) {
+    private static TrialDelivery send(HttpConfig route, HandlerTools tools, BoundProvider provider, Delivery webhook)
+            throws InterruptedException {
+        return TrialDelivery.send(route, tools, webhook, provider.successTest(webhook.request()));
+    }
+
+    private static ReceiverFinding compare(
+            TrialDelivery genuine, TrialDelivery forged, HttpConfig.SuccessWhen success) {
         if (genuine.isDone() && !forged.isDone()) {
             return passed("plugin.proven", shown(genuine), shown(forged));
         }
@@ -56,7 +66,9 @@ final class PluginCheck {
         if (!differInStatus && !differInWords) {
             return unproven(genuine.isDone() ? "plugin.both-accepted" : "plugin.both-refused", shown(genuine));
         }
-        if (genuine.isDone() || (differInStatus && genuine.status() / 100 == 2)) {
+        boolean isUnlistedSuccess =
+                genuine.status() / 100 == 2 && !success.statuses().contains(genuine.status());
+        if (genuine.isDone() || (differInStatus && isUnlistedSuccess)) {
             String rule = differInStatus ? "status: " + genuine.status() : "body: \"" + words(genuine) + "\"";
             return failed("plugin.set-success-when", shown(genuine), shown(forged), "success-when: { " + rule + " }");
         }

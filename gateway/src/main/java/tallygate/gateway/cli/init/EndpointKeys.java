@@ -94,10 +94,6 @@ final class EndpointKeys {
         return bound().flatMap(BoundProvider::maker).isPresent();
     }
 
-    Optional<String> acknowledgement() {
-        return trial.acknowledgement();
-    }
-
     List<String> warnings() {
         return bound().map(BoundProvider::warnings).orElse(List.of());
     }

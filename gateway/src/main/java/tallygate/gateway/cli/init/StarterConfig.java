@@ -34,9 +34,12 @@ final class StarterConfig {
     static final String GRANT =
             "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, ALTER, DROP, CREATE VIEW ON tallygate.* TO 'tallygate'@'%';";
 
-    /** About 87 hours, so that a receiver that breaks on Friday evening can be repaired on Monday. */
+    /**
+     * A quiet receiver has no other traffic that would reveal its recovery, so the first quarter of an hour is tried every minute. The
+     * whole takes about 100 hours, so that a receiver that breaks on Friday evening can be repaired on Monday.
+     */
     private static final String RETRY_SCHEDULE =
-            "[1s, 4s, 16s, 64s, 5m, 30m, 2h, 4h, 8h, 12h, 12h, 12h, 12h, 12h, 12h]";
+            "[1s, 4s, 16s, " + "1m, ".repeat(15) + "5m, ".repeat(9) + "30m, 2h, 4h, 8h" + ", 12h".repeat(7) + "]";
 
     /** The existing configuration cannot take the new sections. */
     static final class MergeException extends IOException {
@@ -136,7 +139,8 @@ final class StarterConfig {
 
     void addEnvelopeRoute(String name, URI receiver) {
         addSecret(RECEIVER_SECRET, "whsec_" + Secrets.hex(random, 24));
-        routes.append("  %s:\n%s      secret: \"${file:%s}\"\n".formatted(name, delivery(receiver), RECEIVER_SECRET));
+        routes.append(
+                "  %s:\n%s      secret: \"${file:%s}\"\n".formatted(name, delivery(receiver, false), RECEIVER_SECRET));
     }
 
     /** @param withheldTypes event types that are booked but not forwarded */
@@ -150,17 +154,25 @@ final class StarterConfig {
                                     .map(type -> ConfigFiles.scalar(EventSelector.EXCEPT_PREFIX + type))
                                     .collect(Collectors.joining(", "))));
         }
-        routes.append(delivery(shop)).append("      format: original\n");
-        keys.acknowledgement()
-                .ifPresent(body -> routes.append("      success-when: { body: \"%s\" }\n".formatted(body)));
-        if (keys.provider().equals("stripe")) {
-            routes.append("      success-when: { status: 200 }  # %s\n".formatted(text("init.comment.success")));
-        }
+        routes.append(delivery(shop, keys.provider().equals("stripe"))).append("      format: original\n");
     }
 
-    private static String delivery(URI receiver) {
-        return "    # %s\n    retry: { schedule: %s }\n    handler:\n      kind: http\n      url: %s\n"
-                .formatted(text("init.comment.retry"), RETRY_SCHEDULE, ConfigFiles.scalar(receiver));
+    private static String delivery(URI receiver, boolean needs200) {
+        return """
+                # %s
+                retry: { schedule: %s }
+                handler:
+                  kind: http
+                  url: %s
+                  success-when:
+                    html-page: retry  # %s
+            %s\
+            """.formatted(
+                        text("init.comment.retry"),
+                        RETRY_SCHEDULE,
+                        ConfigFiles.scalar(receiver),
+                        text("init.comment.html-page"),
+                        needs200 ? "        status: 200  # " + text("init.comment.success") + "\n" : "");
     }
 
     boolean isNew() {

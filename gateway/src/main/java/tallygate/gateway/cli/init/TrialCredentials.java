@@ -1,6 +1,5 @@
 package tallygate.gateway.cli.init;
 
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,16 +9,11 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import tallygate.callback.provider.Binding;
-import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.Credentials;
-import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.ProviderDefinition;
-import tallygate.callback.provider.SampleEvent;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.gateway.cli.support.KeyPairs;
 import tallygate.gateway.cli.support.Secrets;
@@ -28,9 +22,9 @@ import tallygate.gateway.cli.support.Secrets;
  * Generated stand-ins for the credentials that a provider issues, so that an endpoint can be tried with {@code sign} first.
  * Providers do not declare their key formats, so the common ones are tried until the provider accepts one.
  *
- * @param provider empty if none was accepted; the values are then blank, for the user to fill in
+ * @param values blank if none was accepted, for the user to fill in
  */
-record TrialCredentials(Map<CredentialKey, String> values, Optional<BoundProvider> provider) {
+record TrialCredentials(Map<CredentialKey, String> values) {
     static final String KEY_ID = "PUB_KEY_ID_0000000000000000000000000001";
 
     static TrialCredentials generate(Providers providers, ProviderDefinition definition, SecureRandom random) {
@@ -49,15 +43,15 @@ record TrialCredentials(Map<CredentialKey, String> values, Optional<BoundProvide
                     Map<CredentialKey, String> values = new LinkedHashMap<>();
                     keys.forEach(key -> values.put(key, value(key, secret, pair)));
                     if (providers.bind(definition.name(), definition.name(), credentials(values))
-                            instanceof Binding.Bound bound) {
-                        return new TrialCredentials(values, Optional.of(bound.provider()));
+                            instanceof Binding.Bound) {
+                        return new TrialCredentials(values);
                     }
                 }
             }
         }
         Map<CredentialKey, String> blank = new LinkedHashMap<>();
         definition.keys().stream().filter(CredentialKey::isRequired).forEach(key -> blank.put(key, ""));
-        return new TrialCredentials(blank, Optional.empty());
+        return new TrialCredentials(blank);
     }
 
     private static List<KeyPairs.PemPair> keyPairs(ProviderDefinition definition, SecureRandom random) {
@@ -130,18 +124,6 @@ record TrialCredentials(Map<CredentialKey, String> values, Optional<BoundProvide
                         ? new Credentials.Value.TextMap(Map.of(KEY_ID, text))
                         : new Credentials.Value.Text(text)));
         return new Credentials(byName);
-    }
-
-    /** The word with which a script confirms a webhook to this provider, such as Alipay's {@code success}. */
-    Optional<String> acknowledgement() {
-        var sample = new SampleEvent("", "1", 1, "1", "1", OptionalLong.of(100), "");
-        return provider.flatMap(bound -> bound.maker()
-                        .map(maker -> bound.judge(
-                                maker.genuine(sample, "https://example.com/", Instant.now()), Optional.empty())))
-                .map(result -> result instanceof Judgement.Genuine genuine
-                        ? new String(genuine.success().body(), StandardCharsets.UTF_8)
-                        : "")
-                .filter(body -> body.matches("[A-Za-z]+"));
     }
 
     @Override

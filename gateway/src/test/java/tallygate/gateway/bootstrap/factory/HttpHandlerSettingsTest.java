@@ -98,6 +98,10 @@ class HttpHandlerSettingsTest {
         "success-when: { status: 200 }, 200, x, Done",
         "success-when: { status: 200 }, 201, x, Unknown",
         "success-when: { status: [302] }, 302, x, Done",
+        "success-when: { status: 200 }, 200, <html></html>, Done",
+        "success-when: { html-page: retry }, 200, <html></html>, Unknown",
+        "success-when: { html-page: retry }, 200, x, Done",
+        "'success-when: { html-page: retry, body: <html>ok</html> }', 200, <html>ok</html>, Done",
         "already-done: [409], 409, x, Done",
         "permanent: [500], 500, x, Permanent",
         "retry: [423], 423, x, Retry"

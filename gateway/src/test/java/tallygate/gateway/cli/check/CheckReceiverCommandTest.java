@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -29,6 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.callback.provider.catalog.Providers;
+import tallygate.config.GatewayConfig;
+import tallygate.config.Loading;
+import tallygate.gateway.bootstrap.factory.EndpointBindings;
 import tallygate.gateway.cli.TestCommands;
 import tallygate.gateway.cli.support.Exit;
 import tallygate.gateway.json.PlainJson;
@@ -146,6 +151,46 @@ class CheckReceiverCommandTest {
         assertThat(result.out()).contains(expected).hasLineCount(1);
         assertThat(result.exit()).isEqualTo(expected.equals("[passed]") ? Exit.OK : Exit.REFUSED);
         assertThat(types).containsExactly("tallygate.check", "tallygate.check");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        200 <xml><return_code>SUCCESS</return_code></xml> | 200 <xml><return_code>FAIL</return_code></xml> | [passed]
+        200 <xml><return_code>FAIL</return_code></xml>    | 200 <xml><return_code>FAIL</return_code></xml> | which the route retries
+        200 <xml><return_code>FAIL</return_code></xml>    | 400                                            | accepts no event without a real order
+        200 <html>Back soon</html>                        | 200 <html>Back soon</html>                     | with an HTML page
+        """)
+    void readsAResponseAsTheProviderDoes(String toGenuine, String toForged, String expected) throws IOException {
+        var calls = new AtomicInteger();
+        String url = serve((_, _) -> calls.getAndIncrement() == 0 ? toForged : toGenuine);
+        Path file = Files.writeString(folder.resolve("tallygate.yaml"), """
+            endpoints: [{ name: shop, provider: wechatpay-v2, secrets: [%s], route: shop }]
+            routes: { shop: { handler: { kind: http, url: "%s", format: original } } }
+            """.formatted("k".repeat(32), url));
+
+        assertThat(TestCommands.run("check-receiver", "--config", file.toString())
+                        .out())
+                .contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"status: 200, true", "html-page: retry, false"})
+    void theChecklistRecommendsRetryingPagesAndStillPasses(String successWhen, boolean isRecommended) throws Exception {
+        var calls = new AtomicInteger();
+        String url = serve((_, _) -> calls.getAndIncrement() == 0 ? "400" : "200");
+        var config = ((Loading.Loaded)
+                        GatewayConfig.parse("""
+                            endpoints: [{ name: shop, provider: stripe, secrets: [%s], route: shop }]
+                            routes: { shop: { handler: { kind: http, url: "%s", format: original, success-when: { %s } } } }
+                            """.formatted(STRIPE_SECRET, url, successWhen), folder, Map.of()))
+                .config();
+
+        Checkpoint point = new ReceiverChecks(config, EndpointBindings.of(config.endpoints(), Providers.builtIn()))
+                .checkpoint(Map.of(), _ -> false);
+
+        assertThat(point.verdict()).isEqualTo(Checkpoint.Verdict.HELD);
+        assertThat(point.evidence().english().contains("success-when.html-page"))
+                .isEqualTo(isRecommended);
     }
 
     private String receive(Fault fault, Headers headers, String body) throws Exception {

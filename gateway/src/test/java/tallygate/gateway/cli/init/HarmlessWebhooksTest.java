@@ -25,8 +25,8 @@ class HarmlessWebhooksTest {
     @ParameterizedTest
     @MethodSource("providers")
     void theSignedOneVerifiesAndTheForgedOneDoesNot(String name) {
-        TrialCredentials.generate(PROVIDERS, PROVIDERS.named(name).orElseThrow(), new SecureRandom())
-                .provider()
+        new EndpointKeys(PROVIDERS, PROVIDERS.named(name).orElseThrow(), false, new SecureRandom())
+                .bound()
                 .ifPresent(provider -> {
                     // The generated certificates are valid from now on.
                     Instant now = Instant.now();

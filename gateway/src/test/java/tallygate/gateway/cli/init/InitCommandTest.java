@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -134,6 +135,22 @@ class InitCommandTest {
 
     private GatewayConfig written() {
         return ((Loading.Loaded) GatewayConfig.load(folder.resolve("tallygate.yaml"), Map.of())).config();
+    }
+
+    @Test
+    void whateverTheJitterRetriesAreCloseForTenMinutesAndLastThreeDays() {
+        run(0, "init", "--provider", "stripe", "--forward-to", RECEIVER);
+        var retry = written().routes().values().iterator().next().retry();
+
+        Duration earliest = Duration.ZERO;
+        for (int n = 0; n < retry.backoff().retriesMax(); n++) {
+            Duration longest = retry.longest(retry.backoff(), n);
+            if (earliest.toMinutes() <= 10) {
+                assertThat(longest).isLessThan(Duration.ofSeconds(90));
+            }
+            earliest = earliest.plus(longest.multipliedBy(80).dividedBy(120));
+        }
+        assertThat(earliest).isGreaterThan(Duration.ofDays(3));
     }
 
     @Test
