@@ -21,6 +21,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.mysql.RootSql;
 import tallygate.gateway.mysql.TestDatabases;
@@ -94,6 +96,32 @@ class MoveInIT {
         exchange.getResponseBody()
                 .write(("{\"object\":\"list\",\"has_more\":false,\"data\":[" + items + "]}").getBytes(UTF_8));
         exchange.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"paypal", "wechatpay-v2"})
+    void theOtherProvidersCommandsLeaveNothingToReplace(String provider) throws Exception {
+        String script = """
+                DOMAIN=pay.example SHOP_URL=http://127.0.0.1:9/hook WECHAT_API_KEY=0123456789abcdef0123456789abcdef
+                PAYPAL_WEBHOOK_ID=WH1 PAYPAL_CLIENT_ID=id PAYPAL_CLIENT_SECRET=secret0123456789
+                mkdir -m 700 secrets
+                """
+                + Manual.block("move-in.md", "bash", "--provider " + provider)
+                        .replace("--set client-id", "--set api-url=http://127.0.0.1:9 --set client-id")
+                + "tallygate check-config --config tallygate.yaml";
+        var builder = new ProcessBuilder("bash", "-ec", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        builder.environment().put("PATH", RunningGateway.launcher().getParent() + ":" + System.getenv("PATH"));
+        builder.environment().put("TALLYGATE_LANG", "en");
+
+        Process shell = builder.start();
+        String printed = new String(shell.getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(shell.waitFor()).as("%s", printed).isZero();
+        assertThat(printed)
+                .contains("https://pay.example/callbacks/" + provider)
+                .doesNotContain("Replace", "warning");
     }
 
     @Test

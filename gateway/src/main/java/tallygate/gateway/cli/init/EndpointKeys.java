@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import tallygate.callback.provider.Binding;
 import tallygate.callback.provider.BoundProvider;
+import tallygate.callback.provider.CertificateDownload;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.CredentialKey.Kind;
 import tallygate.callback.provider.ProviderDefinition;
@@ -33,6 +34,10 @@ final class EndpointKeys {
         all().stream()
                 .filter(key -> key.name().equals("environment"))
                 .forEach(key -> supplied.put(key, isLive ? "live" : "test"));
+        // Only a webhook reveals PayPal's certificate, and the next one would be rejected if this one were pinned.
+        all().stream()
+                .filter(key -> provider().equals("paypal") && key.name().equals(CertificateDownload.KEY))
+                .forEach(key -> supplied.put(key, "on"));
     }
 
     String provider() {
@@ -55,10 +60,18 @@ final class EndpointKeys {
         return supplied.containsKey(key);
     }
 
+    /** Whether the gateway fetches what this key would hold. */
+    boolean isDownloaded(CredentialKey key) {
+        return key.kind() == Kind.CERTIFICATE && CertificateDownload.isOn(TrialCredentials.credentials(supplied));
+    }
+
     /** The generated values that the user has to replace. A generated private key is useless beside a real public key. */
     Map<CredentialKey, String> standIns() {
         Map<CredentialKey, String> left = new LinkedHashMap<>(trial.values());
         left.keySet().removeAll(supplied.keySet());
+        if (isLive) {
+            left.keySet().removeIf(this::isDownloaded);
+        }
         if (isLive || left.keySet().stream().noneMatch(TrialCredentials::isPublicKey)) {
             left.keySet().removeIf(key -> key.kind() == Kind.TEST_PRIVATE_KEY);
         }

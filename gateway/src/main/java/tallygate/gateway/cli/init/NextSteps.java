@@ -6,6 +6,7 @@ import static tallygate.gateway.cli.support.Terminal.message;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import tallygate.callback.provider.CredentialKey;
 import tallygate.callback.provider.EndpointOptions;
 import tallygate.gateway.cli.support.Terminal;
@@ -48,7 +49,7 @@ record NextSteps(PrintWriter out, Path file) {
     private void completeKeys(EndpointKeys keys) {
         for (CredentialKey key : keys.values().keySet()) {
             boolean isStandIn = !keys.isSupplied(key);
-            if (isStandIn && key.kind() == CredentialKey.Kind.TEST_PRIVATE_KEY) {
+            if (isStandIn && (key.kind() == CredentialKey.Kind.TEST_PRIVATE_KEY || keys.isDownloaded(key))) {
                 out.println(message("init.remove-key", key.name()));
             } else if (isStandIn) {
                 out.println(message(
@@ -66,6 +67,8 @@ record NextSteps(PrintWriter out, Path file) {
             keys.all().stream()
                     .filter(key -> key.kind() != CredentialKey.Kind.PLAIN
                             && !key.name().startsWith("test-")
+                            && !Set.of("key-validity", "revoke-from").contains(key.name())
+                            && !keys.isDownloaded(key)
                             && !keys.values().containsKey(key)
                             && !forRecovery.contains(key))
                     .forEach(key -> out.println(message("init.add-key", key.name(), keys.describe(key))));

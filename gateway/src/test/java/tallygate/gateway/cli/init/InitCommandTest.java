@@ -154,6 +154,26 @@ class InitCommandTest {
     }
 
     @Test
+    void payPalsCertificateIsDownloadedAndNotAskedFor() {
+        String output = run(
+                0,
+                "init",
+                "--provider=paypal",
+                "--format=original",
+                "--production",
+                "--set=webhook-id=WH1",
+                "--forward-to",
+                RECEIVER);
+
+        assertThat(output).contains("client-secret").doesNotContain("certificate", "key-validity", "revoke-from");
+        assertThat(folder.resolve("tallygate.yaml"))
+                .content()
+                .contains("certificate-download: on")
+                .doesNotContain(" certificate:");
+        assertThat(run(0, "check-config")).doesNotContain("warning");
+    }
+
+    @Test
     void usesAStoredSecretAndNeverOverwritesIt() throws IOException {
         Path existing = store("stripe.secrets", "whsec_real");
         assertThat(run(
