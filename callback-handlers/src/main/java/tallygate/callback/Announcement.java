@@ -20,7 +20,9 @@ public record Announcement(Direction direction, String reference, boolean isDisp
         IN,
         OUT,
         /** The definition does not know the event, or cannot book it. No entry matches it. */
-        UNKNOWN;
+        UNKNOWN,
+        /** The event only names its object, although the provider can send the object itself. No entry matches it. */
+        THIN;
 
         /** The direction of an amount with this sign. */
         public static Direction of(int sign) {

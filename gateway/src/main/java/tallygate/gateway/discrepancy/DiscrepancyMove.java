@@ -12,10 +12,39 @@ public sealed interface DiscrepancyMove {
     /** Unassigns it. */
     record PutBack(String note) implements DiscrepancyMove {}
 
-    /** Resolves it, with a note of what was done. */
-    record Resolve(String note) implements DiscrepancyMove {
+    /**
+     * Resolves it, with a note of what was done.
+     *
+     * @param isHarmless whether its unknown event type is no longer reported on that endpoint, until it is reopened
+     */
+    record Resolve(String note, boolean isHarmless) implements DiscrepancyMove {
+        /** As the whole note, this is how clients of version 0.4.0 mark a type. */
+        public static final String HARMLESS = "harmless";
+
+        private static final String ESCAPE = "\\";
+
         public Resolve {
             requireText(note, "a resolution", 1000);
+        }
+
+        public Resolve(String note) {
+            this(note, note.strip().equalsIgnoreCase(HARMLESS));
+        }
+
+        /** The mark is stored as the resolution's first word, as in 0.4.0. A note that merely begins with it is escaped. */
+        public String stored() {
+            if (isHarmless == marksHarmless(note)) {
+                return note;
+            }
+            return (isHarmless ? HARMLESS + ": " : ESCAPE) + note;
+        }
+
+        public static boolean marksHarmless(String stored) {
+            return stored.strip().regionMatches(true, 0, HARMLESS, 0, HARMLESS.length());
+        }
+
+        public static String unescaped(String stored) {
+            return stored.startsWith(ESCAPE) && marksHarmless(stored.substring(1)) ? stored.substring(1) : stored;
         }
     }
 

@@ -17,7 +17,7 @@ import tallygate.gateway.ledger.Report.Basis;
 
 /** Turns the amounts that a provider reports, such as running totals, into what each effect alone moves. */
 final class AmountRules {
-    private record Item(Report report, Instant time, String payment) {
+    private record Item(Report report, Instant time, String payment, boolean isOpening) {
         EffectKey effect() {
             return report.effect();
         }
@@ -52,7 +52,7 @@ final class AmountRules {
      */
     AmountRules(List<Fact> sources, List<Fact> facts, Payments payments) {
         for (Fact fact : sources) {
-            items.add(new Item(fact.report().orElseThrow(), fact.time(), payments.of(fact)));
+            items.add(new Item(fact.report().orElseThrow(), fact.time(), payments.of(fact), fact.isOpening()));
         }
         items.sort(Comparator.comparing(Item::time)
                 .thenComparing(item -> item.effect().toString()));
@@ -128,7 +128,7 @@ final class AmountRules {
             String pool = item.payment() + " " + item.effect().kindCode();
             String series = pool + " " + item.report().currency();
             long before = reached.getOrDefault(series, 0L);
-            long increase = item.report().minor();
+            long increase = isRestatedTotal(item, sameKind) ? 0 : item.report().minor();
             if (item.has(Basis.RUNNING_TOTAL) && !item.report().isFinal()) {
                 if (sameKind.stream().anyMatch(other -> other.has(Basis.UNKNOWN))) {
                     amounts.remove(item.effect());
@@ -139,6 +139,16 @@ final class AmountRules {
             set(item, increase, item.report().currency(), pool);
             reached.put(series, Math.addExact(before, increase));
         }
+    }
+
+    /** An old total that repeats an announced one under another key must not take its place. */
+    private static boolean isRestatedTotal(Item item, List<Item> sameKind) {
+        return item.isOpening()
+                && item.has(Basis.RUNNING_TOTAL)
+                && sameKind.stream()
+                        .anyMatch(other -> !other.isOpening()
+                                && other.has(Basis.RUNNING_TOTAL)
+                                && other.report().minor() == item.report().minor());
     }
 
     /** Where the provider reports the released rest of an authorisation as a refund, one refund of that amount moves nothing. */

@@ -6,6 +6,7 @@ public record Gap(Fact fact, Cause cause) {
     /** The names are stored. */
     public enum Cause {
         UNKNOWN_TYPE,
+        THIN_EVENT,
         MONEY_IN,
         MONEY_OUT,
         EXCESS_REFUND

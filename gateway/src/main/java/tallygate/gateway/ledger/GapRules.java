@@ -44,6 +44,7 @@ public final class GapRules {
         return switch (fact.announcement().direction()) {
             case NOTHING -> Optional.empty();
             case UNKNOWN -> Optional.of(Gap.Cause.UNKNOWN_TYPE);
+            case THIN -> Optional.of(Gap.Cause.THIN_EVENT);
             case IN -> isMatched(fact, 1) ? Optional.empty() : Optional.of(Gap.Cause.MONEY_IN);
             case OUT -> isMatched(fact, -1) ? Optional.empty() : Optional.of(Gap.Cause.MONEY_OUT);
         };

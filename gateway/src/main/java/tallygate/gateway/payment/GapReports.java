@@ -8,9 +8,6 @@ public interface GapReports {
     /** The event that books the money is usually a few seconds behind the one that announces it. */
     Duration GRACE = Duration.ofSeconds(20);
 
-    /** A resolution that starts with this word silences an unknown type on its endpoint, until the discrepancy is reopened. */
-    String HARMLESS = "harmless";
-
     /**
      * Reports the gaps that have outlasted {@link #GRACE}, and resolves the discrepancies that have none left.
      *

@@ -87,6 +87,7 @@ public final class LedgerFindings {
                 : Sentence.of("ledger.event-of-order", gap.eventId(), gap.order());
         String key = switch (gap.cause()) {
             case UNKNOWN_TYPE -> UNKNOWN_TYPE_TEXT;
+            case THIN_EVENT -> "ledger.thin-events";
             case MONEY_IN -> "ledger.announced-in";
             case MONEY_OUT -> "ledger.announced-out";
             case EXCESS_REFUND -> "ledger.excess-refund";
@@ -108,7 +109,7 @@ public final class LedgerFindings {
                 DiscrepancyFinding.Delivery.UNAVAILABLE);
     }
 
-    /** Whether an operator can end such findings with {@link GapReports#HARMLESS}. */
+    /** Whether an operator can mark the type of such a finding as harmless. */
     public static boolean isOfUnknownType(DiscrepancyFinding finding) {
         return finding.sentence().key().equals(UNKNOWN_TYPE_TEXT);
     }

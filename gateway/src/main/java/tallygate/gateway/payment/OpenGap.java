@@ -18,6 +18,14 @@ public record OpenGap(
 
     /** What the gaps of one discrepancy have in common. */
     public String group() {
-        return cause == Gap.Cause.EXCESS_REFUND ? "excess " + eventId : endpoint + " " + type;
+        return switch (cause) {
+            case EXCESS_REFUND -> "excess " + eventId;
+            case THIN_EVENT -> endpoint + " thin events";
+            case UNKNOWN_TYPE, MONEY_IN, MONEY_OUT -> typeGroup();
+        };
+    }
+
+    public String typeGroup() {
+        return endpoint + " " + type;
     }
 }

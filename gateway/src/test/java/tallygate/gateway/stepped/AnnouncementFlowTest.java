@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
@@ -61,6 +63,16 @@ class AnnouncementFlowTest {
         store.move(row.id(), row.version(), new DiscrepancyMove.Resolve(resolution), new Actor("ann", "test"));
     }
 
+    private int markHarmless() {
+        DiscrepancyRow row = gateway.stores()
+                .discrepancies()
+                .list(DiscrepancyQuery.unsettled(1))
+                .getFirst();
+        String body = "{\"version\":%d,\"harmless\":true,\"reason\":\"only informs\"}".formatted(row.version());
+        return gateway.post("/api/v1/discrepancies/" + row.id() + "/resolve", body)
+                .status();
+    }
+
     @Test
     void anAnnouncementIsReportedUntilTheEventThatBooksItArrives() throws Exception {
         send("charge.refunded", "'id':'ch_1','payment_intent':'pi_1'");
@@ -97,14 +109,68 @@ class AnnouncementFlowTest {
         send("novelty.settled", "'id':'n_2'");
         assertThat(open()).containsExactly("shop novelty.settled");
 
-        resolve("booked by hand");
+        resolve("Harmless this once: booked by hand");
+        assertThat(gateway.get("/api/v1/discrepancies?status=resolved").body())
+                .contains("\"resolution\":\"Harmless this once: booked by hand\"");
         assertThat(open()).isEmpty();
         send("novelty.settled", "'id':'n_3'");
         send("novelty.settled", "'id':'n_4'");
         assertThat(open()).containsExactly("shop novelty.settled #2");
 
-        resolve("Harmless: only informs");
+        assertThat(markHarmless()).isEqualTo(200);
         send("novelty.settled", "'id':'n_5'");
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void theWordAloneMarksATypeAsHarmless() throws Exception {
+        send("novelty.settled", "'id':'n_1'");
+        assertThat(open()).hasSize(1);
+
+        resolve("harmless");
+        send("novelty.settled", "'id':'n_2'");
+
+        assertThat(open()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"novelty.settled", "v1.customer.created"})
+    void aTypeThatAnEarlierVersionMarkedStaysHarmless(String type) throws Exception {
+        send("other.settled", "'id':'n_1'");
+        assertThat(open()).hasSize(1);
+        resolve("done");
+        gateway.execute(
+                "UPDATE discrepancy SET resolution = 'Harmless: only informs', reference = 'shop " + type + "'");
+
+        send(type, "'id':'n_2'");
+
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void thinEventsShareOneDiscrepancyAndAreNeverHarmless() throws Exception {
+        send("v1.payment_intent.succeeded", "'id':'pi_1'");
+        send("v1.customer.created", "'id':'cus_1'");
+        send("v1.refund.created", "'id':'re_1'");
+        assertThat(open()).containsExactly("shop thin events");
+        assertThat(gateway.column("SELECT detail FROM discrepancy").getFirst()).contains("snapshot events");
+
+        assertThat(markHarmless()).isEqualTo(400);
+        resolve("harmless");
+        send("v1.payment_intent.succeeded", "'id':'pi_2'");
+        assertThat(open()).containsExactly("shop thin events #2");
+    }
+
+    @Test
+    void aPaidInvoiceIsReportedOnlyWhileItsPaymentIsMissing() throws Exception {
+        send("payment_intent.succeeded", "'id':'pi_1','metadata':{'order_id':'A-1'}");
+        send("invoice_payment.paid", "'id':'inpay_1','amount_paid':1000,'payment':{'payment_intent':'pi_1'}");
+        assertThat(open()).isEmpty();
+
+        send("invoice_payment.paid", "'id':'inpay_2','amount_paid':1000,'payment':{'payment_intent':'pi_2'}");
+        assertThat(open()).containsExactly("shop invoice_payment.paid");
+
+        send("payment_intent.succeeded", "'id':'pi_2','metadata':{'order_id':'A-2'}");
         assertThat(open()).isEmpty();
     }
 

@@ -1,6 +1,7 @@
 package tallygate.callback.provider.code;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -28,6 +29,9 @@ final class AlipayEvents {
     /** Messages about accounts, mini-programs, marketing, complaints and the settlement of money already collected. */
     private static final Pattern OTHER_MESSAGES = Pattern.compile(
             "ant\\.merchant\\.|zhima\\.|alipay\\.(open|user|marketing|merchant|security|data|ebpp|fund|trade\\.(order\\.)?settle|trade\\.royalty)");
+
+    /** How long Alipay retries a notice. */
+    private static final Duration RETRIES = Duration.ofHours(25);
 
     private AlipayEvents() {}
 
@@ -76,7 +80,21 @@ final class AlipayEvents {
         } else {
             draft.movesNoMoneyIf(status.equals("TRADE_CLOSED") || status.equals("WAIT_BUYER_PAY"));
         }
+        if (status.equals("TRADE_FINISHED")) {
+            draft.restates(restatedAt(fields));
+        }
         return draft.build(content);
+    }
+
+    /**
+     * A trade finishes when it can no longer be refunded, and that notice repeats its payment or its last refund. A trade that
+     * allows no refunds finishes at once, so that the notice is news.
+     */
+    private static Optional<Instant> restatedAt(FormFields fields) {
+        Optional<Instant> finished = time(fields, "gmt_close").or(() -> time(fields, "notify_time"));
+        return time(fields, "gmt_refund")
+                .or(() -> time(fields, "gmt_payment"))
+                .filter(made -> finished.map(made.plus(RETRIES)::isBefore).orElse(true));
     }
 
     /** {@code refund_fee} is the total of all refunds so far. The refund number is unique only within the trade. */

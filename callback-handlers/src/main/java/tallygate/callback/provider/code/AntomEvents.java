@@ -41,15 +41,16 @@ final class AntomEvents {
                 .occurredAt(Moments.iso(notification.scalarAt("/paymentTime"))
                         .or(() -> Moments.iso(notification.scalarAt("/paymentCreateTime"))));
         amount(draft, notification.member("paymentAmount")).freezeDigest().payment(payment);
+        if (!payment.isEmpty()) {
+            draft.order(notification.firstScalar("/paymentRequestId", "/subscriptionRequestId", "/refundRequestId"));
+        }
         if (!notification.scalarAt("/disputeId").isEmpty()) {
             dispute(draft, notification);
         } else if (type.equals("CAPTURE_RESULT")) {
             capture(draft, notification, booksCaptures);
         } else if (isSubscriptionPeriod(type, notification)) {
             // A capture result, if one follows, has the same key.
-            draft.order(notification.firstScalar("/paymentRequestId", "/subscriptionRequestId"))
-                    .effectIf(
-                            isSuccess(notification), booksCaptures ? EffectKind.AUTHORISED : EffectKind.PAID, payment);
+            draft.effectIf(isSuccess(notification), booksCaptures ? EffectKind.AUTHORISED : EffectKind.PAID, payment);
         } else if (type.equals(PAYMENT_RESULT) && isSuccess(notification)) {
             draft.effect(booksCaptures || isCard(notification) ? EffectKind.AUTHORISED : EffectKind.PAID, payment);
         }
@@ -131,7 +132,7 @@ final class AntomEvents {
         }
     }
 
-    /** The payment of a subscription period has no type. */
+    /** Only the payment of a subscription period can come without a type. */
     private static boolean isSubscriptionPeriod(String type, JsonValue notification) {
         return type.isEmpty()
                 && !notification.scalarAt("/paymentId").isEmpty()

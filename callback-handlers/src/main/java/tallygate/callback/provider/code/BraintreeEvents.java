@@ -136,6 +136,9 @@ final class BraintreeEvents {
             draft.reversal(EffectKind.CHARGEBACK_REVERSED, EffectKind.CHARGED_BACK, id);
         } else if (DEBITED.contains(kind)) {
             draft.effect(EffectKind.CHARGED_BACK, id);
+            if (!kind.equals("dispute_opened")) {
+                draft.restates(Moments.iso(dispute.textAt("created-at")));
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -128,8 +129,31 @@ final class PayPalEvents {
                             .basis(PaymentFacts.Basis.AFTER_TARGET);
                 }
             }
+            case "CHECKOUT.ORDER.COMPLETED" -> {
+                String capture = "/purchase_units/0/payments/captures/0";
+                boolean isPaid = resource.scalarAt(capture + "/status").equals("COMPLETED");
+                announcePayment(draft, isPaid ? resource.scalarAt(capture + "/id") : "");
+            }
+            case "INVOICING.INVOICE.PAID" -> announcePayment(draft, invoicePayment(resource));
             default -> draft.movesNoMoneyIf(NOTICES.matcher(type).matches());
         }
+    }
+
+    /** The payment is booked from its capture or sale. */
+    private static void announcePayment(EventDraft draft, String payment) {
+        draft.movesNoMoneyIf(true);
+        if (!payment.isEmpty()) {
+            draft.payment(payment).announces(Announcement.Direction.IN, payment);
+        }
+    }
+
+    /** The invoice's last payment. Empty if it is pending, or was made outside PayPal and only recorded. */
+    private static String invoicePayment(JsonValue resource) {
+        JsonValue invoice = resource.members().getOrDefault("invoice", resource);
+        boolean isPaid = invoice.firstScalar("/payments/transactions/-/type", "/payments/-/type")
+                        .matches("PAYPAL|")
+                && !invoice.scalarAt("/status").matches("PAYMENT_PENDING|MARKED_AS_PAID");
+        return isPaid ? invoice.firstScalar("/payments/transactions/-/payment_id", "/payments/-/transaction_id") : "";
     }
 
     private static String bizType(String type) {

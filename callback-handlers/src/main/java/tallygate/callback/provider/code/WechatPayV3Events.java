@@ -29,10 +29,10 @@ final class WechatPayV3Events {
     private static final String SELF_TEST_PREFIX = "SECURITY_ECHO.";
 
     /** Types that move none of an order's money. The MALL types tell a shopping centre about its tenants' payments. */
-    private static final Pattern NOTICES =
-            Pattern.compile("(PROFITSHARING|MCHTRANSFER|MCHWITHDRAW|COMPLAINT|COUPON|MALL_|MEMBERCARD"
-                + "|DISCOUNT_CARD|VEHICLE|VIOLATION|FAPIAO|ENTRUST|PAPAY|APPLYMENT|HIRE_POWER_BANK|RISKTRADE|BLOCKRECORD|SECURITY_ECHO).*"
-                + "|.*TRANSFER\\..*|PAYSCORE\\.(?!USER_PAID).*");
+    private static final Pattern NOTICES = Pattern.compile(
+            "(PROFITSHARING|MCHTRANSFER|MCHWITHDRAW|COMPLAINT|COUPON|MALL_|MEMBERCARD"
+                + "|VEHICLE|VIOLATION|FAPIAO|(ECOMMERCE_|INSURANCE_)?ENTRUST|EDU_SCHOOL_PAY|PAPAY|APPLYMENT|HIRE_POWER_BANK|RISKTRADE|BLOCKRECORD|SECURITY_ECHO).*"
+                + "|.*TRANSFER\\..*|PAYSCORE\\.(?!USER_PAID).*|DISCOUNT_CARD\\.(?!USER_PAID|SETTLEMENT).*|RECHARGE\\.CLOSED");
 
     private WechatPayV3Events() {}
 
@@ -91,6 +91,10 @@ final class WechatPayV3Events {
                 .digestField("content", content)
                 .occurredAt(Moments.iso(content.scalarAt("/success_time"))
                         .or(() -> Moments.iso(notification.scalarAt("/create_time"))));
+        if (type.equals("TRANSACTION.PAY_BACK")) {
+            // The buyer has repaid what WeChat Pay advanced to the merchant.
+            draft.movesNoMoneyIf(true).restates(Moments.iso(content.scalarAt("/success_time")));
+        }
         if (type.startsWith("TRANSACTION.")) {
             return payment(draft, content);
         }

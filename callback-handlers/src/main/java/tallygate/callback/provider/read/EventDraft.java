@@ -372,7 +372,7 @@ public final class EventDraft {
         boolean comesBack = !reverses.isEmpty()
                 && kind.filter(known -> known.isReversal() && known.sign() > 0).isPresent();
         return announced
-                .filter(direction -> direction != Direction.UNKNOWN)
+                .filter(direction -> direction != Direction.UNKNOWN && direction != Direction.THIN)
                 .orElse(comesBack ? Direction.IN : Direction.NOTHING);
     }
 
@@ -393,7 +393,7 @@ public final class EventDraft {
         String reference = announcedReference.isEmpty() ? transaction : announcedReference;
         return switch (direction) {
             case NOTHING -> Announcement.NOTHING;
-            case UNKNOWN -> Announcement.UNKNOWN;
+            case UNKNOWN, THIN -> new Announcement(direction, Announcement.ANY, false, 0);
             case IN, OUT ->
                 new Announcement(
                         direction,

@@ -2,6 +2,7 @@ package tallygate.callback.provider.recipe;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import tallygate.callback.provider.read.UnreadableException;
 
 /**
@@ -18,6 +19,11 @@ record AlgorithmRule(Algorithm byDefault, Optional<Template> selector, Map<Strin
 
     static AlgorithmRule always(Algorithm algorithm) {
         return new AlgorithmRule(algorithm, Optional.empty(), Map.of());
+    }
+
+    String expectation() {
+        return selector.map(Template::written).orElse("it") + " must be "
+                + String.join(" or ", new TreeSet<>(allowed.keySet()));
     }
 
     /** The algorithm; empty when the one named is not allowed. */

@@ -72,7 +72,10 @@ record BoundMode(Mode mode, List<KeyVerifier> verifiers) {
     private SignatureResult checkKeys(Scope scope, ParsedSignature parsedSignature) throws UnreadableException {
         Optional<Algorithm> algorithm = mode.algorithm().of(scope);
         if (algorithm.isEmpty()) {
-            return invalid(Reason.ALGORITHM_NOT_ALLOWED, "the request names an algorithm that is not allowed");
+            return invalid(
+                    Reason.ALGORITHM_NOT_ALLOWED,
+                    "the request names an algorithm that is not allowed: "
+                            + mode.algorithm().expectation());
         }
         List<KeyVerifier> known = candidateKeys(scope);
         if (known.isEmpty()) {

@@ -1,7 +1,6 @@
 package tallygate.callback.provider.recipe;
 
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import tallygate.callback.provider.read.UnreadableException;
 
@@ -22,30 +21,34 @@ record Condition(List<Test> tests) {
 
     /**
      * A compiled pattern with {@code *} wildcards. {@code ""} matches only an empty value, a lone {@code *} any
-     * non-empty value, and a leading {@code !} negates. <code>{key:NAME}</code> matches the value of that endpoint
-     * setting, ignoring case, and nothing if it is unset.
+     * non-empty value, and a leading {@code !} negates. <code>{key:NAME}</code> and <code>{json:/pointer}</code> match that
+     * value, ignoring case, and nothing if it is empty.
      *
      * @param pattern as written, without the negation
      */
-    record Matcher(String pattern, boolean isNegated, BiPredicate<String, Scope> compiled) {
+    record Matcher(String pattern, boolean isNegated, Compiled compiled) {
+        interface Compiled {
+            boolean test(String value, Scope scope) throws UnreadableException;
+        }
+
         static Matcher of(String text) {
             boolean isNegated = text.startsWith("!");
             String pattern = isNegated ? text.substring(1) : text;
             return new Matcher(pattern, isNegated, compile(pattern));
         }
 
-        boolean matches(String value, Scope scope) {
+        boolean matches(String value, Scope scope) throws UnreadableException {
             return compiled.test(value, scope) != isNegated;
         }
 
         /** Literals and prefixes avoid regular expressions, because they run for every request. */
-        private static BiPredicate<String, Scope> compile(String text) {
+        private static Compiled compile(String text) {
             if (text.equals("*")) {
                 return (value, _) -> !value.isEmpty();
             }
-            if (text.startsWith("{key:") && text.endsWith("}")) {
-                String setting = text.substring("{key:".length(), text.length() - 1);
-                return (value, scope) -> !value.isEmpty() && value.equalsIgnoreCase(scope.key(setting));
+            if (text.matches("\\{(key:|json:/).*}")) {
+                Source other = Sources.parse(text.substring(1, text.length() - 1));
+                return (value, scope) -> !value.isEmpty() && value.equalsIgnoreCase(other.text(scope));
             }
             int star = text.indexOf('*');
             if (star < 0) {
@@ -69,7 +72,7 @@ record Condition(List<Test> tests) {
         return true;
     }
 
-    private static boolean matchesAny(List<Matcher> anyOf, String value, Scope scope) {
+    private static boolean matchesAny(List<Matcher> anyOf, String value, Scope scope) throws UnreadableException {
         for (Matcher matcher : anyOf) {
             if (matcher.matches(value, scope)) {
                 return true;

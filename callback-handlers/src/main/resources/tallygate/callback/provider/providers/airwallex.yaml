@@ -38,7 +38,7 @@ events:
     - { when: { "event:type": ["payment_dispute.*", "dispute.*"], "json:/data/object/stage": [CHARGEBACK, PRE_ARBITRATION, ARBITRATION] }, kind: charged-back, reference: "event:transaction" }
     - { when: { "event:type": "*dispute.accepted", "json:/data/object/stage": PRE_CHARGEBACK }, kind: charged-back, reference: "event:transaction" }
   merchant: json:/account_id
-  payment: ["json:/data/object/payment_intent_id", "event:transaction"]
+  payment: ["json:/data/object/payment_intent_id", "json:/data/object/latest_successful_payment_intent_id", "event:transaction"]
   inherits-order: [{ "json:/data/object/payment_intent_id": "*", "json:/data/object/merchant_order_id": "" }]
   overrides:
     # Older API versions prefix the fields of a dispute.
@@ -47,8 +47,12 @@ events:
       - { when: { "json:/data/object/dispute_amount": "*" }, value: "json:/data/object/dispute_amount", currency: "json:/data/object/dispute_currency", unit: major }
       - { when: { "event:type": "payment_intent.succeeded", "json:/data/object/captured_amount": "*" }, value: "json:/data/object/captured_amount", currency: "json:/data/object/currency", unit: major }
   announces:
+    - { when: { "event:type": payment_link.paid, "json:/data/object/latest_successful_payment_intent_id": "*" }, money: in, reference: "event:payment" }
     # An accepted request for information becomes a refund, and a pre-chargeback is deducted only if it is accepted.
     - { when: { "json:/data/object/stage": [RFI, PRE_CHARGEBACK] }, money: nothing }
+  restates:
+    - { when: { "event:type": ["*dispute.challenged", "*dispute.pending_*", "*dispute.accepted", "*dispute.expired", "*dispute.lost"], "json:/data/object/stage": [CHARGEBACK, PRE_ARBITRATION, ARBITRATION] }, value: "json:/data/object/created_at", unit: iso }
+    - { when: { "event:type": "*dispute.requires_response", "json:/data/object/stage": [PRE_ARBITRATION, ARBITRATION] }, value: "json:/data/object/created_at", unit: iso }
   no-movement:
     - { "event:type": [refund.received, refund.accepted, refund.created, refund.processing] }
     - { "event:type": [payment_intent.created, "payment_intent.requires_*", "payment_intent.pending*", payment_intent.updated, payment_intent.cancelled, payment_intent.payment_failed] }

@@ -16,6 +16,7 @@ verify:
     canonical: { of: form, except: [sign], order: name }
     content: "{canonical}"
     algorithm: rsa-sha1
+    algorithm-from: { value: "form:signtype", allowed: { RSA: rsa-sha1, rsa: rsa-sha1 } }
 
 events:
   id: "{form:trxid}:{form:trxstatus}"

@@ -40,6 +40,8 @@ events:
     order: json:/data/payment_reference
   announces:
     - { when: { "event:type": payment_returned }, money: out }
+  restates:
+    - { when: { "event:type": [dispute_lost, dispute_accepted, dispute_expired] }, value: "json:/data/date", unit: iso }
   no-movement:
     - { "event:type": ["dispute_evidence_*", "dispute_arbitration_lost", "dispute_arbitration_sent_to_scheme"] }
     - { "event:type": [payment_declined, payment_pending, payment_expired, payment_canceled, payment_voided, payment_void_declined, payment_capture_declined, payment_capture_pending, payment_refund_declined, payment_refund_pending, "payment_authorization_increment*", payment_authentication_failed, payment_retry_scheduled, payment_compliance_review, "card_*", "authentication_*", fraud_reported, "source_*", "network_token_*", "report_*", "reports_*", "entity_*", "sub_entity_*", "vmss_*", "match_*"] }

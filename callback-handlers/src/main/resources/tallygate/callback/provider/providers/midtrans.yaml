@@ -89,6 +89,10 @@ events:
       - { when: { "json:/latestTransactionStatus": "04" }, value: "json:/additionalInfo/totalRefundAmount/value", currency: "text:IDR", unit: major }
       - { when: { "json:/paidAmount/value": "*" }, value: "json:/paidAmount/value", currency: ["json:/paidAmount/currency", "text:IDR"], unit: major }
   ping: [{ "json:/order_id": "payment_notif_test_*" }]
+  restates:
+    # A card payment was reported when it was captured, and a refund before the bank confirmed it.
+    - { when: { "json:/transaction_status": settlement, "json:/payment_type": credit_card }, value: "json:/transaction_time", unit: local, pattern: "yyyy-MM-dd HH:mm:ss", zone: "+07:00" }
+    - { when: { "json:/transaction_status": "*refund", "json:/refunds/-/bank_confirmed_at": "*" }, value: "json:/refunds/-/created_at", unit: local, pattern: "yyyy-MM-dd HH:mm:ss", zone: "+07:00" }
   no-movement:
     - { "event:status": [pending, authorize, expire, failure, deny, cancel, "01", "02", "03", "05", "06", "07", "08", "09"] }
     - { "json:/fraud_status": [challenge, deny] }

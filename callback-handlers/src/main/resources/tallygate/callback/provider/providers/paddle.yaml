@@ -45,6 +45,9 @@ events:
     # The total includes what the customer's credit balance pays, and is negative for a downgrade.
     amount: { when: { "event:type": "transaction.*", "json:/data/details/totals/grand_total": "*" }, value: "json:/data/details/totals/grand_total", currency: ["json:/data/currency_code", "json:/data/details/totals/currency_code"], unit: minor }
   test: [{ "json:/event_id": "ntfsimevt_*" }]
+  restates:
+    # Only a refund waits for approval, so that its update is news.
+    - { when: { "event:type": adjustment.updated, "event:status": approved, "json:/data/action": "chargeback*" }, value: "json:/data/created_at", unit: iso }
   no-movement:
     # A reversal is an adjustment of its own.
     - { "event:status": ["pending_approval", "rejected", "reversed"] }

@@ -42,8 +42,10 @@ events:
     - { when: { "json:/data/attributes/type": payment.paid, "json:/data/attributes/data/attributes/status": paid }, kind: paid, reference: "json:/data/attributes/data/id" }
     - { when: { "event:type": "payment.refund*", "event:status": "succeeded", "json:/data/attributes/data/type": "refund" }, kind: refunded, reference: "event:transaction" }
   test: [{ "json:/data/attributes/livemode": "false" }]
-  payment: ["json:/data/attributes/data/attributes/payment_id", "json:/data/attributes/data/attributes/payments/0/id", "event:transaction"]
+  payment: ["json:/data/attributes/data/attributes/payment_id", "json:/data/attributes/data/attributes/payments/0/id", "json:/data/attributes/data/attributes/payments/0/data/id", "event:transaction"]
   announces:
+    - { when: { "event:type": checkout_session.payment.paid, "json:/data/attributes/data/attributes/payments/0/attributes/status": paid }, money: in, reference: "event:payment" }
+    - { when: { "event:type": link.payment.paid, "json:/data/attributes/data/attributes/payments/0/data/attributes/status": paid }, money: in, reference: "event:payment" }
     # The refund is booked from its own event.
     - { when: { "event:type": payment.refunded, "json:/data/attributes/data/type": payment }, money: out, reference: "text:*" }
   no-movement:

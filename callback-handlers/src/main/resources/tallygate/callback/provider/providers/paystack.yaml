@@ -36,13 +36,15 @@ events:
     - { when: { "event:type": "refund.processed" }, kind: refunded, reference: ["event:transaction", "{event:order}:{digest:/data}"] }
   test: [{ "json:/data/domain": test }]
   # Refunds name the payment by its reference only.
-  payment: { when: { "event:type": ["charge.*", "refund.*"] }, value: "event:order" }
+  payment: { when: { "event:type": ["charge.*", "refund.*", invoice.update] }, value: "event:order" }
   overrides:
     # These are sent repeatedly for one object.
     id: { when: { "event:type": [charge.dispute.remind, invoice.update, invoice.payment_failed] }, value: "{event:id}:{digest:/data}" }
     order: json:/data/transaction/reference
     transaction: ["json:/data/id", "json:/data/refund_reference"]
     amount: { when: { "event:type": "charge.dispute.*" }, value: ["json:/data/refund_amount", "json:/data/transaction/amount"], currency: ["json:/data/currency", "json:/data/transaction/currency"], unit: hundredths }
+  announces:
+    - { when: { "event:type": invoice.update, "json:/data/transaction/status": success, "json:/data/transaction/reference": "*" }, money: in, reference: "text:*" }
   no-movement:
     - { "event:type": ["charge.dispute.remind", "refund.needs-attention"] }
     - { "event:type": [refund.pending, refund.processing, refund.failed, "subscription.*", "invoice.*", "paymentrequest.*", "dedicatedaccount.*", "direct_debit.*", bank.transfer.rejected] }

@@ -15,10 +15,12 @@ keys:
 
 verify:
   # docs.payu.in, transaction callback: the reverse hash, SHA-512 over salt, status, five empty places, udf5 to udf1 and so on;
-  # additionalCharges is prepended if present. mihpayid and mode are not covered.
+  # the fee, which PayU spells in two ways, is prepended if present. mihpayid and mode are not covered.
   - mode: reverse hash
     signature: { from: "field:hash", encoding: hex }
-    content: "[[{field:additionalCharges}|]]{secret}|{field:status}||||||{field:udf5}|{field:udf4}|{field:udf3}|{field:udf2}|{field:udf1}|{field:email}|{field:firstname}|{field:productinfo}|{field:amount}|{field:txnid}|{key:merchant-key}"
+    content:
+      - "[[{field:additionalCharges}|]]{secret}|{field:status}||||||{field:udf5}|{field:udf4}|{field:udf3}|{field:udf2}|{field:udf1}|{field:email}|{field:firstname}|{field:productinfo}|{field:amount}|{field:txnid}|{key:merchant-key}"
+      - "[[{field:additional_charges}|]]{secret}|{field:status}||||||{field:udf5}|{field:udf4}|{field:udf3}|{field:udf2}|{field:udf1}|{field:email}|{field:firstname}|{field:productinfo}|{field:amount}|{field:txnid}|{key:merchant-key}"
     algorithm: sha512
 
 events:

@@ -55,9 +55,16 @@ events:
   merchant: json:/account_id
   payment: ["json:/payload/payment/entity/id", "json:/payload/refund/entity/payment_id", "json:/payload/dispute/entity/payment_id"]
   overrides:
+    # Razorpay makes the order of a Payment Link itself.
+    order:
+      - json:/payload/payment_link/entity/reference_id
+      - json:/payload/payment/entity/order_id
+      - json:/payload/order/entity/id
+      - json:/payload/invoice/entity/order_id
     status: json:/payload/dispute/entity/status
     amount: { when: { "event:type": "payment.dispute.*" }, value: "json:/payload/dispute/entity/amount", currency: "json:/payload/dispute/entity/currency", unit: minor }
   announces:
+    - { when: { "event:type": [subscription.charged, "payment_link.*paid", "invoice.*paid", qr_code.credited, virtual_account.credited], "json:/payload/payment/entity/status": captured }, money: in }
     # Only a lost dispute is deducted.
     - { when: { "event:type": payment.dispute.won }, money: nothing }
   no-movement:
@@ -75,9 +82,9 @@ page:
   support: lifecycle
   refunds: booked
   chargebacks: booked
-  booking-en: "To book under your receipt number instead of Razorpay's order id, set `order-field: order.entity.receipt`. The automatic refund of a payment that was never captured is not booked."
-  booking-zh: "如需按商户的 receipt 而非 Razorpay 订单号入账，请设置 `order-field: order.entity.receipt`。从未请款的支付被自动退款时不入账。"
-  subscribe: "payment.captured, order.paid, refund.processed, refund.failed, payment.dispute.lost, payment.dispute.won"
+  booking-en: "To book under your receipt number instead of Razorpay's order id, set `order-field: order.entity.receipt`. A Payment Link is booked under its `reference_id`, which only the `payment_link.*` events have. The automatic refund of a payment that was never captured is not booked."
+  booking-zh: "如需按商户的 receipt 而非 Razorpay 订单号入账，请设置 `order-field: order.entity.receipt`。Payment Link 按其 `reference_id` 入账，该字段只出现在 `payment_link.*` 事件中。从未请款的支付被自动退款时不入账。"
+  subscribe: "payment.captured, order.paid, payment_link.paid, refund.processed, refund.failed, payment.dispute.lost, payment.dispute.won"
   key-secrets-zh: "webhook 的密钥（不是 API 密钥）；请保留旧密钥，较早事件的重发仍用旧密钥签名"
   retries-for: 24h
   dashboard-en: Account & Settings › Webhooks › Add; choose a secret of your own.

@@ -52,6 +52,9 @@ events:
     - { when: { "event:type": orders/paid, "json:/total_price": ["0", "0.0", "0.00"] }, money: nothing }
     - { when: { "event:type": orders/paid }, money: in, reference: "text:*" }
     - { when: { "event:type": refunds/create, "json:/transactions/0/status": success, "json:/transactions/0/kind": refund }, money: out, reference: "json:/transactions/0/id" }
+  restates:
+    # needs_response is news: an inquiry has become a chargeback.
+    - { when: { "event:type": disputes/update, "json:/status": [under_review, accepted, lost] }, value: "json:/initiated_at", unit: iso }
   no-movement:
     - { "event:type": order_transactions/create, "json:/kind": [authorization, emv_authorization, void, suggested_refund] }
     - { "event:type": order_transactions/create, "json:/status": "!success" }

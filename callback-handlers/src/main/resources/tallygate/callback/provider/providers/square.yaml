@@ -54,6 +54,14 @@ events:
     # The tip is collected too, and can be refunded.
     amount: { when: { "json:/data/object/payment/total_money/amount": "*" }, value: "json:/data/object/payment/total_money/amount", currency: "json:/data/object/payment/total_money/currency", unit: minor }
   ping: [{ "event:type": webhooks.test_notification }]
+  announces:
+    - { when: { "event:type": terminal.checkout.updated, "event:status": COMPLETED, "json:/data/object/checkout/payment_ids/0": "*", "json:/data/object/checkout/payment_options/autocomplete": "!false" }, money: in, reference: "event:payment" }
+  restates:
+    # A payment is sent again with each of its refunds.
+    - { when: { "json:/data/object/payment/refund_ids/0": "*" }, value: "json:/data/object/payment/card_details/card_payment_timeline/captured_at", unit: iso }
+    - { when: { "json:/data/object/payment/refund_ids/0": "*" }, value: "json:/data/object/payment/created_at", unit: iso }
+    # EVIDENCE_REQUIRED is news: an inquiry has become a chargeback.
+    - { when: { "event:type": "dispute.state.*", "event:status": [PROCESSING, LOST, ACCEPTED] }, value: "json:/data/object/dispute/created_at", unit: iso }
   no-movement:
     - { "event:type": "dispute.evidence*" }
     - { "event:status": ["INQUIRY_*"] }

@@ -77,6 +77,8 @@ events:
         "json:/data/object/payment_status": paid
       kind: paid
       reference: json:/data/object/payment_intent
+    # A refund without a payment returns a bank transfer from the customer's cash balance, which was never collected.
+    - { when: { "json:/data/object/object": refund, "event:payment": "" }, kind: refunded }
     # Such requests report a released authorisation as a refund too. It counts only if the payment was collected.
     - { when: { "event:type": ["refund.created", "refund.updated", "charge.refund.updated"], "event:status": "succeeded", "json:/data/object/balance_transaction": "", "json:/data/object/destination_details/card/type": "reversal" }, kind: refunded, reference: "event:transaction", reverses: "paid:{event:payment}" }
     - { when: { "event:type": ["refund.created", "refund.updated", "charge.refund.updated"], "event:status": "succeeded", "json:/data/object/reason": "expired_uncaptured_charge" }, kind: refunded, reference: "event:transaction", reverses: "paid:{event:payment}" }
@@ -93,7 +95,9 @@ events:
     - when: { "event:type": charge.dispute.funds_withdrawn }
       kind: charged-back
       reference: json:/data/object/id
-    - { when: { "event:type": "charge.dispute.funds_reinstated" }, kind: chargeback-reversed, reference: "event:transaction" }
+    # What comes back of a lost dispute is known only in the currency of the balance. If that is another one, it is reported.
+    - { when: { "event:type": charge.dispute.funds_reinstated, "event:status": "!won", "event:amount": "", "json:/data/object/amount": "*" }, kind: chargeback-reversed }
+    - { when: { "event:type": charge.dispute.funds_reinstated }, kind: chargeback-reversed, reference: "event:transaction" }
     - { when: { "event:type": ["refund.failed", "refund.updated", "charge.refund.updated"], "event:status": ["failed", "canceled"] }, kind: refund-reversed, reference: "event:transaction", reverses: "refunded:{event:transaction}" }
     - when: { "event:type": charge.captured, "json:/data/object/payment_intent": "" }
       kind: paid
@@ -105,6 +109,7 @@ events:
     - json:/data/object/payment/payment_intent
     - json:/data/object/payments/data/0/payment/payment_intent
     - json:/data/object/charge
+    - json:/data/object/payment/charge
     - { when: { "event:transaction": ["pi_*", "ch_*", "py_*"] }, value: "event:transaction" }
   references:
     - json:/data/object/charge
@@ -135,12 +140,23 @@ events:
       - { when: { "event:type": "payment_intent.*", "event:status": [processing, canceled, "requires_*"] }, value: "json:/data/object/amount", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
       - { when: { "event:type": "invoice.*", "event:status": "!paid", "json:/data/object/amount_due": "*" }, value: "json:/data/object/amount_due", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
       - { when: { "event:type": [charge.captured, charge.succeeded], "json:/data/object/captured": "true", "json:/data/object/amount_captured": "*" }, value: "json:/data/object/amount_captured", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
+      # A partly won dispute is lost. Its positive balance transaction says how much came back.
+      - { when: { "event:type": charge.dispute.funds_reinstated, "event:status": "!won", "json:/data/object/balance_transactions/0/amount": ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], "json:/data/object/balance_transactions/0/currency": "{json:/data/object/currency}" }, value: "json:/data/object/balance_transactions/0/amount", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
+      - { when: { "event:type": charge.dispute.funds_reinstated, "event:status": "!won", "json:/data/object/balance_transactions/1/amount": ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], "json:/data/object/balance_transactions/1/currency": "{json:/data/object/currency}" }, value: "json:/data/object/balance_transactions/1/amount", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
+      - { when: { "event:type": charge.dispute.funds_reinstated, "event:status": "!won", "json:/data/object/balance_transactions/2/amount": ["1*", "2*", "3*", "4*", "5*", "6*", "7*", "8*", "9*"], "json:/data/object/balance_transactions/2/currency": "{json:/data/object/currency}" }, value: "json:/data/object/balance_transactions/2/amount", currency: "json:/data/object/currency", unit: minor, decimals: { ISK: 2, UGX: 2, MGA: 0 } }
+      - { when: { "event:type": charge.dispute.funds_reinstated, "event:status": "!won", "json:/data/object/balance_transactions/0/amount": "*" } }
+      - { when: { "event:type": charge.dispute.funds_reinstated, "event:status": lost } }
   ping: [{ "event:type": [ping, v2.core.event_destination.ping] }]
   announces:
     # Other events book these. An inquiry (warning_*) withdraws nothing, and neither does the release of an authorisation.
     - { when: { "event:type": charge.refunded, "json:/data/object/captured": "!false" }, money: out, total: true }
     - { when: { "event:type": [charge.dispute.created, charge.dispute.closed], "event:status": [needs_response, under_review, lost] }, money: out }
     - { when: { "event:type": charge.dispute.closed, "event:status": won }, money: in }
+    - { when: { "event:type": charge.dispute.funds_reinstated }, money: in }
+    # An invoice that is paid from credit or outside Stripe names no payment, or a cancelled one.
+    - { when: { "event:type": [invoice_payment.paid, invoice.paid, invoice.payment_succeeded], "event:payment": "*", "json:/data/object/amount_paid": "!0", "json:/data/object/paid_out_of_band": "!true" }, money: in, reference: "text:*" }
+    - { when: { "event:type": "v1.billing.*" }, money: nothing }
+    - { when: { "event:type": "v1.*" }, money: thin }
     - { when: { "event:type": ["refund.*", "charge.refund.*"], "event:status": canceled }, money: nothing }
   restates:
     # A card refund is sent again days later, with the bank's reference.
@@ -152,8 +168,9 @@ events:
     - { "event:type": [charge.succeeded, charge.captured, charge.pending, charge.failed, charge.expired, charge.updated, charge.refunded, charge.dispute.created, charge.dispute.updated, charge.dispute.closed] }
     - { "event:type": [payment_intent.created, payment_intent.processing, payment_intent.requires_action, payment_intent.amount_capturable_updated, payment_intent.partially_funded, payment_intent.payment_failed, payment_intent.canceled] }
     - { "event:type": ["refund.*", "charge.refund.*"], "event:status": [pending, requires_action] }
+    - { "json:/data/object/object": refund, "event:payment": "" }
     - { "event:type": ["checkout.*", "invoice.*", "invoice_payment.*", "invoiceitem.*", "credit_note.*", "customer.*", "customer_cash_balance_transaction.*", "cash_balance.*", "subscription_schedule.*", "quote.*", "payment_link.*", "payment_method.*", "setup_intent.*", "source.*", "mandate.*", "review.*", "radar.*"] }
-    - { "event:type": ["account.*", "application_fee.*", "balance.*", "balance_settings.*", "billing.*", "billing_portal.*", "capability.*", "capital.*", "climate.*", "coupon.*", "entitlements.*", "file.*", "financial_connections.*", "identity.*", "issuing_*", "order.*", "person.*", "plan.*", "price.*", "product.*", "promotion_code.*", "recipient.*", "reporting.*", "reserve.*", "sigma.*", "sku.*", "tax.*", "tax_rate.*", "terminal.*", "test_helpers.*", "topup.*", "treasury.*", "v1.billing.*", "v2.*", ping] }
+    - { "event:type": ["account.*", "application_fee.*", "apps.*", "balance.*", "balance_settings.*", "billing.*", "billing_portal.*", "capability.*", "capital.*", "climate.*", "coupon.*", "entitlements.*", "file.*", "financial_connections.*", "identity.*", "issuing_*", "order.*", "person.*", "plan.*", "price.*", "product.*", "promotion_code.*", "recipient.*", "reporting.*", "reserve.*", "sigma.*", "sku.*", "tax.*", "tax_rate.*", "terminal.*", "test_helpers.*", "topup.*", "three_d_secure.*", "treasury.*", "v2.*", payment.created, ping] }
 
 currency-spelling: lower
 
@@ -195,8 +212,8 @@ page:
   refunds: booked
   chargebacks: booked
   subscribe: "payment_intent.succeeded, charge.succeeded, charge.captured, checkout.session.completed, checkout.session.async_payment_succeeded, refund.created, refund.updated, refund.failed, charge.refund.updated, charge.dispute.funds_withdrawn, charge.dispute.funds_reinstated, invoice.paid, invoice_payment.paid"
-  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. For subscriptions, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount."
-  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，会产生差异记录。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。订阅请把 `order_id` 写入订阅的 metadata。请使用快照事件，精简事件不含金额。"
+  booking-en: "Refunds are booked from refund events and disputes from `charge.dispute.funds_*`. If `charge.refunded` or another dispute event arrives without them, it is reported. A card reversal of exactly the uncaptured amount, made within a minute of the capture, counts as the release of the authorisation and moves nothing. Multiple captures are booked together when the PaymentIntent succeeds. For subscriptions, put `order_id` in the subscription's metadata. Use snapshot events: thin events have no amount, and are reported together in one discrepancy.\n\nOf a partly won dispute, only the part that came back is booked; if your balance is in another currency, it is reported instead. A bank transfer that is returned from a customer's cash balance is not a refund. With Connect, the gateway queries only the platform's own account, so it cannot recover the direct charges of connected accounts."
+  booking-zh: "退款按 refund 事件入账，争议按 `charge.dispute.funds_*` 入账；若只收到 `charge.refunded` 或其他争议事件，会产生差异记录。请款后一分钟内、金额恰为未请款部分的卡撤销（reversal）视为释放授权，不计金额。多次请款在 PaymentIntent 成功时一并入账。订阅请把 `order_id` 写入订阅的 metadata。请使用快照事件：精简事件不含金额，会合并报告为一条差异。\n\n部分胜诉的争议只按退回的部分入账；余额币种不同时改为报告差异。从客户现金余额退回的银行转账不算退款。使用 Connect 时，网关只查询平台自己的账户，无法补回关联账户的直接收款（direct charge）。"
   key-secrets-zh: "端点的签名密钥（whsec_…，整段文本），见 Developers › Webhooks › 该端点"
   retries-for: 3d
   dashboard-en: Developers › Webhooks › Add endpoint; choose the events, then reveal the signing secret of that endpoint.

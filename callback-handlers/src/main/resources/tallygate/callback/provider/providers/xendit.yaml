@@ -48,6 +48,8 @@ events:
       - { when: { "event:type": ewallet.refund }, value: "json:/data/refund_amount", currency: "json:/data/currency", unit: major }
       - { when: { "event:type": "ewallet.*" }, value: ["json:/data/capture_amount", "json:/data/charge_amount"], currency: "json:/data/currency", unit: major }
       - { when: { "json:/data/captures/0/capture_amount": "*", "json:/data/captures/1/capture_amount": "" }, value: "json:/data/captures/0/capture_amount", currency: "json:/data/currency", unit: major }
+  restates:
+    - { when: { "event:type": invoice, "event:status": SETTLED }, value: "json:/paid_at", unit: iso }
   no-movement:
     - { "event:status": [PENDING, EXPIRED, FAILED, ACTIVE, INACTIVE, AUTHORIZED, CANCELED, CANCELLED, REQUIRES_ACTION] }
     - { "event:type": ["payment_method.*", "payment_token.*", "payment_session.*", "recurring.*", "account.*"] }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -13,9 +14,14 @@ import java.security.Signature;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.PaymentEvent;
+import tallygate.callback.provider.Judgement;
 import tallygate.callback.provider.query.TestCertificate;
+import tallygate.signature.HashAlgorithm;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -130,6 +136,36 @@ class AggregatorsTest {
 
         assertThat(booked(TestEndpoint.of("allinpay").with("public-key", PUBLIC), request))
                 .isEqualTo("paid:T1 A-7 990 success");
+    }
+
+    @Test
+    void allinpayNamesAnUnsupportedSignType() {
+        RawRequest request = post("cusorderid=A-7&signtype=MD5&trxid=T1&sign=0123456789ABCDEF0123456789ABCDEF");
+
+        assertThat(TestEndpoint.of("allinpay")
+                        .with("public-key", PUBLIC)
+                        .bound()
+                        .judge(request, Optional.empty()))
+                .isInstanceOfSatisfying(
+                        Judgement.Refused.class,
+                        refused -> assertThat(refused.detail()).contains("signtype must be RSA"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"additionalCharges", "additional_charges"})
+    void payuIndiaSignsItsFeeUnderEitherName(String field) {
+        String signed = "11.80|salt|success|||||||||||a@example.com|Asha|tea|90.00|A-7|k1";
+        RawRequest request =
+                post("mihpayid=7&status=success&key=k1&txnid=A-7&amount=90.00&productinfo=tea&firstname=Asha"
+                        + "&email=a%40example.com&" + field + "=11.80&hash="
+                        + HashAlgorithm.SHA512.hex(signed.getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(TestEndpoint.of("payu-india")
+                        .with("merchant-key", "k1")
+                        .with("secrets", "salt")
+                        .event(request)
+                        .amountMinor())
+                .hasValue(9000);
     }
 
     @Test

@@ -27,7 +27,6 @@ class DefinitionReferenceTest {
     private static final String RARE = """
         answers: { handshake: {} }
         events: { companions: {}, announces: {} }
-        verify: { algorithm-from: {} }
         """;
 
     /** Every key of every section, by path, with the words that it takes. Sections of one shape are listed once. */

@@ -22,6 +22,7 @@ import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredCertificate;
 
@@ -97,8 +98,10 @@ public final class DiscrepanciesApi {
      * @param version required, for optimistic locking
      * @param reason required to resolve or reopen
      * @param owner the assignee; default: the caller
+     * @param harmless when resolving an unknown event type: report it no more on that endpoint; the reason is then optional
      */
-    public record Step(Optional<Integer> version, Optional<String> reason, Optional<String> owner) {}
+    public record Step(
+            Optional<Integer> version, Optional<String> reason, Optional<String> owner, Optional<Boolean> harmless) {}
 
     /** @param digest SHA-256 of the stored certificate; equal for equal facts */
     public record CertificateView(
@@ -204,7 +207,10 @@ public final class DiscrepanciesApi {
             case "assign" ->
                 new DiscrepancyMove.Assign(
                         text("owner", step.owner().orElse(call.actor().name()), 128), optionalReason(reason));
-            case "resolve" -> new DiscrepancyMove.Resolve(text("reason", reason, 1000));
+            case "resolve" ->
+                step.harmless().orElse(false)
+                        ? harmless(call, reason)
+                        : new DiscrepancyMove.Resolve(text("reason", reason, 1000));
             default -> new DiscrepancyMove.Reopen(text("reason", reason, 1000));
         };
         return switch (moves.move(call.id("id"), version, move, call.actor())) {
@@ -213,6 +219,16 @@ public final class DiscrepanciesApi {
                 throw ProblemException.conflict("error.discrepancy-state", now.id(), now.stateLine());
             case DiscrepancyStore.Moved.Missing() -> throw ProblemException.notFound("error.no-discrepancy");
         };
+    }
+
+    private DiscrepancyMove harmless(AdminRequest call, String reason) {
+        if (store.find(call.id("id"))
+                .filter(row -> !LedgerFindings.isOfUnknownType(row.finding()))
+                .isPresent()) {
+            throw ProblemException.badRequest("harmless", "error.not-unknown-type");
+        }
+        return new DiscrepancyMove.Resolve(
+                reason.isEmpty() ? DiscrepancyMove.Resolve.HARMLESS : text("reason", reason, 1000), true);
     }
 
     private static String text(String name, String text, int max) {

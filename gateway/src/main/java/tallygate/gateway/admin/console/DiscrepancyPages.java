@@ -27,7 +27,6 @@ import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.LocalizedText;
-import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.payment.LedgerFindings;
 
 /** Lists, assigns and resolves reconciliation discrepancies. */
@@ -216,7 +215,7 @@ public final class DiscrepancyPages {
                     "/discrepancies/" + discrepancy.id() + "/resolve",
                     context.text("discrepancy.harmless"),
                     version(discrepancy),
-                    Field.preset("", "reason", GapReports.HARMLESS));
+                    Field.preset("", "reason", DiscrepancyMove.Resolve.HARMLESS));
         }
         return list.form(
                         context.text("discrepancy.assign-me"),

@@ -3,11 +3,11 @@ package tallygate.gateway.mysql.payment;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Fact;
@@ -71,7 +71,7 @@ public final class MySqlGapReports implements GapReports {
         }
 
         boolean isHarmless() {
-            return isResolved && resolution.strip().toLowerCase(Locale.ROOT).startsWith(HARMLESS);
+            return isResolved && DiscrepancyMove.Resolve.marksHarmless(resolution);
         }
     }
 
@@ -109,7 +109,7 @@ public final class MySqlGapReports implements GapReports {
     public boolean update() {
         List<OpenGap> due = transactor.list("find gaps", MySqlGapReports::gap, DUE, GRACE.toSeconds(), BATCH);
         Map<List<String>, List<OpenGap>> groups =
-                due.stream().collect(Collectors.groupingBy(gap -> List.of(gap.account(), gap.group())));
+                due.stream().collect(Collectors.groupingBy(gap -> List.of(gap.account(), gap.group(), gap.type())));
         for (List<OpenGap> group : groups.values()) {
             transactor.transaction("report gaps", session -> report(session, group));
         }
@@ -127,7 +127,9 @@ public final class MySqlGapReports implements GapReports {
     }
 
     private boolean report(JdbcSession session, List<OpenGap> gaps) throws SQLException {
-        OptionalLong discrepancy = open(session, gaps.getLast());
+        OptionalLong discrepancy = isHarmless(session, gaps.getLast())
+                ? OptionalLong.empty()
+                : OptionalLong.of(open(session, gaps.getLast()));
         for (OpenGap gap : gaps) {
             // These are the columns' own values, so they are not encoded again.
             byte[] account = gap.account().getBytes(StandardCharsets.UTF_8);
@@ -141,28 +143,41 @@ public final class MySqlGapReports implements GapReports {
         return discrepancy.isPresent();
     }
 
-    /** Gaps that come after an operator has resolved their group start a new one. Empty if the type is harmless. */
-    private OptionalLong open(JdbcSession session, OpenGap gap) throws SQLException {
+    /** Version 0.4.0 reported thin events as unknown types, so their types may be marked too. */
+    private static boolean isHarmless(JdbcSession session, OpenGap gap) throws SQLException {
+        if (gap.cause() != Gap.Cause.UNKNOWN_TYPE && gap.cause() != Gap.Cause.THIN_EVENT) {
+            return false;
+        }
         for (int number = 1; ; number++) {
-            String reference = number == 1 ? gap.group() : gap.group() + " #" + number;
-            Optional<Reported> known = session.prepare(
-                            BY_KEY,
-                            IdColumns.column(gap.account()),
-                            IdColumns.column(reference),
-                            LedgerFindings.UNBOOKED)
-                    .first(Reported::read);
-            if (gap.cause() == Gap.Cause.UNKNOWN_TYPE
-                    && known.filter(Reported::isHarmless).isPresent()) {
-                return OptionalLong.empty();
+            Optional<Reported> known = find(session, gap, numbered(gap.typeGroup(), number));
+            if (known.isEmpty() || known.get().isHarmless()) {
+                return known.isPresent();
             }
-            if (known.isEmpty() || known.get().isOfGaps()) {
+        }
+    }
+
+    /** Gaps that come after an operator has resolved their group start a new one. */
+    private long open(JdbcSession session, OpenGap gap) throws SQLException {
+        for (int number = 1; ; number++) {
+            String reference = numbered(gap.group(), number);
+            if (find(session, gap, reference).map(Reported::isOfGaps).orElse(true)) {
                 DiscrepancyStore.Opened opened =
                         discrepancies.opener().open(session, LedgerFindings.of(gap, reference));
                 if (!(opened instanceof DiscrepancyStore.Opened.Settled)) {
-                    return OptionalLong.of(opened.id());
+                    return opened.id();
                 }
             }
         }
+    }
+
+    private static String numbered(String group, int number) {
+        return number == 1 ? group : group + " #" + number;
+    }
+
+    private static Optional<Reported> find(JdbcSession session, OpenGap gap, String reference) throws SQLException {
+        return session.prepare(
+                        BY_KEY, IdColumns.column(gap.account()), IdColumns.column(reference), LedgerFindings.UNBOOKED)
+                .first(Reported::read);
     }
 
     /** Locks the discrepancy first, so that no other node ties a gap to it meanwhile. */

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.Objects;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.Sentence;
@@ -34,7 +35,7 @@ final class DiscrepancyRows {
                 DiscrepancyStatus.of(row.getInt("status")),
                 row.getString("owner"),
                 row.getString("note"),
-                row.getString("resolution"),
+                DiscrepancyMove.Resolve.unescaped(row.getString("resolution")),
                 row.getString("resolved_by"),
                 row.instant("opened_at"),
                 row.instant("updated_at"),

@@ -115,8 +115,8 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
                 session.prepare(DiscrepancySql.ASSIGN, owner, TextColumns.truncate(note, 1000));
             case DiscrepancyMove.PutBack(var note) ->
                 session.prepare(DiscrepancySql.PUT_BACK, TextColumns.truncate(note, 1000));
-            case DiscrepancyMove.Resolve(var resolution) ->
-                session.prepare(DiscrepancySql.RESOLVE, resolution, actor.name());
+            case DiscrepancyMove.Resolve resolve ->
+                session.prepare(DiscrepancySql.RESOLVE, TextColumns.truncate(resolve.stored(), 1000), actor.name());
             case DiscrepancyMove.Reopen(var note) -> session.prepare(DiscrepancySql.REOPEN, note);
         };
         return params.addAll(row.id(), row.version()).update();

@@ -16,7 +16,7 @@
       expect: "refunded:T1:R2 3000"
       stored: "c8cbb323 n79"
     - body: 'notify_id=n80&notify_type=trade_status_sync&trade_status=TRADE_FINISHED&trade_no=T1&out_trade_no=A-7&total_amount=90.00&refund_fee=30.00&gmt_refund=2026-06-01+08%3A00%3A00.100'
-      expect: "refunded:T1:2026-06-01 08:00:00.100 3000"
+      expect: "refunded:T1:2026-06-01 08:00:00.100 3000 restates 2026-06-01T00:00:00.100Z"
       stored: "e5e23f1b n80"
 - name: freeze, payment and full refund
   provider: alipay

@@ -92,7 +92,7 @@
       expect: "none 9000"
       stored: "a39605e9 evt_24"
     - body: '{"id":"evt_25","api_version":"2025-09-30.clover","livemode":true,"type":"invoice_payment.paid","data":{"object":{"id":"inpay_1","amount_paid":9000,"invoice":"in_1","payment":{"payment_intent":"pi_1"},"currency":"eur"}}}'
-      expect: "none 9000"
+      expect: "reported 9000"
       stored: "9c2e4a06 evt_25"
 - name: a later reversal of exactly the uncaptured amount is a refund
   provider: stripe
