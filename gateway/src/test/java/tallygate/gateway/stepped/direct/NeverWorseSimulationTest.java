@@ -1,0 +1,128 @@
+package tallygate.gateway.stepped.direct;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.cli.TestCommands;
+import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.stepped.direct.ProviderHistory.Sender;
+
+/**
+ * Plays each history twice: straight to a shop, and through the gateway with recovery on, on the routes that {@code init} writes. The
+ * shop behind the gateway must not end worse. {@code -Dshop.seed=N} sets the first seed, and {@code -Dshop.seeds} their number.
+ */
+class NeverWorseSimulationTest {
+    private static final long FIRST_SEED = Long.getLong("shop.seed", 0);
+    private static final int SEEDS = Integer.getInteger("shop.seeds", Integer.getInteger("sim.histories", 1_200) / 15);
+
+    /** Histories share a gateway and its clock, each with an account and a route of its own. */
+    private static final int SEEDS_PER_GATEWAY = 40;
+
+    private static final Duration TICK = Duration.ofMinutes(4);
+
+    private final Map<String, String> routes = new HashMap<>();
+
+    @TempDir
+    Path folder;
+
+    @Test
+    @Tag("ci")
+    @Tag("scales")
+    void aShopBehindTheGatewayNeverEndsWorse() throws Exception {
+        List<String> faults = new ArrayList<>();
+        for (long first = FIRST_SEED; first < FIRST_SEED + SEEDS; first += SEEDS_PER_GATEWAY) {
+            faults.addAll(play(LongStream.range(first, Math.min(first + SEEDS_PER_GATEWAY, FIRST_SEED + SEEDS))
+                    .mapToObj(ProviderHistory::of)
+                    .toList()));
+        }
+        assertThat(String.join("\n", faults)).isEmpty();
+    }
+
+    private List<String> play(List<ProviderHistory> histories) throws Exception {
+        Path home = Files.createTempDirectory(folder, "gateway");
+        Files.writeString(home.resolve("paypal.pem"), ProviderMessages.PAYPAL_KEY.publicKey());
+        String idle = """
+            endpoints: [{ name: idle, provider: stripe, secrets: [SECRET], route: idle }]
+            routes: { idle: { handler: { kind: log } } }
+            """;
+        try (var gateway = new SteppedGateway(home, idle)) {
+            List<SimulatedAccount> accounts = new ArrayList<>();
+            var endpoints = new StringBuilder("endpoints:\n");
+            var ownRoutes = new StringBuilder("routes:\n");
+            var statements = new StringBuilder("statements:\n");
+            for (ProviderHistory history : histories) {
+                var account = new SimulatedAccount(history, gateway);
+                accounts.add(account);
+                account.begin(ProviderHistory.YESTERDAY);
+                account.sendWebhooks();
+                account.begin(0);
+                endpoints.append(account.endpoint());
+                ownRoutes.append(route(history));
+                statements.append("  %s: { format: stripe, recover: statement }\n".formatted(history.account()));
+            }
+            gateway.writeConfig("" + endpoints + ownRoutes + statements);
+            gateway.restart();
+            accounts.forEach(SimulatedAccount::reconcileYesterday);
+            for (int tick = 1; tick < Play.TICKS; tick++) {
+                gateway.pass(TICK);
+                for (SimulatedAccount account : accounts) {
+                    account.begin(tick);
+                }
+                gateway.runDueJobs();
+                for (SimulatedAccount account : accounts) {
+                    account.sendWebhooks();
+                }
+                gateway.runDueJobs();
+            }
+            gateway.runUntilIdle().pass(Duration.ofHours(1));
+            gateway.runUntilIdle();
+
+            assertThat(gateway.command("ledger", "verify").exit()).isZero();
+            List<String> faults = new ArrayList<>();
+            for (SimulatedAccount account : accounts) {
+                faults.addAll(account.faults());
+            }
+            return faults;
+        }
+    }
+
+    /** What {@code init} writes for the history's provider and kind of shop, under the name of its account. */
+    private String route(ProviderHistory history) throws IOException {
+        Sender provider = history.provider();
+        String format = history.isPlugin() ? "original" : "envelope";
+        if (!routes.containsKey(provider + format)) {
+            Path file = Files.createTempDirectory(folder, "init").resolve("tallygate.yaml");
+
+            var result = TestCommands.run(
+                    "init",
+                    "--provider",
+                    provider.id,
+                    "--format",
+                    format,
+                    "--forward-to",
+                    "http://127.0.0.1:9/",
+                    "--config",
+                    file.toString());
+            assertThat(result.exit()).as(result.err()).isZero();
+            routes.put(
+                    provider + format,
+                    Files.readString(file)
+                            .replaceFirst("(?s).*\nroutes:\n[^\n]*\n(.*?\n)\n.*", "$1")
+                            .replace("${file:secrets/receiver}", "SECRET"));
+        }
+        return "  " + history.account() + ":\n"
+                + routes.get(provider + format)
+                        .replace("http://127.0.0.1:9/", "RECEIVER/shop/" + history.account() + "/");
+    }
+}
