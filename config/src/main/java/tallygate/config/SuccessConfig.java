@@ -11,9 +11,10 @@ import tallygate.config.value.StatusSet;
 /**
  * The response that counts as success.
  *
- * @param body the required body, ignoring surrounding whitespace; empty accepts any
+ * @param body the required body, ignoring surrounding whitespace; absent accepts any
+ * @param isExplicit whether the status or the body is written, so that the route alone says what success is
  */
-public record SuccessConfig(StatusSet status, Optional<String> body, HtmlPage htmlPage) {
+public record SuccessConfig(StatusSet status, Optional<String> body, HtmlPage htmlPage, boolean isExplicit) {
     /** What becomes of a response whose body is an HTML page. */
     public enum HtmlPage {
         ACCEPT,
@@ -22,8 +23,8 @@ public record SuccessConfig(StatusSet status, Optional<String> body, HtmlPage ht
 
     private static final Key<StatusSet> STATUS =
             Key.of("status", Kinds.statuses(), Words.of("success.status")).or("[2xx]");
-    private static final Key<String> BODY =
-            Key.of("body", Kinds.line(1000), Words.of("success.body")).orAbsent(Words.of("success.body.default"));
+    private static final Key<String> BODY = Key.of("body", Kinds.lineOrEmpty(1000), Words.of("success.body"))
+            .orAbsent(Words.of("success.body.default"));
     private static final Key<HtmlPage> HTML_PAGE = Key.of(
                     "html-page", Kinds.choice(HtmlPage.class), Words.of("success.html-page"))
             .or("accept")
@@ -36,7 +37,11 @@ public record SuccessConfig(StatusSet status, Optional<String> body, HtmlPage ht
         if (status.isEmpty()) {
             section.problem("status", "must list at least one status");
         }
-        return new SuccessConfig(status, section.optional(BODY), section.value(HTML_PAGE));
+        return new SuccessConfig(
+                status,
+                section.optional(BODY),
+                section.value(HTML_PAGE),
+                section.isWritten("status") || section.isWritten("body"));
     }
 
     /** Part of the handler version, so it must not change for an unchanged configuration. */

@@ -57,9 +57,10 @@ public record HttpConfig(
         /** Our JSON envelope, with Standard Webhooks headers. */
         record Envelope(SuccessWhen success) implements Format {
 
-            /** Any 2xx response means done. */
+            /** Any 2xx response means done, unless its body reports an error. */
             public Envelope() {
-                this(new SuccessWhen(IntStream.range(200, 300).boxed().collect(Collectors.toSet()), ""));
+                this(new SuccessWhen(
+                        IntStream.range(200, 300).boxed().collect(Collectors.toSet()), Optional.empty(), false, true));
             }
         }
 
@@ -75,19 +76,17 @@ public record HttpConfig(
      * The response that counts as success.
      *
      * @param statuses any of these statuses
-     * @param body the expected body, ignoring surrounding whitespace and a byte order mark; empty matches any
+     * @param body the expected body, ignoring surrounding whitespace and a byte order mark; absent matches any
      * @param retriesHtmlPage whether an HTML page is a failure where no other rule reads the body
+     * @param retriesErrorBody likewise for an {@link ErrorBody}
      */
-    public record SuccessWhen(Set<Integer> statuses, String body, boolean retriesHtmlPage) {
+    public record SuccessWhen(
+            Set<Integer> statuses, Optional<String> body, boolean retriesHtmlPage, boolean retriesErrorBody) {
         public SuccessWhen {
             statuses = Set.copyOf(statuses);
             if (statuses.isEmpty()) {
                 throw new IllegalArgumentException("success-when names no status, so nothing could ever succeed");
             }
-        }
-
-        public SuccessWhen(Set<Integer> statuses, String body) {
-            this(statuses, body, false);
         }
     }
 

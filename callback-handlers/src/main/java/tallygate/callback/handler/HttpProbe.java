@@ -81,7 +81,9 @@ public final class HttpProbe implements OutcomeProbe {
                 body));
         headers.add(new Header("User-Agent", "Tallygate"));
         return switch (calls.call(new HttpCall("POST", target, headers, body))) {
-            case Called.Answered answer when answer.status() == OK && !answer.isCut() -> read(answer.body());
+            case Called.Answered answer
+            when answer.status() == OK && !answer.isCut() ->
+                ErrorBody.describe(answer).map(this::noResults).orElseGet(() -> read(answer.body()));
             case Called.Answered answer -> noResults("HTTP " + answer.status());
             case Called.NotSent notSent -> noResults(notSent.why());
             case Called.NoAnswer(String why) -> noResults(why);

@@ -61,14 +61,20 @@ final class ResponseClassifier {
             return Optional.empty();
         }
         Optional<Outcome> done = Optional.of(new Outcome.Done("HTTP " + status));
-        if (!success.body().isEmpty()) {
-            return !answer.isCut() && success.body().strip().equals(trimmedBody(answer)) ? done : Optional.empty();
+        if (success.body().isPresent()) {
+            return !answer.isCut() && success.body().get().strip().equals(trimmedBody(answer))
+                    ? done
+                    : Optional.empty();
         }
         if (providerTest.isPresent()) {
             return providerTest.get().test(trimmedBody(answer))
                     ? done
                     : Optional.of(new Outcome.Unknown(
                             describe(answer) + ", whose body the provider would not count as success"));
+        }
+        Optional<String> error = success.retriesErrorBody() ? ErrorBody.describe(answer) : Optional.empty();
+        if (error.isPresent()) {
+            return Optional.of(new Outcome.Unknown(error.get()));
         }
         return success.retriesHtmlPage() && isHtmlPage(trimmedBody(answer))
                 ? Optional.of(new Outcome.Unknown(describe(answer) + ", an HTML page, such as a maintenance page"))

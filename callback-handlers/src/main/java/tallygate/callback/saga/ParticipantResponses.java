@@ -3,6 +3,8 @@ package tallygate.callback.saga;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.Optional;
+import tallygate.callback.handler.ErrorBody;
 import tallygate.callback.outbound.Called;
 import tallygate.callback.provider.read.JsonReader;
 import tallygate.callback.provider.read.JsonValue;
@@ -32,7 +34,7 @@ final class ParticipantResponses {
                 new Reply.Later(description + ": check the participant's credentials and path", Duration.ZERO);
             default ->
                 switch (status / 100) {
-                    case 2 -> done(answer);
+                    case 2 -> errorInBody(answer).orElseGet(() -> done(answer));
                     case 4 -> new Reply.Failed(reason(description, answer), json(answer));
                     case 3 -> new Reply.Later(description + ", redirects are not followed", Duration.ZERO);
                     default -> new Reply.Unknown(description);
@@ -42,6 +44,10 @@ final class ParticipantResponses {
 
     private static Duration atLeastDefault(Duration requested) {
         return requested.isPositive() ? requested : Duration.ofSeconds(1);
+    }
+
+    private static Optional<Reply> errorInBody(Called.Answered answer) {
+        return ErrorBody.describe(answer).map(Reply.Unknown::new);
     }
 
     /** A success with an unparsable result is unknown, so it is queried or resent. */
@@ -100,7 +106,10 @@ final class ParticipantResponses {
             return new Reply.Unknown("HTTP " + answer.status() + " to a status query");
         }
         try {
-            return parseStatus(JsonReader.read(new String(answer.body(), StandardCharsets.UTF_8)), pollInterval);
+            JsonValue body = JsonReader.read(new String(answer.body(), StandardCharsets.UTF_8));
+            Reply reply = parseStatus(body, pollInterval);
+            // A step that has failed may well give its reason beside a code.
+            return reply instanceof Reply.Failed ? reply : errorInBody(answer).orElse(reply);
         } catch (UnreadableException _) {
             return new Reply.Unknown("HTTP 200 to a status query, with a body that is not JSON");
         }

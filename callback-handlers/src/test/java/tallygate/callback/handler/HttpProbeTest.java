@@ -92,6 +92,7 @@ class HttpProbeTest {
                 "",
                 "not json",
                 "[]",
+                "{\"code\":500,\"msg\":\"x\",\"answers\":[{\"taskId\":\"1\",\"applied\":true}]}",
                 "{\"answers\":false}",
                 "{\"answers\":[{\"taskId\":\"x\",\"applied\":false}]}"
             })

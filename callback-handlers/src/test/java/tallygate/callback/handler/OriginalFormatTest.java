@@ -70,7 +70,7 @@ class OriginalFormatTest {
                 new Header("Expect", "100-continue"));
         assertThat(send(
                         "/notify.php?key=1",
-                        new HttpConfig.SuccessWhen(Set.of(200), ""),
+                        new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), false, false),
                         callback("PUT", "/callbacks/shop?a=1&b=%2B", headers, "a=1&b=%2B")))
                 .isInstanceOf(Outcome.Done.class);
         Receiver.Got got = script.got().getFirst();
@@ -89,7 +89,7 @@ class OriginalFormatTest {
     void aGetCallbackStaysAGet() throws InterruptedException {
         send(
                 "/notify.php",
-                new HttpConfig.SuccessWhen(Set.of(200), ""),
+                new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), false, false),
                 callback("GET", "/callbacks/shop?trade_no=1", List.of(), ""));
         assertThat(script.got().getFirst().method()).isEqualTo("GET");
         assertThat(script.got().getFirst().uri()).hasToString("/notify.php?trade_no=1");
@@ -113,21 +113,29 @@ class OriginalFormatTest {
             })
     void requiresConfiguredSuccessResponse(int status, String body, String outcome) throws InterruptedException {
         script(status, body);
-        Outcome got =
-                send("/", new HttpConfig.SuccessWhen(Set.of(200), "success"), callback("POST", "/", List.of(), "x"));
+        Outcome got = send(
+                "/",
+                new HttpConfig.SuccessWhen(Set.of(200), Optional.of("success"), false, false),
+                callback("POST", "/", List.of(), "x"));
         assertThat(got.getClass().getSimpleName()).isEqualTo(outcome);
     }
 
     @Test
     void ignoresBomAndLineBreaksInResponse() throws InterruptedException {
         script(200, "\uFEFF\n success\r\n");
-        assertThat(send("/", new HttpConfig.SuccessWhen(Set.of(200), "success"), callback("POST", "/", List.of(), "x")))
+        assertThat(send(
+                        "/",
+                        new HttpConfig.SuccessWhen(Set.of(200), Optional.of("success"), false, false),
+                        callback("POST", "/", List.of(), "x")))
                 .isInstanceOf(Outcome.Done.class);
     }
 
     private Outcome sendRetryingPages(String body) throws InterruptedException {
         script(200, body);
-        return send("/", new HttpConfig.SuccessWhen(Set.of(200), "", true), callback("POST", "/", List.of(), "x"));
+        return send(
+                "/",
+                new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), true, false),
+                callback("POST", "/", List.of(), "x"));
     }
 
     @ParameterizedTest
@@ -165,13 +173,19 @@ class OriginalFormatTest {
     @Test
     void oversizedResponseIsNotSuccess() throws InterruptedException {
         script(200, "success" + " ".repeat(70_000));
-        assertThat(send("/", new HttpConfig.SuccessWhen(Set.of(200), "success"), callback("POST", "/", List.of(), "x")))
+        assertThat(send(
+                        "/",
+                        new HttpConfig.SuccessWhen(Set.of(200), Optional.of("success"), false, false),
+                        callback("POST", "/", List.of(), "x")))
                 .isEqualTo(new Outcome.Unknown("HTTP 200 (more than 65536 bytes), which does not match success-when"));
     }
 
     @Test
     void cannotForwardTaskWithoutCallback() throws InterruptedException {
-        assertThat(send("/", new HttpConfig.SuccessWhen(Set.of(200), ""), callback("", "", List.of(), "")))
+        assertThat(send(
+                        "/",
+                        new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), false, false),
+                        callback("", "", List.of(), "")))
                 .isInstanceOf(Outcome.Permanent.class);
         assertThat(script.got()).isEmpty();
     }
@@ -179,7 +193,10 @@ class OriginalFormatTest {
     @Test
     void blocksHeaderInjection() throws InterruptedException {
         var smuggled = List.of(new Header("X-A", "1\r\nX-Admin: yes"));
-        assertThat(send("/", new HttpConfig.SuccessWhen(Set.of(200), ""), callback("POST", "/", smuggled, "x")))
+        assertThat(send(
+                        "/",
+                        new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), false, false),
+                        callback("POST", "/", smuggled, "x")))
                 .isInstanceOf(Outcome.Permanent.class);
         assertThat(script.got()).isEmpty();
     }
@@ -194,7 +211,7 @@ class OriginalFormatTest {
         String endpoint = callback("POST", "/", List.of(), "").endpoint();
         send(
                 url,
-                new HttpConfig.SuccessWhen(Set.of(200), ""),
+                new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), false, false),
                 callback("POST", "/callbacks/" + endpoint + suffix, List.of(), "{}"));
         assertThat(script.got().getFirst().uri()).hasToString(expected);
     }
@@ -204,7 +221,7 @@ class OriginalFormatTest {
         script(500, "HTTP_AUTHORIZATION=tok\\/en-123 verif=hash-456 key=query-789 kept");
         var config = new HttpConfig(
                 script.url("/notify.php?key=query-789"),
-                new HttpConfig.Format.Original(new HttpConfig.SuccessWhen(Set.of(200), "")),
+                new HttpConfig.Format.Original(new HttpConfig.SuccessWhen(Set.of(200), Optional.empty(), false, false)),
                 HttpConfig.Timeouts.of(Duration.ofSeconds(5)),
                 List.of(),
                 HttpConfig.Answers.DEFAULT,

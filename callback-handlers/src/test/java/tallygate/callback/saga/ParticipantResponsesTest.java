@@ -43,6 +43,17 @@ class ParticipantResponsesTest {
     }
 
     @Test
+    void anErrorInTheBodyOfA2xxIsUnknown() {
+        var unknown = new Reply.Unknown("HTTP 200 (40 bytes), whose body reports error 500");
+        String body = "{\"state\":\"done\",\"code\":500,\"msg\":\"oops\"}";
+        assertThat(sent(200, body)).isEqualTo(unknown);
+        assertThat(asked(200, body)).isEqualTo(unknown);
+        assertThat(sent(200, "{\"code\":200,\"msg\":\"ok\"}")).isInstanceOf(Reply.Done.class);
+        assertThat(asked(200, "{\"state\":\"failed\",\"code\":409,\"reason\":\"sold out\"}"))
+                .isEqualTo(new Reply.Failed("sold out", ""));
+    }
+
+    @Test
     void retriesTemporaryFailureAfterRequestedDelay() {
         assertThat(sent(503, "", new Header("Retry-After", "7")))
                 .isEqualTo(new Reply.Later("HTTP 503", Duration.ofSeconds(7)));

@@ -132,13 +132,18 @@ public final class Kinds {
 
     /** A non-empty, single-line string. */
     public static Kind<String> line(int lengthMax) {
+        return line(1, lengthMax, "is empty, too long or has several lines");
+    }
+
+    public static Kind<String> lineOrEmpty(int lengthMax) {
+        return line(0, lengthMax, "is too long or has several lines");
+    }
+
+    private static Kind<String> line(int lengthMin, int lengthMax, String otherwise) {
         return TextKind.of(
-                text -> checked(
-                        text,
-                        Pattern.compile("[^\\p{Cntrl}]{1," + lengthMax + "}"),
-                        "is empty, too long or has several lines"),
+                text -> checked(text, Pattern.compile("[^\\p{Cntrl}]{" + lengthMin + "," + lengthMax + "}"), otherwise),
                 Function.identity(),
-                Words.of("kinds.line.format", lengthMax),
+                Words.of("kinds.line.format", lengthMin, lengthMax),
                 Map.of("type", List.of("string", "number", "boolean")));
     }
 

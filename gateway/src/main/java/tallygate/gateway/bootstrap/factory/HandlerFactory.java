@@ -92,8 +92,10 @@ public final class HandlerFactory {
     public static HttpConfig http(HttpHandlerConfig http) {
         var success = new HttpConfig.SuccessWhen(
                 statuses(http.success().status()),
-                http.success().body().orElse(""),
-                http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY);
+                http.success().body(),
+                http.success().htmlPage() == SuccessConfig.HtmlPage.RETRY,
+                http.format() == HttpHandlerConfig.Format.ENVELOPE
+                        && !http.success().isExplicit());
         HttpConfig.Format format = switch (http.format()) {
             case ENVELOPE -> new HttpConfig.Format.Envelope(success);
             case ORIGINAL -> new HttpConfig.Format.Original(success);

@@ -102,6 +102,9 @@ class HttpHandlerSettingsTest {
         "success-when: { html-page: retry }, 200, <html></html>, Unknown",
         "success-when: { html-page: retry }, 200, x, Done",
         "'success-when: { html-page: retry, body: <html>ok</html> }', 200, <html>ok</html>, Done",
+        "'success-when: { status: [200, 204], body: \"\" }', 200, '', Done",
+        "'success-when: { status: [200, 204], body: \"\" }', 200, {}, Unknown",
+        "'success-when: { status: [200, 204], body: \"\" }', 201, '', Unknown",
         "already-done: [409], 409, x, Done",
         "permanent: [500], 500, x, Permanent",
         "retry: [423], 423, x, Retry"
@@ -113,6 +116,20 @@ class HttpHandlerSettingsTest {
                     .as(format)
                     .isEqualTo(outcome);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        format: envelope                                          | Unknown
+        success-when: { html-page: retry }                        | Unknown
+        success-when: { status: 200 }                             | Done
+        success-when: { status: [2xx] }                           | Done
+        success-when: { body: '{"code":500,"msg":"booked"}' }     | Done
+        format: original                                          | Done
+        """)
+    void retriesAnErrorBodyUnlessTheRouteOrTheProviderDefinesSuccess(String keys, String outcome) throws Exception {
+        String url = serve(HttpServer.create(), 200, "{\"code\":500,\"msg\":\"booked\"}");
+        assertThat(deliver(url, keys, "").getClass().getSimpleName()).isEqualTo(outcome);
     }
 
     @Test

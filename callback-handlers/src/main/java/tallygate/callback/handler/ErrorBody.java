@@ -1,0 +1,60 @@
+package tallygate.callback.handler;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tallygate.callback.outbound.Called;
+
+/** Recognises an error that an application reports in the body of a 2xx response: {@code {"code":500,"msg":"…"}}. */
+public final class ErrorBody {
+    private static final JsonFactory JSON = new JsonFactory();
+    private static final Pattern CODE_FIELD = Pattern.compile("(?i)code|status");
+    private static final Pattern ERROR_CODE = Pattern.compile("[45][0-9]{2}");
+    private static final Pattern MESSAGE_FIELD =
+            Pattern.compile("(?i).*(msg|messages?)|err|errors?|error.?desc(ription)?|detail|reason");
+
+    private ErrorBody() {}
+
+    /**
+     * Names the code but never quotes the body; empty if the body reports no error. A message may be null, as an exception's often is.
+     * Parsing stops once both fields are seen, so a stack trace that runs past the size limit hides nothing.
+     */
+    public static Optional<String> describe(Called.Answered answer) {
+        if (answer.body().length == 0) {
+            return Optional.empty();
+        }
+        try (JsonParser json = JSON.createParser(ResponseClassifier.trimmedBody(answer))) {
+            String code = "";
+            boolean hasMessage = false;
+            boolean isObject = json.nextToken() == JsonToken.START_OBJECT;
+            while (isObject && json.nextToken() == JsonToken.FIELD_NAME) {
+                String field = json.currentName();
+                hasMessage |= MESSAGE_FIELD.matcher(field).matches();
+                json.nextToken();
+                if (CODE_FIELD.matcher(field).matches()
+                        && ERROR_CODE.matcher(json.getText()).matches()) {
+                    code = json.getText();
+                }
+                if (hasMessage && !code.isEmpty()) {
+                    return Optional.of(
+                            ResponseClassifier.describe(answer) + ", whose body reports error " + code + advice(code));
+                }
+                json.skipChildren();
+            }
+            return Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static String advice(String code) {
+        return switch (code) {
+            case "401", "403" -> ": a login or CSRF check blocks the path, or the secret is wrong";
+            case "404" -> ": the application does not know the path";
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,78 @@
+package tallygate.callback.handler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.Outcome;
+import tallygate.callback.outbound.Called;
+
+/** An error that comes with status 200 is no delivery. */
+class ErrorBodyTest {
+    private static Outcome outcome(byte[] body, boolean isCut) {
+        return new ResponseClassifier(HttpConfig.Answers.DEFAULT, InstantSource.system())
+                .ofEnvelope(
+                        new Called.Answered(200, List.of(), body, isCut), new HttpConfig.Format.Envelope().success());
+    }
+
+    private static Outcome outcome(String body) {
+        return outcome(body.getBytes(StandardCharsets.UTF_8), false);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"code":500,"msg":"secret"}                                      | 500
+        {"msg":null,"code":500}                                          | 500
+        {"code":"400","message":"secret"}                                | 400
+        {"status":599,"error":{"text":"secret"}}                         | 599
+        {"data":{"code":200},"list":[1],"Code":503,"Message":"secret"}   | 503
+        {"code":0,"status":502,"errorMsg":"secret"}                      | 502
+        {"title":"secret","status":422,"detail":"secret"}                | 422
+        \uFEFF {"code":500,"code":500,"errors":["secret"]}               | 500
+        """)
+    void anErrorCodeBesideAMessageIsUnknownAndNotQuoted(String body, String code) {
+        assertThat(outcome(body))
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.error())
+                                .endsWith("reports error " + code)
+                                .doesNotContain("secret"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "ok",
+                "{\"code\":200}",
+                "{\"code\":0,\"msg\":\"ok\"}",
+                "{\"status\":\"paid\",\"message\":\"ok\"}",
+                "{\"code\":500}",
+                "{\"code\":399,\"msg\":\"x\"}",
+                "{\"code\":600,\"msg\":\"x\"}",
+                "{\"code\":5000,\"msg\":\"x\"}",
+                "{\"code\":[500],\"msg\":\"x\"}",
+                "{\"amount\":500,\"msg\":\"x\"}",
+                "{\"code\":500,\"data\":{\"msg\":\"x\"}}",
+                "{\"msg\":\"ok\",\"data\":{\"code\":500,\"msg\":\"x\"}}",
+                "[{\"code\":500,\"msg\":\"x\"}]",
+                "{\"code\":"
+            })
+    void anythingElseIsDone(String body) {
+        assertThat(outcome(body)).isEqualTo(new Outcome.Done("HTTP 200"));
+    }
+
+    @Test
+    void anErrorIsSeenInAnotherCharsetAndBeforeTheSizeLimit() {
+        assertThat(outcome("{\"msg\":\"系统异常\",\"code\":500}".getBytes(Charset.forName("GBK")), false))
+                .isInstanceOf(Outcome.Unknown.class);
+        assertThat(outcome("{\"code\":500,\"msg\":\"at com.shop.".getBytes(StandardCharsets.UTF_8), true))
+                .isInstanceOf(Outcome.Unknown.class);
+    }
+}
