@@ -31,4 +31,9 @@ public record DiscrepancyRow(
     public String stateLine() {
         return "status=" + status.name().toLowerCase(Locale.ROOT) + " owner=" + owner + " version=" + version;
     }
+
+    /** Whether an operator has resolved it. */
+    public boolean isAccepted() {
+        return status == DiscrepancyStatus.RESOLVED && !resolvedBy.equals(DiscrepancyStore.RECONCILE.name());
+    }
 }

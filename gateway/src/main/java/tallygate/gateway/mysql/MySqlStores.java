@@ -50,6 +50,7 @@ import tallygate.gateway.mysql.payment.MySqlGapReports;
 import tallygate.gateway.mysql.payment.MySqlLedgerCheckStore;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.payment.MySqlPaymentStore;
+import tallygate.gateway.mysql.payment.MySqlStuckEntries;
 import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.reconcile.MySqlFetchStore;
 import tallygate.gateway.mysql.reconcile.MySqlFundStore;
@@ -111,6 +112,7 @@ import tallygate.gateway.saga.SagaDefinitionStore;
 import tallygate.gateway.saga.SagaMonitorStore;
 import tallygate.gateway.saga.SagaStore;
 import tallygate.gateway.selection.SelectionStore;
+import tallygate.gateway.selection.StuckEntryStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.ArrivalStore;
 import tallygate.gateway.task.BackoffStore;
@@ -237,6 +239,10 @@ public final class MySqlStores implements AutoCloseable {
 
     public LedgerCheckStore ledgerCheck() {
         return new MySqlLedgerCheckStore(pool, DISCREPANCIES);
+    }
+
+    public StuckEntryStore stuckEntries() {
+        return new MySqlStuckEntries(pool);
     }
 
     public SelectionStore selections() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.task.TaskId;
 
@@ -86,6 +87,14 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
         return carrier(MAIN, entry.key())
                 .or(() -> carrier(IGNORED, entry.key()))
                 .flatMap(Carrier::task);
+    }
+
+    /** Whether some route has had an entry of the effect, or is going to. */
+    public boolean isRouted(EffectKey effect) {
+        return carriers.stream()
+                .anyMatch(carrier -> !carrier.scope().equals(IGNORED)
+                        && carrier.reachesReceiver()
+                        && EntryRules.correctedEffect(carrier.key()).equals(effect));
     }
 
     Optional<Carrier> carrier(String scope, EffectKey key) {

@@ -51,6 +51,10 @@ public final class StoredPayments {
         return tasks.find(id);
     }
 
+    Optional<TaskContent> content(TaskId id) {
+        return tasks.content(id);
+    }
+
     /** Leaves out held and voided events and those whose payload has expired. Without a payment, the task's own event. */
     List<Evidence.Event> events(Payment payment, TaskId task, UnaryOperator<TaskContent> filter) {
         if (payment.members().isEmpty()) {

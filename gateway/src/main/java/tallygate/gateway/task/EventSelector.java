@@ -54,6 +54,10 @@ public final class EventSelector {
         return ((types.isEmpty() && effects.isEmpty()) || matches(types, type)) && !matches(excluded, type);
     }
 
+    public boolean excludes(String type) {
+        return matches(excluded, type);
+    }
+
     /** Whether an {@code effect:} entry matches the kind. */
     public boolean selectsKind(String kind) {
         return matches(effects, kind);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.EventList;
@@ -32,6 +33,7 @@ import tallygate.gateway.reconcile.statement.Notation;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
+import tallygate.gateway.selection.StuckEntries;
 
 /** The provider accounts of the current configuration, as reconciliation sees them. A reload applies from the next call. */
 public final class ConfiguredAccounts {
@@ -149,6 +151,25 @@ public final class ConfiguredAccounts {
                 .filter(one -> one.name().equals(name))
                 .map(this::target)
                 .findFirst();
+    }
+
+    Optional<StuckEntries.Endpoint> settings(String name) {
+        GatewayConfig current = config.get();
+        return current.endpoints().stream()
+                .filter(endpoint -> endpoint.name().equals(name))
+                .findFirst()
+                .flatMap(endpoint -> bindings.get()
+                        .provider(name)
+                        .map(provider -> new StuckEntries.Endpoint(
+                                endpoint.account(),
+                                EndpointFactory.routing(current, endpoint),
+                                provider,
+                                Stream.concat(Stream.of(endpoint.route()), endpoint.additionalRoutes().stream())
+                                        .flatMap(route -> Stream.ofNullable(
+                                                current.routes().get(route)))
+                                        .map(route -> route.name() + ": " + route.events())
+                                        .collect(Collectors.joining("; ")),
+                                String.join(", ", endpointSetting(endpoint.account(), "order-field")))));
     }
 
     private Account.Target target(EndpointConfig endpoint) {

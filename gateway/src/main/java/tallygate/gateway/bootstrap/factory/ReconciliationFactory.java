@@ -24,6 +24,8 @@ import tallygate.gateway.reconcile.run.ReconciliationNotifier;
 import tallygate.gateway.reconcile.statement.StatementLimits;
 import tallygate.gateway.reconcile.statement.StatementReader;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.selection.StuckEntries;
+import tallygate.gateway.selection.StuckEntriesJob;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
@@ -100,6 +102,16 @@ public final class ReconciliationFactory {
     public GapCheck gapCheck() {
         return new GapCheck(
                 stores.gaps(), recovery("gap-check"), stores.discrepancies(), providerClients(), runtime.clock());
+    }
+
+    public StuckEntriesJob stuckEntries() {
+        var entries = new StuckEntries(
+                SelectionFactory.payments(stores),
+                stores.stuckEntries(),
+                stores.shopIntake(newIds),
+                newIds,
+                accounts::settings);
+        return new StuckEntriesJob(stores.stuckEntries(), entries, stores.discrepancies());
     }
 
     public Backfill backfill() {

@@ -10,6 +10,7 @@ import tallygate.gateway.runtime.IdleBackoff;
 import tallygate.gateway.runtime.IdleBackoff.Rest;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.selection.StuckEntriesJob;
 import tallygate.gateway.selection.UnselectedPaymentsJob;
 
 /** Looks at the database with one statement on behalf of all pollers, which rest until it or this node has work. */
@@ -47,13 +48,22 @@ public final class ActivityWatch implements AutoCloseable {
 
     /** These also have work that it does not show. */
     private static final Map<String, Rest> SLOWED = Map.of(
-            "ledger-history", new Rest(Duration.ofSeconds(1), Duration.ofMinutes(1)),
-            "ledger-check", new Rest(LedgerMonitor.INTERVAL, Duration.ofMinutes(1)),
-            "ledger-sweep", new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
-            "unselected-payments", new Rest(UnselectedPaymentsJob.INTERVAL, Duration.ofSeconds(30)),
-            "payment-inquiry", new Rest(InquiryJob.INTERVAL, Duration.ofSeconds(30)),
-            "ledger-gaps", new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
-            "retention", new Rest(RetentionJob.INTERVAL, Duration.ofMinutes(2)));
+            "ledger-history",
+            new Rest(Duration.ofSeconds(1), Duration.ofMinutes(1)),
+            "ledger-check",
+            new Rest(LedgerMonitor.INTERVAL, Duration.ofMinutes(1)),
+            "ledger-sweep",
+            new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
+            "unselected-payments",
+            new Rest(UnselectedPaymentsJob.INTERVAL, Duration.ofSeconds(30)),
+            "stuck-entries",
+            new Rest(StuckEntriesJob.INTERVAL, Duration.ofSeconds(30)),
+            "payment-inquiry",
+            new Rest(InquiryJob.INTERVAL, Duration.ofSeconds(30)),
+            "ledger-gaps",
+            new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
+            "retention",
+            new Rest(RetentionJob.INTERVAL, Duration.ofMinutes(2)));
 
     private final IdleBackoff backoff;
     private final JobScheduler jobs;

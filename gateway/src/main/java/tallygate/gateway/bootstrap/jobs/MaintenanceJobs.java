@@ -22,6 +22,7 @@ import tallygate.gateway.runtime.BackgroundJob;
 import tallygate.gateway.runtime.JobScheduler;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
+import tallygate.gateway.selection.StuckEntriesJob;
 import tallygate.gateway.selection.UnselectedPaymentsJob;
 import tallygate.gateway.worker.OutageFollowUp;
 
@@ -84,6 +85,12 @@ public final class MaintenanceJobs implements AutoCloseable {
                 unselected.run();
             }
         });
+        StuckEntriesJob stuck = factory.stuckEntries();
+        jobs.definePaced(
+                        "stuck-entries",
+                        StuckEntriesJob.INTERVAL,
+                        () -> stuck.run() ? NextRun.NOW : NextRun.after(StuckEntriesJob.INTERVAL))
+                .start();
         RevocationStore revocations = stores.revocations();
         jobs.definePaced(
                         "key-revocation",

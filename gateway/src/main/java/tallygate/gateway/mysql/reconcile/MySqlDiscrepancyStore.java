@@ -164,8 +164,7 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     public boolean isAccepted(String source, String reference, String kind) {
         return transactor
                 .transaction("find discrepancy", session -> byKey(session, source, reference, kind))
-                .filter(row -> row.status() == DiscrepancyStatus.RESOLVED
-                        && !row.resolvedBy().equals(RECONCILE.name()))
+                .filter(DiscrepancyRow::isAccepted)
                 .isPresent();
     }
 

@@ -1,0 +1,259 @@
+package tallygate.gateway.selection;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import tallygate.callback.Announcement;
+import tallygate.callback.PaymentEvent;
+import tallygate.callback.PaymentFacts;
+import tallygate.callback.provider.BoundProvider;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.task.DedupKey;
+import tallygate.gateway.task.EventRouting;
+import tallygate.gateway.task.IntakeStore;
+import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.RecoveredRequests;
+import tallygate.gateway.task.TaskContent;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.WaitReason;
+
+/**
+ * Tells whether a task's entry cannot reach a receiver, and lets it go if the present configuration allows that.
+ *
+ * @param endpoints the present settings, by name
+ */
+public record StuckEntries(
+        StoredPayments payments,
+        StuckEntryStore store,
+        IntakeStore intake,
+        Supplier<TaskId> newIds,
+        Function<String, Optional<Endpoint>> endpoints) {
+    private static final String NOT_ROUTED = "not-routed";
+    private static final String NO_ORDER = "no-order";
+    private static final String COPY_HELD = "copy-held";
+
+    /**
+     * What decides about an endpoint's entries. Each value of a setting is a cause of its own, so accepting one does not hide a later mistake.
+     *
+     * @param events the {@code events} of its routes, as text
+     * @param orderField its {@code order-field}, as text
+     */
+    public record Endpoint(
+            String account, EventRouting routing, BoundProvider provider, String events, String orderField) {}
+
+    /** @param finding names the cause */
+    record Stuck(
+            TaskRow task,
+            Payment payment,
+            EffectKey effect,
+            Money amount,
+            Endpoint endpoint,
+            DiscrepancyFinding finding) {}
+
+    Optional<TaskRow> task(TaskId id) {
+        return payments.task(id);
+    }
+
+    Optional<Stuck> stuck(TaskRow task) {
+        Optional<Endpoint> endpoint = endpoints.apply(task.endpoint());
+        if (endpoint.isEmpty() || task.payment().ledger().effect().isEmpty()) {
+            return Optional.empty();
+        }
+        EffectKey effect = EffectKey.parse(task.payment().ledger().effect());
+        if (task.payment().awaitsBooking()) {
+            return heldCopy(task, effect, endpoint.get());
+        }
+        Payment payment = payments.find(task.source(), task.payment());
+        Optional<Entry> carried = EntryRules.standing(payment.entries()).values().stream()
+                .filter(entry -> entry.amount().minor() != 0 && entry.effect().equals(effect))
+                .findFirst();
+        if (carried.isEmpty()) {
+            return Optional.empty();
+        }
+        Entry entry = carried.get();
+        String kind = entry.key().kindCode();
+        DiscrepancyFinding finding;
+        if (task.payment().isIgnored()) {
+            if (payment.isRouted(effect) || isWithheldFromPlugin(task, endpoint.get())) {
+                return Optional.empty();
+            }
+            finding = finding(
+                    NOT_ROUTED,
+                    task,
+                    kind + " " + endpoint.get().events(),
+                    Sentence.of(
+                            "stuck.not-routed",
+                            task.endpoint(),
+                            kind,
+                            task.eventType(),
+                            endpoint.get().events()));
+        } else if (entry.order().isEmpty()
+                && !task.payment().forwardsOriginal()
+                && task.status() != TaskStatus.COMPENSATED) {
+            finding = finding(
+                    NO_ORDER, task, endpoint.get().orderField(), Sentence.of("stuck.no-order", task.endpoint()));
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of(new Stuck(task, payment, effect, entry.amount(), endpoint.get(), finding));
+    }
+
+    /** It goes on by itself when its webhook comes. */
+    private Optional<Stuck> heldCopy(TaskRow task, EffectKey effect, Endpoint endpoint) {
+        boolean isHeld = task.status() == TaskStatus.PENDING && task.waitReason() == WaitReason.HELD;
+        if (!isHeld
+                || effect.sign() == 0
+                || payments.content(task.id()).filter(StuckEntries::isCopy).isEmpty()) {
+            return Optional.empty();
+        }
+        var amount = new Money(effect.sign() * task.amountMinor().orElse(0), task.currency());
+        Sentence cause = Sentence.of("stuck.copy-held", task.endpoint(), task.lastError());
+        return Optional.of(new Stuck(
+                task, Payment.EMPTY, effect, amount, endpoint, finding(COPY_HELD, task, task.lastError(), cause)));
+    }
+
+    /** A plugin hears of the money by other events if its route excludes this type, and a recovered copy has a report of its own. */
+    private boolean isWithheldFromPlugin(TaskRow task, Endpoint endpoint) {
+        return task.payment().forwardsOriginal()
+                && (endpoint.routing().main().events().excludes(task.eventType())
+                        || payments.content(task.id())
+                                .filter(StuckEntries::isCopy)
+                                .isPresent());
+    }
+
+    private static boolean isCopy(TaskContent content) {
+        return content.request().remoteAddress().startsWith(RecoveredRequests.MARK);
+    }
+
+    private static DiscrepancyFinding finding(String kind, TaskRow task, String setting, Sentence cause) {
+        return new DiscrepancyFinding(
+                kind,
+                task.source(),
+                (task.endpoint() + " " + setting).strip(),
+                "delivery",
+                OptionalLong.of(task.id().value()),
+                "",
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                "",
+                cause.english(),
+                Optional.empty(),
+                cause,
+                DiscrepancyFinding.Delivery.UNAVAILABLE);
+    }
+
+    /** @return whether the entry is on its way now */
+    boolean release(Stuck stuck) {
+        boolean isReleased = false;
+        for (Payment.Member member : stuck.payment().members()) {
+            Optional<TaskRow> task = payments.task(member.task())
+                    .filter(row ->
+                            !row.payment().isFollowUp() && !stuck.payment().isVoided(member.eventId()));
+            Optional<TaskContent> content = task.flatMap(row -> payments.content(row.id()));
+            if (task.isEmpty() || content.isEmpty()) {
+                continue;
+            }
+            if (stuck.finding().kind().equals(NOT_ROUTED)) {
+                isReleased |= route(stuck, task.get(), content.get());
+            } else if (assignOrder(stuck, task.get(), content.get())) {
+                return true;
+            }
+        }
+        return isReleased;
+    }
+
+    /** Reads the event again, with the present {@code order-field}. */
+    private boolean assignOrder(Stuck stuck, TaskRow task, TaskContent content) {
+        Optional<String> order = stuck.endpoint().provider().readProven(content.request()).stream()
+                .filter(event -> event.eventId().equals(RecoveredRequests.providerId(task.eventId()))
+                        && event.facts().orderRank() == PaymentFacts.ORDER_FIELD_RANK
+                        && !event.facts().inheritsOrder())
+                .map(PaymentEvent::bizId)
+                .filter(named -> !named.isEmpty())
+                .findFirst();
+        return order.isPresent() && store.assign(stuck.task().id(), order.get());
+    }
+
+    /** Stores an ignored event that reports the entry again, for each route that selects it now. Booking does the rest. */
+    private boolean route(Stuck stuck, TaskRow task, TaskContent content) {
+        Optional<PaymentEvent> event = stuck.payment().facts().stream()
+                .filter(fact -> task.payment().isIgnored()
+                        && fact.eventId().equals(task.eventId())
+                        && fact.reports(stuck.effect()))
+                .findFirst()
+                .flatMap(fact -> store.digest(task.id()).map(digest -> event(task, fact, digest, content)));
+        // As a webhook, a second report of a direct debit would be a new collection.
+        boolean isRecovered = task.payment().isRecovered() || task.payment().basis() == PaymentFacts.Basis.LATEST_STATE;
+        var origin = new EventRouting.Origin(
+                PaymentInfo.Flag.RECONSTRUCTED.when(isRecovered), task.payment().batchId());
+        List<EventRouting.Routed> selected = event.stream()
+                .flatMap(stored ->
+                        stuck.endpoint().routing().route(stuck.endpoint().account(), stored, origin).stream())
+                .filter(routed ->
+                        !routed.payment().isIgnored() && !(routed.payment().forwardsOriginal() && isCopy(content)))
+                .toList();
+        for (EventRouting.Routed routed : selected) {
+            var again = new NewTask(
+                    newIds.get(),
+                    routed.source(),
+                    task.endpoint(),
+                    task.provider(),
+                    routed.route(),
+                    routed.event(),
+                    routed.effectKey(),
+                    content.request(),
+                    new NewTask.Start.Due(),
+                    routed.payment());
+            var key = new DedupKey(routed.source(), RecoveredRequests.idAfterCopy(task.eventId()));
+            intake.insert(
+                    List.of(routed.payment().isOnAdditionalRoute() ? again : again.withKey(key)), 0, Duration.ZERO);
+        }
+        return !selected.isEmpty();
+    }
+
+    private static PaymentEvent event(TaskRow task, Fact fact, byte[] digest, TaskContent content) {
+        PaymentInfo info = task.payment();
+        var report = fact.report().orElseThrow();
+        return new PaymentEvent(
+                task.eventId(),
+                task.eventType(),
+                task.bizType(),
+                fact.reference().order(),
+                task.providerTxnId(),
+                "",
+                report.amount().map(amount -> OptionalLong.of(amount.minor())).orElse(OptionalLong.empty()),
+                task.currency(),
+                "",
+                Optional.of(fact.time()),
+                Optional.of(new PaymentEvent.Effect(
+                        report.effect().kindCode(), report.effect().reference())),
+                digest,
+                content.content(),
+                "",
+                new PaymentFacts(
+                        info.paymentId(),
+                        info.ids(),
+                        false,
+                        info.basis(),
+                        info.reverses(),
+                        info.uncapturedMinor(),
+                        info.mode(),
+                        "",
+                        "",
+                        info.ledger().orderRank(),
+                        Announcement.NOTHING));
+    }
+}

@@ -1,0 +1,162 @@
+package tallygate.gateway.selection;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.discrepancy.DiscrepancyStatus;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.selection.StuckEntryStore.Total;
+import tallygate.gateway.selection.StuckEntryStore.Watched;
+import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskRow;
+import tallygate.gateway.task.TaskStatus;
+
+/**
+ * Reports the entries that cannot reach a receiver, with one discrepancy per cause, and delivers what an open one covers once the
+ * configuration allows it. Resolving the discrepancy accepts the cause: its entries stay where they are, and so do later ones.
+ */
+public final class StuckEntriesJob {
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private static final Logger log = LoggerFactory.getLogger(StuckEntriesJob.class);
+
+    private final StuckEntryStore store;
+    private final StuckEntries entries;
+    private final DiscrepancyStore discrepancies;
+
+    /** The reports whose entries have changed in this run, with their finding. */
+    private final Map<Long, DiscrepancyFinding> changed = new HashMap<>();
+
+    public StuckEntriesJob(StuckEntryStore store, StuckEntries entries, DiscrepancyStore discrepancies) {
+        this.store = store;
+        this.entries = entries;
+        this.discrepancies = discrepancies;
+    }
+
+    /** @return whether there may be more to do at once */
+    public boolean run() {
+        boolean hasMore = store.scan(task -> isolated(task, () -> examine(task)));
+        int reported = changed.size();
+        for (Watched entry : store.next()) {
+            isolated(entry.task(), () -> recheck(entry));
+        }
+        hasMore |= changed.size() > reported;
+        changed.forEach(this::refresh);
+        changed.clear();
+        return hasMore;
+    }
+
+    /** A damaged payment has a report of its own, and must not hide the others. */
+    private static void isolated(TaskId task, Runnable work) {
+        try {
+            work.run();
+        } catch (IllegalArgumentException | StoreException e) {
+            if (e instanceof StoreException failure && failure.kind() != StoreException.Kind.REFUSED) {
+                throw failure;
+            }
+            log.warn("task={} its payment cannot be read: {}", task, e.getMessage());
+        }
+    }
+
+    private void examine(TaskId id) {
+        Optional<TaskRow> task = entries.task(id);
+        Optional<StuckEntries.Stuck> found = task.flatMap(entries::stuck);
+        if (found.isEmpty() && task.filter(StuckEntriesJob::awaitsBooking).isPresent()) {
+            store.watch(new Watched("unbooked:" + id, id, 0), new Money(0, ""));
+        }
+        found.ifPresent(stuck -> {
+            DiscrepancyFinding finding = stuck.finding();
+            if (!discrepancies.isAccepted(finding.source(), finding.reference(), finding.kind())) {
+                long report = changed.entrySet().stream()
+                        .filter(known -> isSameCause(known.getValue(), finding))
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElseGet(() -> discrepancies.open(finding).id());
+                store.watch(new Watched(stuck.task().source() + ":" + stuck.effect(), id, report), stuck.amount());
+                changed.put(report, finding);
+            }
+        });
+    }
+
+    private static boolean isSameCause(DiscrepancyFinding one, DiscrepancyFinding other) {
+        return one.source().equals(other.source())
+                && one.reference().equals(other.reference())
+                && one.kind().equals(other.kind());
+    }
+
+    private static boolean awaitsBooking(TaskRow task) {
+        return task.status() == TaskStatus.PENDING && task.payment().awaitsBooking();
+    }
+
+    /** Leaves the entries of a report that an operator has taken on, who may be booking them by hand. */
+    private void recheck(Watched entry) {
+        Optional<TaskRow> task = entries.task(entry.task());
+        if (entry.discrepancy() == 0) {
+            if (task.filter(StuckEntriesJob::awaitsBooking).isEmpty()) {
+                examine(entry.task());
+                store.forget(entry);
+            }
+            return;
+        }
+        Optional<DiscrepancyRow> report =
+                discrepancies.find(entry.discrepancy()).filter(row -> !row.isAccepted());
+        if (report.isEmpty()) {
+            store.forget(entry);
+            return;
+        }
+        // An entry stays reported after its task has expired.
+        boolean isFree = task.isPresent()
+                && entries.stuck(task.get())
+                        .map(stuck -> report.get().status() == DiscrepancyStatus.OPEN && entries.release(stuck))
+                        .orElse(true);
+        if (isFree) {
+            store.forget(entry);
+        }
+        // Another node may have resolved the report just as this entry was added.
+        if (isFree || report.get().status() == DiscrepancyStatus.RESOLVED) {
+            changed.put(entry.discrepancy(), report.get().finding());
+        }
+    }
+
+    private void refresh(long report, DiscrepancyFinding cause) {
+        List<Total> totals = store.totals(report);
+        if (totals.isEmpty()) {
+            discrepancies.explain(
+                    cause.source(), cause.reference(), cause.kind(), "Nothing is held up by this any more.");
+            return;
+        }
+        Sentence sentence = Sentence.of(
+                "stuck.total",
+                totals.stream().mapToLong(Total::entries).sum(),
+                totals.stream().map(total -> total.amount().text()).collect(Collectors.joining(", ")),
+                cause.sentence().key().equals("stuck.total")
+                        ? cause.sentence().arguments().getLast()
+                        : cause.sentence());
+        Optional<Money> amount = Optional.of(totals.getFirst().amount()).filter(_ -> totals.size() == 1);
+        discrepancies.open(new DiscrepancyFinding(
+                cause.kind(),
+                cause.source(),
+                cause.reference(),
+                cause.statement(),
+                cause.task(),
+                "",
+                amount.map(sum -> OptionalLong.of(sum.minor())).orElse(OptionalLong.empty()),
+                OptionalLong.empty(),
+                amount.map(Money::currency).orElse(""),
+                sentence.english(),
+                Optional.empty(),
+                sentence,
+                DiscrepancyFinding.Delivery.UNAVAILABLE));
+    }
+}

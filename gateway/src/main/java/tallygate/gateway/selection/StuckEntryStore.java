@@ -1,0 +1,45 @@
+package tallygate.gateway.selection;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.task.TaskId;
+
+/** Stores which entries each report of {@link StuckEntriesJob} covers. Every method may throw {@link tallygate.gateway.task.StoreException}. */
+public interface StuckEntryStore {
+    /**
+     * An entry that is watched.
+     *
+     * @param key the entry's effect key, or a stand-in while its task waits to be booked
+     * @param discrepancy the report that covers it; 0 for none
+     */
+    record Watched(String key, TaskId task, long discrepancy) {}
+
+    /** What a report covers, in one currency. */
+    record Total(long entries, Money amount) {}
+
+    /**
+     * Hands over the next tasks that are ignored or have no order although they carry an entry, or that wait to be booked. The first call
+     * on a database starts at its own time, so that the tasks of earlier versions are left alone.
+     *
+     * @return whether there may be more
+     */
+    boolean scan(Consumer<TaskId> examine);
+
+    /** Those that were checked longest ago. They count as checked now. */
+    List<Watched> next();
+
+    /** Changes nothing if the entry is watched already. */
+    void watch(Watched entry, Money amount);
+
+    void forget(Watched entry);
+
+    List<Total> totals(long discrepancy);
+
+    /** The digest by which a redelivery of the task's event is recognised. */
+    Optional<byte[]> digest(TaskId task);
+
+    /** Gives the task's payment an order, as an operator would, with an audit entry. Returns whether it did. */
+    boolean assign(TaskId task, String order);
+}

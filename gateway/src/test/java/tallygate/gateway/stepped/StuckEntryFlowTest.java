@@ -1,0 +1,194 @@
+package tallygate.gateway.stepped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.gateway.stepped.StubReceiver.Reply;
+
+/** Money that no route takes, or that has no order, is reported once per cause and goes out when the cause is removed. */
+@Tag("mysql")
+class StuckEntryFlowTest {
+    private static final String TYPO = "events: [payment_intent.suceeded],";
+
+    private SteppedGateway gateway;
+
+    private static String config(String endpoint, String route) {
+        return """
+            endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], %s route: orders }]
+            routes:
+              orders: { %s handler: { kind: http, url: "RECEIVER/orders" } }
+              points: { events: ["effect:paid"], handler: { kind: http, url: "RECEIVER/points" } }
+              plugin: { events: ["!refund.*"], handler: { kind: http, url: "RECEIVER/plugin", format: original } }
+            """.formatted(endpoint, route);
+    }
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, config("", TYPO));
+        gateway.receiver()
+                .respond(
+                        "/orders",
+                        call -> Reply.of(call.json().path("bizId").asText().isEmpty() ? 425 : 204));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try (var closing = gateway) {
+            assertThat(closing.command("ledger", "verify").exit()).isZero();
+        }
+    }
+
+    private void send(String... events) throws Exception {
+        for (String event : events) {
+            assertThat(gateway.stripe("shop", event)).isEqualTo(200);
+        }
+        settle();
+    }
+
+    private void settle() {
+        gateway.advance(Duration.ofSeconds(60));
+    }
+
+    private void reload(String endpoint, String route) throws Exception {
+        gateway.reload(config(endpoint, route));
+        settle();
+    }
+
+    private String renewal(String id, String customer) {
+        return gateway.payment(id, 1900).replaceFirst("\"metadata\":\\{.*?}", "\"customer\":\"" + customer + "\"");
+    }
+
+    private List<JsonNode> open() {
+        return gateway.get("/api/v1/discrepancies?status=open")
+                .json()
+                .path("items")
+                .valueStream()
+                .toList();
+    }
+
+    private void accept() {
+        JsonNode report = open().getFirst();
+        var response = gateway.post(
+                "/api/v1/discrepancies/" + report.path("id").asText() + "/resolve",
+                "{\"version\":" + report.path("version") + ",\"reason\":\"as intended\"}");
+        assertThat(response.status()).as(response.body()).isBetween(200, 204);
+    }
+
+    @Test
+    void aTypoInEventsIsReportedOnceAndItsPaymentsGoOutWhenItIsCorrected() throws Exception {
+        String first = gateway.payment("A", 1200);
+        send(first, gateway.payment("B", 800));
+        gateway.restart();
+        send(gateway.payment("C", 500));
+        assertThat(open()).singleElement().satisfies(report -> {
+            assertThat(report.path("kind").asText()).isEqualTo("not-routed");
+            assertThat(report.path("detail").asText())
+                    .contains("3, for 25.00 USD", "events", "payment_intent.suceeded");
+        });
+
+        reload("", "events: [payment_intent.succeeded],");
+        send(first);
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 1200L, "B", 800L, "C", 500L));
+        assertThat(gateway.receiver().requests("/orders"))
+                .extracting(call -> call.json().path("eventId").asText() + " " + call.key())
+                .containsExactlyInAnyOrder("evt_A shop:paid:pi_A", "evt_B shop:paid:pi_B", "evt_C shop:paid:pi_C");
+        assertThat(open()).isEmpty();
+        assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry")).isEqualTo(2500);
+    }
+
+    @Test
+    void anAddedRouteGetsThemAndAnAcceptedCauseStaysWhereItIs() throws Exception {
+        send(gateway.payment("accepted", 100));
+        accept();
+        send(gateway.payment("later", 200));
+        assertThat(open()).isEmpty();
+
+        reload("", "events: [another.typo],");
+        String reported = gateway.payment("reported", 400);
+        send(reported);
+        assertThat(open()).hasSize(1);
+        reload("additional-routes: [points],", "events: [another.typo],");
+        gateway.restart();
+        send(reported, gateway.payment("routed", 800));
+
+        assertThat(gateway.receiver().orders("/points")).isEqualTo(Map.of("reported", 400L, "routed", 800L));
+        assertThat(gateway.number("SELECT COUNT(*) FROM callback_conflict")).isZero();
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void renewalsWithoutAnOrderGoOutOnceOrderFieldNamesIt() throws Exception {
+        reload("", "");
+        send(renewal("1", "cus_1"), renewal("2", "cus_1"), renewal("3", "cus_2"));
+        assertThat(open()).singleElement().satisfies(report -> {
+            assertThat(report.path("kind").asText()).isEqualTo("no-order");
+            assertThat(report.path("detail").asText()).contains("3, for 57.00 USD", "order-field");
+        });
+
+        reload("order-field: customer,", "");
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("cus_1", 3800L, "cus_2", 1900L));
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void acceptedEntriesAndThoseOfAnEarlierVersionGetNoOrderUnasked() throws Exception {
+        reload("", "");
+        assertThat(gateway.stripe("shop", renewal("old", "cus_1"))).isEqualTo(200);
+        gateway.runUntilIdle().execute("DELETE FROM retention_mark WHERE name = 'stuck-entries'");
+        settle();
+        assertThat(open()).isEmpty();
+        send(renewal("accepted", "cus_2"));
+        accept();
+
+        reload("order-field: customer,", "");
+
+        assertThat(gateway.receiver().orders("/orders")).isEmpty();
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aHeldCopyIsReportedUntilItsWebhookComes() throws Exception {
+        gateway.reload(config("opened: 2020-01-01,", "").replace("route: orders", "route: plugin")
+                + "statements: { shop: { format: stripe, recover: statement } }\n");
+        String day = gateway.now().minus(Duration.ofDays(2)).toString().substring(0, 10);
+        gateway.post("/api/v1/statements/shop?name=report.csv&day=" + day, """
+            balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]
+            txn_A,%s 10:00:00,usd,12.00,1.00,11.00,charge,ch_A,pi_A,A
+            """.formatted(day));
+        gateway.post("/api/v1/statements/shop/" + day + "/run", "{}");
+        settle();
+        assertThat(open()).singleElement().satisfies(report -> {
+            assertThat(report.path("kind").asText()).isEqualTo("copy-held");
+            assertThat(report.path("detail").asText()).contains("1, for 12.00 USD", "needs the original callback");
+        });
+
+        send(gateway.payment("A", 1200));
+
+        assertThat(gateway.receiver().requests("/plugin")).hasSize(1);
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aPluginNeedsNoOrderAndNoEventThatItsRouteExcludes() throws Exception {
+        gateway.reload(config("", "").replace("route: orders", "route: plugin"));
+
+        send(renewal("1", "cus_1"), """
+            {"id":"evt_re","type":"refund.created","data":{"object":{"id":"re_1","object":"refund","payment_intent":"pi_1",\
+            "amount":500,"currency":"usd","status":"succeeded"}}}\
+            """);
+
+        assertThat(gateway.receiver().requests("/plugin")).hasSize(1);
+        assertThat(open()).isEmpty();
+    }
+}
