@@ -14,6 +14,9 @@ public record Announcement(Direction direction, String reference, boolean isDisp
     public static final Announcement NOTHING = new Announcement(Direction.NOTHING, ANY, false, 0);
     public static final Announcement UNKNOWN = new Announcement(Direction.UNKNOWN, ANY, false, 0);
 
+    /** A node of version 0.4.0 reads this as an unknown type. */
+    private static final String STORED_THIN = "UNKNOWN false -1 *";
+
     /** The names are stored. */
     public enum Direction {
         NOTHING,
@@ -37,11 +40,16 @@ public record Announcement(Direction direction, String reference, boolean isDisp
 
     /** The stored form. */
     public String encoded() {
-        return direction + " " + isDispute + " " + totalMinor + " " + reference;
+        return direction == Direction.THIN
+                ? STORED_THIN
+                : direction + " " + isDispute + " " + totalMinor + " " + reference;
     }
 
     /** @throws IllegalArgumentException if the text is not of {@link #encoded} */
     public static Announcement decode(String text) {
+        if (text.equals(STORED_THIN)) {
+            return new Announcement(Direction.THIN, ANY, false, 0);
+        }
         String[] parts = text.split(" ", 4);
         if (parts.length != 4) {
             throw new IllegalArgumentException("the stored announcement is incomplete");

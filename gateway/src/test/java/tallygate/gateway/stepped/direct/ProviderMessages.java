@@ -29,6 +29,8 @@ import tallygate.gateway.stepped.direct.ProviderHistory.Step;
 final class ProviderMessages {
     static final String WECHAT_KEY = "k".repeat(32);
     static final String PAYPAL_WEBHOOK = "WH1";
+
+    @SuppressWarnings("TimeInStaticInitializer") // the certificate is valid for a year
     static final KeyPairs.PemPair PAYPAL_KEY =
             KeyPairs.selfSigned(new SecureRandom(), "messageverificationcerts.paypal.com", Instant.now());
 
