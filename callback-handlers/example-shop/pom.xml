@@ -6,7 +6,7 @@
   <parent><groupId>tallygate</groupId><artifactId>tallygate</artifactId><version>0.5.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>tallygate-example-shop</artifactId>
   <name>Tallygate example shop</name>
-  <description>A Spring Boot and MyBatis shop with a receiver and an order saga. Never distributed.</description>
+  <description>A Spring Boot and MyBatis shop with a receiver and an order saga. The archive has its sources, with archive-pom.xml as their POM.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -30,6 +30,7 @@
       <exclusions><exclusion><groupId>org.springframework.boot</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.13</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version><scope>runtime</scope></dependency>
   </dependencies>
 

@@ -3,6 +3,7 @@ endpoints:
 routes:
   payments:
     handler: { kind: http, url: "http://127.0.0.1:9000/payments", secret: "${env:TALLYGATE_SECRET}" }
+    probe: { url: "http://127.0.0.1:9000/payments", secret: "${env:TALLYGATE_SECRET}" }
 sagas:
   participants:
     shop: { url: "http://127.0.0.1:9000/saga", secret: "${env:TALLYGATE_SECRET}" }

@@ -53,6 +53,26 @@
       <includes><include>*-${project.version}.jar</include></includes>
     </fileSet>
     <fileSet>
+      <directory>../callback-handlers/guard/target</directory>
+      <outputDirectory>lib/sources</outputDirectory>
+      <includes><include>*-${project.version}-sources.jar</include></includes>
+    </fileSet>
+    <fileSet>
+      <directory>../callback-handlers/receiver/target</directory>
+      <outputDirectory>lib/sources</outputDirectory>
+      <includes><include>*-${project.version}-sources.jar</include></includes>
+    </fileSet>
+    <fileSet>
+      <directory>../callback-handlers/spring-boot-starter/target</directory>
+      <outputDirectory>lib/sources</outputDirectory>
+      <includes><include>*-${project.version}-sources.jar</include></includes>
+    </fileSet>
+    <fileSet>
+      <directory>../callback-handlers/example-shop</directory>
+      <outputDirectory>example-shop</outputDirectory>
+      <includes><include>src/**</include><include>tallygate.yaml</include></includes>
+    </fileSet>
+    <fileSet>
       <directory>../config</directory>
       <outputDirectory>config</outputDirectory>
       <includes>
@@ -75,4 +95,13 @@
       </includes>
     </fileSet>
   </fileSets>
+
+  <files>
+    <file>
+      <source>../callback-handlers/example-shop/archive-pom.xml</source>
+      <outputDirectory>example-shop</outputDirectory>
+      <destName>pom.xml</destName>
+      <filtered>true</filtered>
+    </file>
+  </files>
 </assembly>

@@ -1,23 +1,24 @@
 package tallygate.gateway.stepped;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -25,63 +26,35 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.project.Repository;
-import tallygate.project.TestPorts;
 
 /** The example shop as a process behind the gateway. Its tables are in the gateway's database, where triggers and locks inject faults. */
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExampleShopTest {
-    private static final Path SHOP = Repository.root().resolve("callback-handlers/example-shop");
-    private static final Duration START_MAX = Duration.ofMinutes(2);
-
-    private final int port = TestPorts.next();
-    private Path log;
     private SteppedGateway gateway;
-    private Process shop;
+    private ShopProcess shop;
 
+    /** The shop checks timestamps by the real clock, so all tests together may advance the gateway's by less than five minutes. */
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        log = folder.resolve("shop.log");
-        gateway = new SteppedGateway(
-                folder,
-                Files.readString(SHOP.resolve("tallygate.yaml"))
-                        .replaceAll("\\$\\{env:\\w+}", "SECRET")
-                        .replace(":9000", ":" + port));
+        shop = new ShopProcess(folder);
+        gateway = new SteppedGateway(folder, shop.gatewayConfig());
         startShop();
     }
 
     private void startShop() throws IOException {
-        var builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        SHOP.resolve("target/classes") + ":" + SHOP.resolve("target/lib/*"),
-                        "tallygate.example.ExampleShop",
-                        "--server.port=" + port)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
         var database = gateway.database().settings();
-        builder.environment()
-                .putAll(Map.of(
-                        "DB_URL",
-                        database.url(),
-                        "DB_USER",
-                        database.username(),
-                        "DB_PASSWORD",
-                        database.password(),
-                        "TALLYGATE_SECRET",
-                        SteppedGateway.SECRET));
-        shop = builder.start();
-        await().atMost(START_MAX)
-                .failFast(() ->
-                        assertThat(shop.isAlive()).as(Files.readString(log)).isTrue())
-                .ignoreException(java.net.ConnectException.class)
-                .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+        shop.start(database.url(), database.username(), database.password(), "schema.sql");
+    }
+
+    @BeforeEach
+    void hideErrors() throws IOException {
+        shop.setHabits("handler", "wrapper");
     }
 
     @AfterAll
     void stop() throws Exception {
-        shop.destroyForcibly().waitFor();
+        shop.kill();
         gateway.close();
     }
 
@@ -98,23 +71,50 @@ class ExampleShopTest {
     }
 
     @Test
-    void booksOnceThroughAnExceptionAndAResend() throws Exception {
-        addOrder("A");
-        failAfter("UPDATE ON orders");
-        gateway.stripe("stripe", gateway.payment("A", 1000));
+    void endsAtTheRightSumAsAHandlerAWrapperAndALoginWallAreAdded() throws Exception {
+        shop.setHabits("handler");
+        payThroughAnExceptionAndAResend("sum-1");
+        payThroughAKill("sum-2");
+
+        shop.setHabits("handler", "wrapper");
+        payThroughAnExceptionAndAResend("sum-3");
+        payThroughAKill("sum-4");
+
+        shop.setHabits("handler", "wrapper", "wall");
+        addOrder("sum-5");
+        gateway.stripe("stripe", gateway.payment("sum-5", 50));
         gateway.runUntilIdle();
-        assertThat(paid("A")).isZero();
+        assertThat(gateway.column("SELECT status FROM async_task_view WHERE biz_id = 'sum-5'"))
+                .containsExactly("pending");
+
+        shop.setHabits("handler", "wrapper");
+        gateway.advance(Duration.ofSeconds(10));
+        assertThat(gateway.number("SELECT SUM(paid_minor) FROM orders WHERE order_no LIKE 'sum-%'"))
+                .isEqualTo(3850);
+        assertThat(gateway.column("SELECT status FROM async_task_view WHERE biz_id LIKE 'sum-%'"))
+                .hasSize(5)
+                .containsOnly("success");
+    }
+
+    private void payThroughAnExceptionAndAResend(String order) throws Exception {
+        addOrder(order);
+        failAfter("UPDATE ON orders");
+        gateway.stripe("stripe", gateway.payment(order, 1000));
+        gateway.runUntilIdle();
+        assertThat(paid(order)).isZero();
 
         gateway.execute("DROP TRIGGER fault");
         gateway.advance(Duration.ofSeconds(6));
-        assertThat(paid("A")).isEqualTo(1000);
+        assertThat(paid(order)).isEqualTo(1000);
 
         // As after a response that was lost.
-        gateway.execute("UPDATE async_task SET status = 0, next_retry_time = UTC_TIMESTAMP(3) WHERE biz_id = 'A'");
+        gateway.execute(
+                "UPDATE async_task SET status = 0, next_retry_time = UTC_TIMESTAMP(3) WHERE biz_id = '" + order + "'");
         gateway.runUntilIdle();
-        assertThat(gateway.column("SELECT CONCAT(status, ' ', attempts) FROM async_task WHERE biz_id = 'A'"))
+        assertThat(gateway.column(
+                        "SELECT CONCAT(status, ' ', attempts) FROM async_task WHERE biz_id = '" + order + "'"))
                 .containsExactly("2 3");
-        assertThat(paid("A")).isEqualTo(1000);
+        assertThat(paid(order)).isEqualTo(1000);
     }
 
     @Test
@@ -130,30 +130,170 @@ class ExampleShopTest {
         assertThat(paid("B")).isEqualTo(700);
     }
 
-    @Test
-    void booksOnceAfterAKillBetweenTheKeyAndTheBooking() throws Exception {
-        addOrder("C");
+    /** Kills the shop between the key and the booking. */
+    private void payThroughAKill(String order) throws Exception {
+        addOrder(order);
         try (Connection other = gateway.database().connect();
                 Statement lock = other.createStatement();
                 var thread = Executors.newSingleThreadExecutor()) {
             other.setAutoCommit(false);
-            lock.execute("SELECT * FROM orders WHERE order_no = 'C' FOR UPDATE");
-            gateway.stripe("stripe", gateway.payment("C", 900));
+            lock.execute("SELECT * FROM orders WHERE order_no = '" + order + "' FOR UPDATE");
+            gateway.stripe("stripe", gateway.payment(order, 900));
             var delivery = thread.submit(gateway::runUntilIdle);
-            await().atMost(START_MAX).until(() -> {
+            await().atMost(ShopProcess.START_MAX).until(() -> {
                 try (var waiting = lock.executeQuery(
                         "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'UPDATE orders%'")) {
                     return waiting.next();
                 }
             });
-            shop.destroyForcibly().waitFor();
+            shop.kill();
             other.rollback();
             delivery.get();
         }
         startShop();
         gateway.advance(Duration.ofSeconds(30));
 
-        assertThat(paid("C")).isEqualTo(900);
+        assertThat(paid(order)).isEqualTo(900);
+    }
+
+    @Test
+    void behindALoginWallNothingIsDeliveredAndOneAlertNamesTheCause(@TempDir Path folder) throws Exception {
+        shop.setHabits("handler", "wrapper", "wall");
+        try (var walled = new SteppedGateway(folder, shop.gatewayConfig() + """
+            alerts:
+              channels: [{ name: ops, kind: webhook, url: "RECEIVER/alerts", severity: warning }]
+            """)) {
+            for (int i = 0; i < 3; i++) {
+                walled.stripe("stripe", walled.payment("W" + i, 1000));
+            }
+            walled.advance(Duration.ofMinutes(10));
+
+            assertThat(walled.column("SELECT status FROM async_task_view"))
+                    .hasSize(3)
+                    .doesNotContain("success");
+            assertThat(walled.receiver().requests("/alerts"))
+                    .map(alert -> alert.json().toString())
+                    .filteredOn(alert -> alert.contains("payments"))
+                    .singleElement()
+                    .asString()
+                    .contains("401");
+        }
+    }
+
+    @Test
+    void theProbeRedeliversOnlyWhatTheShopHasLost(@TempDir Path folder) throws Exception {
+        try (var probing =
+                new SteppedGateway(folder, shop.gatewayConfig().replace("probe: {", "probe: { after: 5s,"))) {
+            addOrder("kept");
+            addOrder("lost");
+            probing.stripe("stripe", probing.payment("kept", 300));
+            probing.runUntilIdle();
+            gateway.execute("CREATE TABLE backup AS SELECT * FROM applied_effect");
+            probing.stripe("stripe", probing.payment("lost", 400));
+            probing.runUntilIdle();
+            gateway.execute(
+                    "DELETE FROM applied_effect WHERE idempotency_key NOT IN (SELECT idempotency_key FROM backup)");
+            gateway.execute("UPDATE orders SET paid_minor = 0 WHERE order_no = 'lost'");
+
+            probing.advance(Duration.ofMinutes(1));
+
+            assertThat(List.of(paid("kept"), paid("lost"))).containsExactly(300L, 400L);
+            assertThat(probing.metric("tallygate_probe_total", "answer=\"not-applied\""))
+                    .isEqualTo(1);
+            assertThat(probing.metric("tallygate_probe_total", "answer=\"applied\""))
+                    .isEqualTo(2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/payments", "/printed"})
+    void answersOnlyASignedProbeAndKnowsEventsWithoutMoney(String path) throws Exception {
+        addOrder(path);
+        assertThat(shop.isApplied(path, "no-money")).isFalse();
+        assertThat(shop.deliver(path, "no-money", path, 0)).isEqualTo(204);
+        assertThat(shop.isApplied(path, "no-money")).isTrue();
+        assertThat(shop.probe(path, "no-money", "whsec_" + "A".repeat(32)).statusCode())
+                .isEqualTo(401);
+
+        assertThat(shop.deliver(path, "no-money", path, 100))
+                .as("the key is not used up")
+                .isEqualTo(204);
+        assertThat(paid(path)).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"runtime", "checked", "error", "rollback-only", "commit", "deadlock"})
+    void noFailureBecomesASuccess(String failure) throws Exception {
+        for (String path : List.of("/faulty", "/printed")) {
+            String order = path + ":" + failure;
+            addOrder(order);
+            assertThat(List.of(shop.pay(path, order), shop.pay(path, order), shop.pay(path, order)))
+                    .as(path)
+                    .containsExactly(500, 204, 200);
+            assertThat(paid(order)).isEqualTo(100);
+        }
+        String order = "step:" + failure;
+        addOrder(order);
+        assertThat(List.of(shop.perform("/step", order), shop.perform("/step", order)))
+                .containsExactly(500, 200);
+        assertThat(paid(order)).isEqualTo(100);
+        assertThat(List.of(shop.compensate("/step", order), shop.compensate("/step", order)))
+                .containsExactly(500, 200);
+        assertThat(paid(order)).isZero();
+    }
+
+    @Test
+    void eachReceiverBooksTheLongestKeyOnceAlsoAtTheSameTime() throws Exception {
+        addOrder("G");
+        String key = "k".repeat(128);
+        assertThat(shop.deliver("/payments", key, "G", 100)).isEqualTo(204);
+        assertThat(shop.isApplied("/faulty", key)).isFalse();
+
+        List<Callable<Integer>> copies = Stream.of(
+                        "/payments", "/faulty", "/printed", "/payments", "/faulty", "/printed")
+                .<Callable<Integer>>map(path -> () -> shop.deliver(path, key, "G", 100))
+                .toList();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.invokeAll(copies))
+                    .map(Future::resultNow)
+                    .containsExactlyInAnyOrder(200, 200, 200, 200, 204, 204);
+        }
+        assertThat(shop.deliver("/moved", key, "G", 100))
+                .as("under the name of /payments")
+                .isEqualTo(200);
+        assertThat(paid("G")).isEqualTo(300);
+    }
+
+    @Test
+    void sharesTheTableWithAnInstanceOfVersion040() throws Exception {
+        addOrder("H");
+        gateway.execute("INSERT INTO applied_effect (idempotency_key) VALUES ('old')");
+        for (String path : List.of("/payments", "/faulty", "/printed")) {
+            assertThat(shop.isApplied(path, "old")).isTrue();
+            assertThat(shop.deliver(path, "old", "H", 100)).isEqualTo(200);
+        }
+        assertThat(paid("H")).isZero();
+
+        assertThat(shop.deliver("/payments", "new", "H", 100)).isEqualTo(204);
+        assertThatThrownBy(() -> gateway.execute("INSERT INTO applied_effect (idempotency_key) VALUES ('new')"))
+                .hasMessageContaining("Duplicate entry");
+        assertThat(gateway.number("""
+            SELECT COUNT(*) FROM applied_effect WHERE idempotency_key IN
+                (CONCAT('booked:', SHA2('shop/payments\\nnew', 256)), CONCAT('marker:', SHA2('\\nnew', 256)))
+            """))
+                .as("the stored form, which later versions must find")
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aNamedTransactionManagerRollsBackItsOwnDataSource() throws Exception {
+        String order = "second:runtime";
+        addOrder(order);
+        assertThat(List.of(shop.pay("/second", order), shop.pay("/second", order)))
+                .containsExactly(500, 204);
+        assertThat(List.of(shop.perform("/second-step", order), shop.perform("/second-step", order)))
+                .containsExactly(500, 200);
+        assertThat(paid(order)).isEqualTo(200);
     }
 
     @Test
@@ -198,7 +338,7 @@ class ExampleShopTest {
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
     void theManualsSnippetsComeFromTheShop(String language) {
-        String sources = Repository.files(".java", "schema.sql").stream()
+        String sources = Repository.files(".java", ".sql").stream()
                 .filter(file -> file.startsWith("callback-handlers/example-shop"))
                 .map(Repository::text)
                 .collect(Collectors.joining());
@@ -209,7 +349,8 @@ class ExampleShopTest {
                 .toList();
 
         assertThat(snippets)
-                .hasSize(3)
+                .hasSize(4)
                 .allSatisfy(snippet -> assertThat(sources).contains(snippet));
+        assertThat(ShopProcess.printedController(language)).isEqualTo(ShopProcess.printedController("en"));
     }
 }

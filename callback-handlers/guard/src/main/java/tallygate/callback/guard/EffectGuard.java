@@ -3,6 +3,7 @@ package tallygate.callback.guard;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import javax.sql.DataSource;
@@ -12,16 +13,17 @@ import javax.sql.DataSource;
  * concurrent caller with the same key waits for the first. Keys are never deleted.
  */
 public final class EffectGuard {
-    /** The DDL of the table for {@code EffectGuard.on("applied_effect")}. */
+    /** The DDL of the table for {@code EffectGuard.on("applied_effect")}, in MySQL and MariaDB. */
     public static final String TABLE = "CREATE TABLE IF NOT EXISTS applied_effect (\n"
             + "  idempotency_key VARBINARY(128) NOT NULL PRIMARY KEY,\n"
             + "  applied_at      DATETIME(3)    NOT NULL DEFAULT (UTC_TIMESTAMP(3))\n"
             + ") ENGINE = InnoDB\n";
 
     private static final int KEY_BYTES_MAX = 128;
-    private static final int DUPLICATE = 1062;
+    private static final int MYSQL_DUPLICATE = 1062;
+    private static final String UNIQUE_VIOLATION = "23505";
 
-    private final String insert;
+    private final String table;
     private final SeenKeys seen;
 
     private EffectGuard(String table, SeenKeys seen) {
@@ -29,7 +31,7 @@ public final class EffectGuard {
             throw new IllegalArgumentException(
                     "the table name may contain only letters, digits and underscores, was " + table);
         }
-        this.insert = "INSERT INTO " + table + " (idempotency_key) VALUES (?)";
+        this.table = table;
         this.seen = seen;
     }
 
@@ -40,7 +42,7 @@ public final class EffectGuard {
 
     /** Adds a cache that filters most duplicates. The unique index stays authoritative. */
     public EffectGuard behind(SeenKeys quick) {
-        return new EffectGuard(insert.split(" ", 4)[2], quick);
+        return new EffectGuard(table, quick);
     }
 
     /** The work to apply once, on the connection that inserted the key. Must not commit or roll back. */
@@ -98,22 +100,36 @@ public final class EffectGuard {
             throw new IllegalStateException("key and effect need one transaction; turn autocommit off");
         }
         Savepoint before = connection.setSavepoint();
-        try (PreparedStatement statement = connection.prepareStatement(insert)) {
+        try (PreparedStatement statement =
+                connection.prepareStatement("INSERT INTO " + table + " (idempotency_key) VALUES (?)")) {
             statement.setBytes(1, bytes);
             statement.executeUpdate();
         } catch (SQLException e) {
-            if (e.getErrorCode() == DUPLICATE) {
+            if (e.getErrorCode() == MYSQL_DUPLICATE || UNIQUE_VIOLATION.equals(e.getSQLState())) {
+                // PostgreSQL refuses every further statement until then.
+                connection.rollback(before);
                 return Once.BEFORE;
             }
             throw e;
         }
         try {
             effect.apply(connection);
-        } catch (SQLException | RuntimeException | Error e) {
+        } catch (Throwable e) {
             takeBack(connection, before, e);
             throw e;
         }
         return Once.APPLIED;
+    }
+
+    /** Whether the key is stored. */
+    public boolean isApplied(Connection connection, String key) throws SQLException {
+        try (PreparedStatement statement =
+                connection.prepareStatement("SELECT 1 FROM " + table + " WHERE idempotency_key = ?")) {
+            statement.setBytes(1, key.getBytes(StandardCharsets.UTF_8));
+            try (ResultSet rows = statement.executeQuery()) {
+                return rows.next();
+            }
+        }
     }
 
     private static void takeBack(Connection connection, Savepoint before, Throwable cause) {

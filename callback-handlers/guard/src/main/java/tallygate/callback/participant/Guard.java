@@ -7,13 +7,13 @@ import java.sql.SQLException;
 
 /**
  * Makes saga steps idempotent through one table, keyed by the forward request's id and written in the participant's own
- * transaction. A rollback removes the marker along with the work. Requires InnoDB and at least READ COMMITTED.
+ * transaction. A rollback removes the marker along with the work. Requires InnoDB or PostgreSQL, and at least READ COMMITTED.
  *
  * <p>The first statement is an upsert and always takes an exclusive lock, so concurrent requests for a step queue
  * instead of deadlocking on a shared one.
  */
 public final class Guard {
-    /** The DDL of the guard table. */
+    /** The DDL of the guard table, in MySQL and MariaDB. */
     public static final String TABLE = """
         CREATE TABLE IF NOT EXISTS saga_guard (
           request_id     VARBINARY(64) NOT NULL COMMENT 'of the forward request, {saga_id}:s{n}',
@@ -39,6 +39,12 @@ public final class Guard {
             ON DUPLICATE KEY UPDATE visits = visits + 1
         """;
 
+    /** Locks an existing row, and affects none then. */
+    private static final String MARK_POSTGRESQL = """
+        INSERT INTO saga_guard (request_id, status, compensated_by) VALUES (?, ?, ?)
+            ON CONFLICT (request_id) DO UPDATE SET visits = 0 WHERE FALSE
+        """;
+
     private static final String READ = "SELECT status, response FROM saga_guard WHERE request_id = ?";
     private static final String MOVE =
             "UPDATE saga_guard SET status = ?, compensated_by = ?, visits = visits + 1 WHERE request_id = ? AND status"
@@ -47,6 +53,10 @@ public final class Guard {
             "UPDATE saga_guard SET status = ?, response = ?, visits = visits + 1 WHERE request_id = ? AND status = ?";
     private static final String CLEAN =
             "DELETE FROM saga_guard WHERE created_at < CURRENT_TIMESTAMP(3) - INTERVAL ? DAY LIMIT ?";
+    private static final String CLEAN_POSTGRESQL = """
+        DELETE FROM saga_guard WHERE request_id IN
+            (SELECT request_id FROM saga_guard WHERE created_at < now() - make_interval(days => ?) LIMIT ?)
+        """;
 
     /**
      * Call before a forward step. On Go, do the work, {@link #remember} its result if any, and commit.
@@ -173,18 +183,24 @@ public final class Guard {
             throw new IllegalArgumentException(
                     "guard rows must be kept at least " + KEEP_DAYS_MIN + " days, not " + keepDays);
         }
-        try (PreparedStatement statement = connection.prepareStatement(CLEAN)) {
+        try (PreparedStatement statement =
+                connection.prepareStatement(isPostgreSql(connection) ? CLEAN_POSTGRESQL : CLEAN)) {
             statement.setInt(1, keepDays);
             statement.setInt(2, limit);
             return statement.executeUpdate();
         }
     }
 
+    private static boolean isPostgreSql(Connection connection) throws SQLException {
+        return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+    }
+
     private record Row(int status, String response) {}
 
     private static boolean isInserted(Connection connection, String requestId, int status, String by)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(MARK)) {
+        try (PreparedStatement statement =
+                connection.prepareStatement(isPostgreSql(connection) ? MARK_POSTGRESQL : MARK)) {
             statement.setString(1, requestId);
             statement.setInt(2, status);
             statement.setString(3, by);

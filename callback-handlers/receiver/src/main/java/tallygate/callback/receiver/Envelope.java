@@ -4,12 +4,18 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
-/** One delivery. The methods are named like the JSON fields; a text that the delivery lacks is empty. */
+/**
+ * One delivery. The methods are named like the JSON fields; a text that the delivery lacks is empty. Each has a getter for mappers and
+ * JSON loggers, except {@link #payload}, which may hold personal data.
+ */
 public final class Envelope {
     /** Keeps the digits of the provider's decimal amounts. */
     static final ObjectMapper JSON = new ObjectMapper()
@@ -28,19 +34,22 @@ public final class Envelope {
      * @throws IllegalArgumentException if the body is not an envelope
      */
     public static Envelope parse(byte[] body) {
-        Envelope envelope;
-        try {
-            envelope = new Envelope(JSON.readTree(new String(body, StandardCharsets.UTF_8)));
-        } catch (JsonProcessingException e) {
-            // The parser's message would quote the body.
-            throw new IllegalArgumentException("the body is not JSON: "
-                    + e.getClass().getSimpleName() + ". Does the route have format: original?");
-        }
+        Envelope envelope = new Envelope(read(body));
         if (envelope.idempotencyKey().isEmpty()) {
             throw new IllegalArgumentException(
                     "the body has no idempotencyKey. Does the route have format: original, or a body?");
         }
         return envelope;
+    }
+
+    static JsonNode read(byte[] body) {
+        try {
+            return JSON.readTree(new String(body, StandardCharsets.UTF_8));
+        } catch (JsonProcessingException e) {
+            // The parser's message would quote the body.
+            throw new IllegalArgumentException("the body is not JSON: "
+                    + e.getClass().getSimpleName() + ". Does the route have format: original?");
+        }
     }
 
     private String text(String pointer) {
@@ -133,6 +142,79 @@ public final class Envelope {
     /** The provider's content. Forms and XML are one text node. */
     public JsonNode payload() {
         return json.path("payload");
+    }
+
+    public String getBizId() {
+        return bizId();
+    }
+
+    public long getDeltaMinor() {
+        return deltaMinor();
+    }
+
+    public String getCurrency() {
+        return currency();
+    }
+
+    public String getKind() {
+        return kind();
+    }
+
+    public String getPaymentId() {
+        return paymentId();
+    }
+
+    public String getIdempotencyKey() {
+        return idempotencyKey();
+    }
+
+    public String getEffectKey() {
+        return effectKey();
+    }
+
+    public String getRelatedEffectKey() {
+        return relatedEffectKey();
+    }
+
+    public String getTaskId() {
+        return taskId();
+    }
+
+    public String getSource() {
+        return source();
+    }
+
+    public String getEndpoint() {
+        return endpoint();
+    }
+
+    public String getProvider() {
+        return provider();
+    }
+
+    public String getBizType() {
+        return bizType();
+    }
+
+    public String getEventId() {
+        return eventId();
+    }
+
+    public String getEventType() {
+        return eventType();
+    }
+
+    public int getAttempt() {
+        return attempt();
+    }
+
+    public @Nullable Long getAmountMinor() {
+        return amountMinor().isPresent() ? amountMinor().getAsLong() : null;
+    }
+
+    @JsonSerialize(using = ToStringSerializer.class)
+    public Instant getReceivedAt() {
+        return receivedAt();
     }
 
     /** Leaves out the payload, which may hold personal data. */

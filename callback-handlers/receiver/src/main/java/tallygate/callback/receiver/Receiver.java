@@ -1,11 +1,15 @@
 package tallygate.callback.receiver;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Clock;
 import java.util.Optional;
 import tallygate.callback.guard.EffectGuard;
-import tallygate.callback.guard.Once;
 
 /** Verifies a delivery, and books it once in the caller's transaction. It needs the table of {@link EffectGuard#TABLE}. */
 public final class Receiver {
@@ -20,21 +24,52 @@ public final class Receiver {
         boolean apply(Envelope event) throws SQLException;
     }
 
-    private static final class UnknownOrderException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
-
-    private final EffectGuard guard = EffectGuard.on("applied_effect");
+    private final ReceiverKeys keys;
     private final WebhookSecret secret;
     private final Clock clock;
 
+    /** A receiver with the empty name. All such receivers on one database share their keys. */
     public Receiver(String secret) {
-        this(new WebhookSecret(secret), Clock.systemUTC());
+        this("", secret);
+    }
+
+    /** @param name identifies the receiver's keys; under a new name, a delivery that comes again is booked again */
+    public Receiver(String name, String secret) {
+        this(name, new WebhookSecret(secret), Clock.systemUTC());
     }
 
     public Receiver(WebhookSecret secret, Clock clock) {
+        this("", secret, clock);
+    }
+
+    public Receiver(String name, WebhookSecret secret, Clock clock) {
+        this.keys = new ReceiverKeys(name);
         this.secret = secret;
         this.clock = clock;
+    }
+
+    /**
+     * Answers a route's {@code probe} from the table of keys. Call it before {@link #verify}.
+     *
+     * @return the JSON to respond with, under status 200; empty if the request is not a probe that Tallygate signed just now
+     */
+    public Optional<byte[]> answerProbe(Connection connection, WebhookSecret.Headers headers, byte[] body)
+            throws SQLException {
+        JsonNode questions = secret.hasSigned(headers, body, clock.instant())
+                ? Envelope.read(body).get("questions")
+                : null;
+        if (questions == null) {
+            return Optional.empty();
+        }
+        ObjectNode response = Envelope.JSON.createObjectNode();
+        ArrayNode answers = response.putArray("answers");
+        for (JsonNode question : questions) {
+            String key = question.path("idempotencyKey").asText();
+            answers.addObject()
+                    .put("taskId", question.path("taskId").asText())
+                    .put("applied", keys.isBooked(connection, key) || keys.isSkipped(connection, key));
+        }
+        return Optional.of(response.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** @return empty if Tallygate did not sign these bytes just now: respond 401 */
@@ -44,7 +79,11 @@ public final class Receiver {
 
     /** Like {@link #handle}, but accepts an event that moves no money without calling the booking. */
     public int book(Connection transaction, Envelope event, Booking booking) throws SQLException {
-        return event.deltaMinor() == 0 ? DONE : handle(transaction, event, booking);
+        if (event.deltaMinor() != 0) {
+            return handle(transaction, event, booking);
+        }
+        keys.skip(transaction, event.idempotencyKey());
+        return DONE;
     }
 
     /**
@@ -57,18 +96,30 @@ public final class Receiver {
         if (event.deltaMinor() != 0 && event.bizId().isEmpty()) {
             return TOO_EARLY;
         }
+        if (transaction.getAutoCommit()) {
+            throw new IllegalStateException("key and booking need one transaction; turn autocommit off");
+        }
+        Savepoint before = transaction.setSavepoint();
         try {
-            Once once = guard.inside(transaction, event.idempotencyKey(), connection -> {
-                if (!booking.apply(event)) {
-                    throw new UnknownOrderException();
-                }
-            });
-            return once == Once.APPLIED ? DONE : ALREADY_DONE;
-        } catch (UnknownOrderException e) {
-            if (e.getSuppressed().length > 0) {
-                throw new SQLException("the key of an unknown order could not be rolled back", e.getSuppressed()[0]);
+            if (!keys.claim(transaction, event.idempotencyKey())) {
+                return ALREADY_DONE;
             }
-            return TOO_EARLY;
+            if (!booking.apply(event)) {
+                transaction.rollback(before);
+                return TOO_EARLY;
+            }
+            // After a database error that the booking caught, the commit would succeed and keep nothing.
+            if (!keys.isBooked(transaction, event.idempotencyKey())) {
+                throw new SQLException("the transaction was rolled back during the booking");
+            }
+            return DONE;
+        } catch (Throwable failure) {
+            try {
+                transaction.rollback(before);
+            } catch (SQLException e) {
+                failure.addSuppressed(e);
+            }
+            throw failure;
         }
     }
 }

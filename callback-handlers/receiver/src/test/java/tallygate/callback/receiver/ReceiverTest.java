@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Instant;
@@ -76,6 +77,23 @@ class ReceiverTest {
                 .hasMessageContaining("format: original")
                 .hasMessageNotContaining("4242")
                 .hasNoCause();
+    }
+
+    @Test
+    void theGettersShowAJsonLoggerEveryFieldButThePayload() throws IOException {
+        String fields = """
+            "bizId":"A-1","idempotencyKey":"k","effectKey":"e","relatedEffectKey":"r","taskId":"7","source":"s","endpoint":"n","provider":"p",
+            "bizType":"refund","eventId":"evt","eventType":"t","amountMinor":300,"attempt":2,"receivedAt":"2026-01-02T03:04:05Z","test":true\
+            """;
+        String effect = """
+            "kind":"refunded","deltaMinor":-300,"currency":"EUR","paymentId":"pi_1\"\
+            """;
+        Envelope event = Envelope.parse(
+                ("{" + fields + ",\"effect\":{" + effect + "},\"payload\":{\"card\":4242}}").getBytes(UTF_8));
+
+        var json = new ObjectMapper();
+        assertThat(json.readTree(json.writeValueAsString(event)))
+                .isEqualTo(json.readTree("{" + fields + "," + effect + "}"));
     }
 
     @Test

@@ -7,8 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.web.servlet.function.ServerResponse;
 import tallygate.callback.participant.Guard;
 import tallygate.callback.participant.Guarded;
 
@@ -25,7 +23,7 @@ final class ParticipantEndpoint {
         this.transactions = transactions;
     }
 
-    ServerResponse respond(byte[] verifiedBody) throws IOException {
+    Response respond(byte[] verifiedBody) throws IOException {
         JsonNode call = JSON.readTree(verifiedBody);
         String requestId = call.path("requestId").asText();
         if (requestId.isEmpty()) {
@@ -70,15 +68,18 @@ final class ParticipantEndpoint {
         return new Guarded.Refused(reason);
     }
 
-    private ServerResponse compensate(Connection connection, SagaRequest request, String requestId)
-            throws SQLException {
+    private Response compensate(Connection connection, SagaRequest request, String requestId) throws SQLException {
         if (guard.compensate(connection, request.actionId(), requestId) instanceof Guarded.Go) {
             participant.compensate(request);
+            // After a database error that the participant caught, the commit would succeed and keep nothing.
+            if (!guard.state(connection, request.actionId()).equals("compensated")) {
+                throw new SQLException("the transaction was rolled back during the compensation");
+            }
         }
         return json(HttpStatus.OK, "");
     }
 
-    private static ServerResponse response(Guarded state) {
+    private static Response response(Guarded state) {
         return state instanceof Guarded.Refused refused
                 ? json(
                         HttpStatus.CONFLICT,
@@ -86,9 +87,7 @@ final class ParticipantEndpoint {
                 : json(HttpStatus.OK, ((Guarded.DoneBefore) state).response());
     }
 
-    private static ServerResponse json(HttpStatus status, String body) {
-        return ServerResponse.status(status)
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(body.getBytes(StandardCharsets.UTF_8));
+    private static Response json(HttpStatus status, String body) {
+        return new Response(status.value(), body.getBytes(StandardCharsets.UTF_8));
     }
 }

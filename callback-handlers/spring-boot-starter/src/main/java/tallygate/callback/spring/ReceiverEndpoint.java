@@ -1,12 +1,13 @@
 package tallygate.callback.spring;
 
 import java.lang.reflect.Method;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.web.servlet.function.ServerResponse;
 import tallygate.callback.receiver.Envelope;
 import tallygate.callback.receiver.Receiver;
+import tallygate.callback.receiver.WebhookSecret;
 
 /** Serves one {@link PaymentReceiver} method. */
 final class ReceiverEndpoint {
@@ -35,9 +36,13 @@ final class ReceiverEndpoint {
         this.transactions = transactions;
     }
 
-    ServerResponse respond(byte[] verifiedBody) {
-        Envelope event = Envelope.parse(verifiedBody);
-        int status = transactions.run((connection, transaction) -> {
+    Response respond(WebhookSecret.Headers headers, byte[] verifiedBody) {
+        return transactions.run((connection, transaction) -> {
+            Optional<byte[]> answers = receiver.answerProbe(connection, headers, verifiedBody);
+            if (answers.isPresent()) {
+                return new Response(200, answers.get());
+            }
+            Envelope event = Envelope.parse(verifiedBody);
             int result = takesEveryEvent
                     ? receiver.handle(connection, event, this::invoke)
                     : receiver.book(connection, event, this::invoke);
@@ -45,9 +50,8 @@ final class ReceiverEndpoint {
                 // JPA would otherwise write its pending changes at the commit.
                 transaction.setRollbackOnly();
             }
-            return result;
+            return new Response(result);
         });
-        return ServerResponse.status(status).build();
     }
 
     private boolean invoke(Envelope event) {

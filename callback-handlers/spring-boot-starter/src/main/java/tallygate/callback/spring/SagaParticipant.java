@@ -18,4 +18,9 @@ public interface SagaParticipant {
     Object perform(SagaRequest request);
 
     void compensate(SagaRequest request);
+
+    /** The bean name of the transaction manager whose data source the step writes to; empty for the primary one. */
+    default String transactionManagerName() {
+        return "";
+    }
 }

@@ -7,7 +7,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -17,9 +18,9 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.web.servlet.function.RequestPredicates;
 import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 import tallygate.callback.receiver.Receiver;
 import tallygate.callback.receiver.WebhookSecret;
@@ -28,37 +29,35 @@ import tallygate.callback.receiver.WebhookSecret;
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 public class TallygateAutoConfiguration {
+    private static final Log log = LogFactory.getLog(TallygateAutoConfiguration.class);
     private static final int BODY_BYTES_MAX = 32 << 20;
 
     @Bean
-    RouterFunction<ServerResponse> tallygateEndpoints(
-            ListableBeanFactory beans,
-            Environment environment,
-            PlatformTransactionManager manager,
-            DataSource database) {
+    RouterFunction<ServerResponse> tallygateEndpoints(ListableBeanFactory beans, Environment environment) {
         var secret = new WebhookSecret(environment.getRequiredProperty("tallygate.secret"));
-        var receiver = new Receiver(secret, Clock.systemUTC());
-        var transactions = new Transactions(manager, database);
+        String application = environment.getProperty("spring.application.name", "");
         var routes = new Routes(secret);
         for (String name : beans.getBeanNamesForType(Object.class, false, false)) {
             Class<?> type = beans.getType(name, false);
             if (type != null && AnnotationUtils.isCandidateClass(type, PaymentReceiver.class)) {
-                receivers(type)
-                        .forEach((method, marked) -> routes.add(
-                                marked.value(),
-                                new ReceiverEndpoint(
-                                                () -> beans.getBean(name),
-                                                method,
-                                                marked.everyEvent(),
-                                                receiver,
-                                                transactions)::respond));
+                receivers(type).forEach((method, marked) -> {
+                    String keys = marked.name().isEmpty() ? application + marked.value() : marked.name();
+                    var endpoint = new ReceiverEndpoint(
+                            () -> beans.getBean(name),
+                            method,
+                            marked.everyEvent(),
+                            new Receiver(keys, secret, Clock.systemUTC()),
+                            Transactions.of(beans, marked.transactionManager()));
+                    routes.add(marked.value(), endpoint::respond);
+                });
             }
         }
         for (SagaParticipant participant :
                 beans.getBeansOfType(SagaParticipant.class).values()) {
-            var endpoint = new ParticipantEndpoint(participant, transactions);
-            routes.add(participant.path(), endpoint::respond);
-            routes.add(participant.path() + "/undo", endpoint::respond);
+            var endpoint =
+                    new ParticipantEndpoint(participant, Transactions.of(beans, participant.transactionManagerName()));
+            routes.add(participant.path(), (headers, body) -> endpoint.respond(body));
+            routes.add(participant.path() + "/undo", (headers, body) -> endpoint.respond(body));
         }
         return routes.all;
     }
@@ -70,7 +69,7 @@ public class TallygateAutoConfiguration {
 
     @FunctionalInterface
     private interface Endpoint {
-        ServerResponse respond(byte[] verifiedBody) throws IOException;
+        Response respond(WebhookSecret.Headers headers, byte[] verifiedBody) throws IOException;
     }
 
     private static final class Routes {
@@ -86,15 +85,23 @@ public class TallygateAutoConfiguration {
             if (!paths.add(path)) {
                 throw new IllegalStateException("two receivers or saga participants have the path " + path);
             }
-            all = all.andRoute(RequestPredicates.POST(path), request -> {
+            all = all.andRoute(
+                    RequestPredicates.POST(path),
+                    request -> respond(path, endpoint, request).send());
+        }
+
+        /** Nothing thrown may reach the application's exception handlers, many of which respond with 200. */
+        private Response respond(String path, Endpoint endpoint, ServerRequest request) {
+            try {
                 byte[] body = request.servletRequest().getInputStream().readNBytes(BODY_BYTES_MAX);
-                return secret.hasSigned(
-                                request.headers()::firstHeader,
-                                body,
-                                Clock.systemUTC().instant())
-                        ? endpoint.respond(body)
-                        : ServerResponse.status(HttpStatus.UNAUTHORIZED).build();
-            });
+                WebhookSecret.Headers headers = request.headers()::firstHeader;
+                return secret.hasSigned(headers, body, Clock.systemUTC().instant())
+                        ? endpoint.respond(headers, body)
+                        : new Response(HttpStatus.UNAUTHORIZED.value());
+            } catch (Throwable failure) {
+                log.error("POST " + path + " failed; Tallygate will retry", failure);
+                return new Response(HttpStatus.INTERNAL_SERVER_ERROR.value());
+            }
         }
     }
 }

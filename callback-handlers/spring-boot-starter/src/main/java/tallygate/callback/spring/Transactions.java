@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import javax.sql.DataSource;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -15,6 +17,19 @@ record Transactions(PlatformTransactionManager manager, DataSource database) {
     @FunctionalInterface
     interface Work<T> {
         T run(Connection connection, TransactionStatus status) throws SQLException;
+    }
+
+    /** @param name of the transaction manager; empty for the primary one */
+    static Transactions of(BeanFactory beans, String name) {
+        PlatformTransactionManager manager = name.isEmpty()
+                ? beans.getBean(PlatformTransactionManager.class)
+                : beans.getBean(name, PlatformTransactionManager.class);
+        // The managers for JDBC, JPA and Hibernate have this property, but no interface for it.
+        var properties = new BeanWrapperImpl(manager);
+        return properties.isReadableProperty("dataSource")
+                        && properties.getPropertyValue("dataSource") instanceof DataSource own
+                ? new Transactions(manager, own)
+                : new Transactions(manager, beans.getBean(DataSource.class));
     }
 
     /** Returns after the commit. */

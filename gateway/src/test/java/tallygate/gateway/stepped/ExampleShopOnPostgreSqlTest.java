@@ -1,0 +1,125 @@
+package tallygate.gateway.stepped;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tallygate.callback.participant.Guard;
+import tallygate.project.TestPorts;
+
+/** The example shop on a private server of Debian's PostgreSQL package. */
+@Tag("ci")
+class ExampleShopOnPostgreSqlTest {
+    private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void booksAndCompensatesOnceThroughDuplicatesAndFailures() throws Exception {
+        assumeTrue(Files.isDirectory(VERSIONS), "no PostgreSQL here: Debian's postgresql is not installed");
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+        int port = TestPorts.next();
+        String url = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=shop";
+        var shop = new ShopProcess(folder);
+        run("initdb", "--no-sync", "--auth=trust", "--username=shop", "data");
+        run("pg_ctl", "start", "-D", "data", "-l", "server.log", "-o", "-h 127.0.0.1 -k '' -F -p " + port);
+        URL driver =
+                ShopProcess.SHOP.resolve("target/lib/postgresql.jar").toUri().toURL();
+        try (var loader = new URLClassLoader(new URL[] {driver});
+                Connection connection = loader.loadClass("org.postgresql.Driver")
+                        .asSubclass(Driver.class)
+                        .getConstructor()
+                        .newInstance()
+                        .connect(url, new Properties());
+                Statement sql = connection.createStatement()) {
+            shop.start(url, "shop", "", "postgresql.sql");
+            sql.execute("INSERT INTO orders (order_no, currency) VALUES ('A', 'USD'), ('B:caught', 'USD')");
+            sql.execute("INSERT INTO applied_effect VALUES ('old')");
+
+            assertThat(together(() -> shop.pay("/payments", "A"))).containsExactlyInAnyOrder(204, 200, 200, 200);
+            assertThat(shop.pay("/printed", "A")).isEqualTo(204);
+            assertThat(shop.pay("/payments", "unknown")).isEqualTo(425);
+            assertThat(shop.deliver("/payments", "old", "A", 100)).isEqualTo(200);
+            assertThat(shop.isApplied("/payments", "paid:A")).isTrue();
+            assertThat(shop.isApplied("/payments", "paid:unknown")).isFalse();
+            assertThat(together(() -> shop.perform("/step", "A"))).containsOnly(200);
+            assertThat(paid(sql, "A")).isEqualTo(300);
+            assertThat(together(() -> shop.compensate("/step", "A"))).containsOnly(200);
+            assertThat(shop.perform("/step", "A")).isEqualTo(409);
+            assertThat(paid(sql, "A")).isEqualTo(200);
+
+            // After an error, PostgreSQL accepts COMMIT and rolls back.
+            assertThat(List.of(shop.pay("/faulty", "B:caught"), shop.pay("/faulty", "B:caught")))
+                    .containsExactly(500, 204);
+            assertThat(List.of(shop.perform("/step", "B:caught"), shop.perform("/step", "B:caught")))
+                    .containsExactly(500, 200);
+            assertThat(List.of(shop.compensate("/step", "B:caught"), shop.compensate("/step", "B:caught")))
+                    .containsExactly(500, 200);
+            assertThat(paid(sql, "B:caught")).isEqualTo(100);
+
+            sql.execute("UPDATE saga_guard SET created_at = now() - INTERVAL '31 days' WHERE request_id = 'A:s1'");
+            assertThat(new Guard().clean(connection, 30, 10)).isEqualTo(1);
+        } finally {
+            shop.kill();
+            run("pg_ctl", "stop", "-D", "data", "-m", "immediate");
+        }
+    }
+
+    private static List<Integer> together(Callable<Integer> request) throws InterruptedException {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            return threads.invokeAll(Collections.nCopies(4, request)).stream()
+                    .map(Future::resultNow)
+                    .toList();
+        }
+    }
+
+    private static long paid(Statement sql, String order) throws Exception {
+        try (ResultSet row = sql.executeQuery("SELECT paid_minor FROM orders WHERE order_no = '" + order + "'")) {
+            row.next();
+            return row.getLong(1);
+        }
+    }
+
+    /** PostgreSQL does not run as root, so root runs it as the package's own user. */
+    private void run(String program, String... arguments) throws Exception {
+        var command = new ArrayList<String>();
+        if (System.getProperty("user.name").equals("root")) {
+            command.addAll(List.of("/usr/sbin/runuser", "-u", "postgres", "--"));
+        }
+        try (Stream<Path> versions = Files.list(VERSIONS)) {
+            command.add(versions.map(version -> version.resolve("bin/" + program))
+                    .filter(Files::exists)
+                    .findFirst()
+                    .orElseThrow()
+                    .toString());
+        }
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+}

@@ -1,0 +1,188 @@
+package tallygate.gateway.stepped;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import tallygate.callback.handler.WebhookSigner;
+import tallygate.project.Repository;
+import tallygate.project.TestPorts;
+
+/** The example shop as a process, with {@code ShopAdditions} and with the manual's controller at {@code /printed}. */
+final class ShopProcess {
+    static final Path SHOP = Repository.root().resolve("callback-handlers/example-shop");
+    static final Duration START_MAX = Duration.ofMinutes(2);
+
+    private final int port = TestPorts.next();
+    private final Path folder;
+    private final String classPath;
+    private Process process;
+
+    ShopProcess(Path folder) throws IOException {
+        this.folder = folder;
+        try (Stream<Path> jars = Files.list(SHOP.resolve("target/lib"));
+                InputStream additions = ShopProcess.class.getResourceAsStream("ShopAdditions.java.txt")) {
+            classPath = Stream.concat(Stream.of(folder.resolve("classes"), SHOP.resolve("target/classes")), jars)
+                    .map(Path::toString)
+                    .collect(Collectors.joining(":"));
+            Files.copy(additions, folder.resolve("ShopAdditions.java"));
+        }
+        Files.writeString(
+                folder.resolve("PaymentController.java"),
+                "package tallygate.example;\n"
+                        + printedController("en")
+                                .replace("javax.servlet", "jakarta.servlet")
+                                .replace("/payments", "/printed")
+                                .replaceFirst(
+                                        "(?s)return jdbc.update.*?;",
+                                        "return ShopAdditions.add(jdbc, \"book\", event.bizId(),"
+                                                + " event.deltaMinor());"));
+        var errors = new ByteArrayOutputStream();
+        int exit = ToolProvider.getSystemJavaCompiler()
+                .run(
+                        null,
+                        errors,
+                        errors,
+                        "-proc:none",
+                        "-parameters",
+                        "--release",
+                        "17",
+                        "-cp",
+                        classPath,
+                        "-d",
+                        folder.resolve("classes").toString(),
+                        folder.resolve("ShopAdditions.java").toString(),
+                        folder.resolve("PaymentController.java").toString());
+        assertThat(exit).as(errors.toString(UTF_8)).isZero();
+    }
+
+    static String printedController(String language) {
+        return Repository.text(Path.of("docs", language, "java.md"))
+                .split("<!-- controller -->\n```java\n")[1]
+                .split("```")[0];
+    }
+
+    /** The shop's own {@code tallygate.yaml}. */
+    String gatewayConfig() throws IOException {
+        return Files.readString(SHOP.resolve("tallygate.yaml"))
+                .replaceAll("\\$\\{env:\\w+}", "SECRET")
+                .replace(":9000", ":" + port);
+    }
+
+    void start(String url, String user, String password, String schema) throws IOException {
+        Path log = folder.resolve("shop.log");
+        var builder = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        classPath,
+                        "tallygate.example.ExampleShop",
+                        "--server.port=" + port)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment()
+                .putAll(Map.of(
+                        "DB_URL",
+                        url,
+                        "DB_USER",
+                        user,
+                        "DB_PASSWORD",
+                        password,
+                        "DB_SCHEMA",
+                        schema,
+                        "TALLYGATE_SECRET",
+                        SteppedGateway.SECRET));
+        process = builder.start();
+        await().atMost(START_MAX)
+                .failFast(() ->
+                        assertThat(process.isAlive()).as(Files.readString(log)).isTrue())
+                .ignoreException(ConnectException.class)
+                .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+    }
+
+    void kill() throws InterruptedException {
+        if (process != null) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Switches these on and the others off: {@code handler}, {@code wrapper} and {@code wall}. */
+    void setHabits(String... habits) throws IOException {
+        for (String habit : List.of("handler", "wrapper", "wall")) {
+            Files.deleteIfExists(folder.resolve(habit));
+        }
+        for (String habit : habits) {
+            Files.createFile(folder.resolve(habit));
+        }
+    }
+
+    /** Delivers a payment of 100 with the key {@code paid:ORDER}. */
+    int pay(String path, String order) throws Exception {
+        return deliver(path, "paid:" + order, order, 100);
+    }
+
+    int deliver(String path, String key, String order, long delta) throws Exception {
+        return post(path, """
+            {"idempotencyKey":"%s","bizId":"%s","effect":{"deltaMinor":%d,"currency":"USD"}}\
+            """.formatted(key, order, delta), SteppedGateway.SECRET)
+                .statusCode();
+    }
+
+    int perform(String path, String order) throws Exception {
+        return post(path, """
+            {"requestId":"%1$s:s1","bizId":"%1$s"}\
+            """.formatted(order), SteppedGateway.SECRET).statusCode();
+    }
+
+    int compensate(String path, String order) throws Exception {
+        return post(path + "/undo", """
+            {"requestId":"%1$s:c1","compensates":"%1$s:s1","bizId":"%1$s"}\
+            """.formatted(order), SteppedGateway.SECRET).statusCode();
+    }
+
+    HttpResponse<String> probe(String path, String key, String secret) throws Exception {
+        return post(path, """
+            {"questions":[{"taskId":"1","idempotencyKey":"%s"}]}\
+            """.formatted(key), secret);
+    }
+
+    boolean isApplied(String path, String key) throws Exception {
+        String body = probe(path, key, SteppedGateway.SECRET).body();
+        assertThat(body).matches("\\{\"answers\":\\[\\{\"taskId\":\"1\",\"applied\":(true|false)}]}");
+        return body.contains("true");
+    }
+
+    private HttpResponse<String> post(String path, String json, String secret) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(json));
+        new WebhookSigner(List.of(secret))
+                .headers("msg_1", Instant.now().getEpochSecond(), json.getBytes(UTF_8))
+                .forEach(header -> request.header(header.name(), header.value()));
+        try (var client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        }
+    }
+}
