@@ -149,6 +149,9 @@ public interface StatementStore {
     /** The account's bookings by effect key without the account, including voided ones. */
     Map<String, LocalPayment> byEffects(String source, Collection<String> effects);
 
+    /** Whether an event that the main route did not select reports the effect. Recovery must not deliver that unasked. */
+    boolean isIgnored(String source, String effect);
+
     /** The account's bookings, and its tasks without an effect, by order number. */
     Map<String, List<LocalPayment>> byOrders(String source, Collection<String> orders);
 

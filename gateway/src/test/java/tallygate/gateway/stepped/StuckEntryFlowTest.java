@@ -24,6 +24,7 @@ class StuckEntryFlowTest {
     private static String config(String endpoint, String route) {
         return """
             endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], %s route: orders }]
+            statements: { shop: { format: stripe, recover: statement } }
             routes:
               orders: { %s handler: { kind: http, url: "RECEIVER/orders" } }
               points: { events: ["effect:paid"], handler: { kind: http, url: "RECEIVER/points" } }
@@ -65,6 +66,16 @@ class StuckEntryFlowTest {
 
     private String renewal(String id, String customer) {
         return gateway.payment(id, 1900).replaceFirst("\"metadata\":\\{.*?}", "\"customer\":\"" + customer + "\"");
+    }
+
+    private void reconcileARowOf(String order) {
+        String day = gateway.now().minus(Duration.ofDays(2)).toString().substring(0, 10);
+        gateway.post("/api/v1/statements/shop?name=report.csv&day=" + day, """
+            balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]
+            txn_%2$s,%1$s 10:00:00,usd,12.00,1.00,11.00,charge,ch_%2$s,pi_%2$s,%2$s
+            """.formatted(day, order));
+        gateway.post("/api/v1/statements/shop/" + day + "/run", "{}");
+        settle();
     }
 
     private List<JsonNode> open() {
@@ -127,6 +138,20 @@ class StuckEntryFlowTest {
     }
 
     @Test
+    void aStatementDoesNotSendAnAcceptedPaymentEither() throws Exception {
+        send(gateway.payment("A", 1200));
+        accept();
+        reload("opened: 2020-01-01,", "");
+
+        reconcileARowOf("A");
+
+        assertThat(gateway.receiver().requests("/orders")).isEmpty();
+        assertThat(open())
+                .singleElement()
+                .satisfies(report -> assertThat(report.path("detail").asText()).contains("delivered only on request"));
+    }
+
+    @Test
     void renewalsWithoutAnOrderGoOutOnceOrderFieldNamesIt() throws Exception {
         reload("", "");
         send(renewal("1", "cus_1"), renewal("2", "cus_1"), renewal("3", "cus_2"));
@@ -159,15 +184,9 @@ class StuckEntryFlowTest {
 
     @Test
     void aHeldCopyIsReportedUntilItsWebhookComes() throws Exception {
-        gateway.reload(config("opened: 2020-01-01,", "").replace("route: orders", "route: plugin")
-                + "statements: { shop: { format: stripe, recover: statement } }\n");
-        String day = gateway.now().minus(Duration.ofDays(2)).toString().substring(0, 10);
-        gateway.post("/api/v1/statements/shop?name=report.csv&day=" + day, """
-            balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_intent_id,payment_metadata[order_id]
-            txn_A,%s 10:00:00,usd,12.00,1.00,11.00,charge,ch_A,pi_A,A
-            """.formatted(day));
-        gateway.post("/api/v1/statements/shop/" + day + "/run", "{}");
-        settle();
+        gateway.reload(config("opened: 2020-01-01,", "").replace("route: orders", "route: plugin"));
+        reconcileARowOf("A");
+
         assertThat(open()).singleElement().satisfies(report -> {
             assertThat(report.path("kind").asText()).isEqualTo("copy-held");
             assertThat(report.path("detail").asText()).contains("1, for 12.00 USD", "needs the original callback");

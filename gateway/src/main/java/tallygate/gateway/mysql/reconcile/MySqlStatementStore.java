@@ -37,6 +37,7 @@ import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
@@ -203,6 +204,14 @@ public final class MySqlStatementStore implements StatementStore {
                 .read("bookings by effect", session -> new Bookings(session, source).byEffects(effects))
                 .forEach((effect, booking) -> found.put(effect, booking.local()));
         return found;
+    }
+
+    @Override
+    public boolean isIgnored(String source, String effect) {
+        return transactor.exists(
+                "find ignored effect",
+                "SELECT 1 FROM async_task WHERE effect_key = ?",
+                IdColumns.column(EffectKeys.ignoredScope(source) + ":" + effect));
     }
 
     @Override

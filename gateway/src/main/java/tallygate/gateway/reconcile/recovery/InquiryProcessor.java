@@ -190,7 +190,8 @@ public final class InquiryProcessor {
         for (PaymentEvent event :
                 target.map(to -> withOpeningFacts(inquiry, to, events)).orElse(List.of())) {
             boolean exists = event.effect()
-                    .map(effect -> booked.containsKey(effect.key()))
+                    .map(effect -> booked.containsKey(effect.key())
+                            || stores.tasks().isIgnored(inquiry.source(), effect.key()))
                     .orElse(false);
             if (!exists
                     && recovery.recover(inquiry.source(), target.get(), event, "query")

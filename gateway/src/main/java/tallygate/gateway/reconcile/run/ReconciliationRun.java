@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
@@ -250,11 +251,11 @@ final class ReconciliationRun {
                     .filter(row -> row.result().equals(UNDECIDED) && imported.contains(row.file()))
                     .toList())) {
                 boolean isApproved = tracker.isDeliveryApproved(match.row());
-                RowRecovery.Outcome outcome =
-                        !isApproved && opening.precedes(match.row().occurredAt())
-                                ? new RowRecovery.Outcome(match.result(), RecoveryPolicy.refusal("before-opening"))
-                                : recovery.tryRecover(
-                                        match.row(), match.result(), match.known(), this::unlistedAmounts, isApproved);
+                Optional<Sentence> refusal = isApproved ? Optional.empty() : refusal(match.row());
+                RowRecovery.Outcome outcome = refusal.isPresent()
+                        ? new RowRecovery.Outcome(match.result(), refusal)
+                        : recovery.tryRecover(
+                                match.row(), match.result(), match.known(), this::unlistedAmounts, isApproved);
                 if (outcome.isInconclusive()) {
                     listener.scheduleInquiry(recovery.inquiry(match.row(), Findings.reference(match.row())));
                 }
@@ -275,6 +276,16 @@ final class ReconciliationRun {
             unlistedAmounts = amounts;
         }
         return unlistedAmounts;
+    }
+
+    /** Why only an operator may have the row delivered. */
+    private Optional<Sentence> refusal(StatementRow row) {
+        if (opening.precedes(row.occurredAt())) {
+            return RecoveryPolicy.refusal("before-opening");
+        }
+        return row.ids().effects().stream().anyMatch(effect -> store.isIgnored(account.source(), effect))
+                ? RecoveryPolicy.refusal("ignored")
+                : Optional.empty();
     }
 
     /** Opens and resolves the row's discrepancies. */

@@ -128,6 +128,9 @@ class InquirySimulationTest {
                     StatementStore.class.getClassLoader(),
                     new Class<?>[] {StatementStore.class},
                     (_, method, given) -> {
+                        if (method.getName().equals("isIgnored")) {
+                            return false;
+                        }
                         assertThat(method.getName()).isEqualTo("byEffects");
                         Map<String, LocalPayment> found = new HashMap<>();
                         tasks.rows().stream()
