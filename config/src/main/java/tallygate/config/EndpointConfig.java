@@ -148,4 +148,8 @@ public record EndpointConfig(
                 replayWindow,
                 bodyBytesMax));
     }
+
+    public boolean feeds(String routeName) {
+        return route.equals(routeName) || additionalRoutes.contains(routeName);
+    }
 }

@@ -25,6 +25,11 @@ public final class Suggestion {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
+    /** Whether at most one edit separates the words, ignoring case and separators. */
+    public static boolean isSlip(String written, String known) {
+        return distance(letters(written), letters(known)) <= 1;
+    }
+
     private static String letters(String word) {
         return word.toLowerCase(Locale.ROOT).replaceAll("[-_ ]", "");
     }

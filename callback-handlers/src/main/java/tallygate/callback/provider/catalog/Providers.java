@@ -48,8 +48,10 @@ public final class Providers {
 
     private final SequencedSet<String> names = new LinkedHashSet<>(BuiltInRecipes.NAMES);
     private final Map<String, ProviderDefinition> definitions = new ConcurrentHashMap<>();
+    private final List<ProviderDefinition> custom;
 
     private Providers(List<ProviderDefinition> custom) {
+        this.custom = custom;
         CODED.forEach(this::add);
         custom.forEach(this::add);
     }
@@ -132,6 +134,20 @@ public final class Providers {
     /** A provider's documentation. */
     public Optional<ProviderNotes> notes(String provider) {
         return named(provider).map(Providers::notes);
+    }
+
+    /** The event types that a built-in definition books or knows, some as patterns with {@code *}. Empty for any other definition. */
+    public List<String> eventTypes(String provider) {
+        return named(provider)
+                .filter(definition -> !custom.contains(definition)
+                        && notes(definition).support() != ProviderNotes.Support.SIGNATURE_ONLY)
+                .stream()
+                .flatMap(definition -> Stream.of(
+                        notes(definition).eventsToSubscribe(),
+                        notes(definition).otherTypes(),
+                        definition instanceof RecipeDefinition recipe ? recipe.eventTypes() : List.<String>of()))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static ProviderNotes notes(ProviderDefinition definition) {

@@ -3,6 +3,7 @@ package tallygate.callback.provider.recipe;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.read.Amounts;
@@ -46,6 +47,20 @@ record EventRule(
         ping = List.copyOf(ping);
         noMovement = List.copyOf(noMovement);
         announces = List.copyOf(announces);
+    }
+
+    /** The event types, and the patterns of types, that the rules about money name. */
+    Stream<String> types() {
+        return Stream.of(
+                        effects.stream().map(EffectChoice::when),
+                        announces.stream().map(AnnouncementChoice::when),
+                        noMovement.stream(),
+                        ping.stream())
+                .flatMap(conditions -> conditions)
+                .flatMap(condition -> condition.tests().stream())
+                .filter(test -> test.value().expressions().equals(Set.of("event:type")))
+                .flatMap(test -> test.anyOf().stream())
+                .map(Condition.Matcher::pattern);
     }
 
     /** The expected format of the body. */

@@ -107,8 +107,22 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
 
     /** The event types to select in the provider's dashboard. Empty if there is no selection, or nothing is booked. */
     public List<String> eventsToSubscribe() {
+        return list("subscribe");
+    }
+
+    /** Event types and patterns of types that neither the subscription nor a rule names. */
+    public List<String> otherTypes() {
+        return list("other-types");
+    }
+
+    /** Whether the provider has no event types beyond those that the definition names or matches. */
+    public boolean knowsAllTypes() {
+        return page.getOrDefault("types", "").equals("complete");
+    }
+
+    private List<String> list(String key) {
         return Pattern.compile("[ ,]+")
-                .splitAsStream(page.getOrDefault("subscribe", ""))
+                .splitAsStream(page.getOrDefault(key, ""))
                 .filter(type -> !type.isEmpty())
                 .toList();
     }

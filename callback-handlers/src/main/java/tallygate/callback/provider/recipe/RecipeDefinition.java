@@ -31,6 +31,10 @@ public final class RecipeDefinition implements ProviderDefinition {
         return new ProviderNotes(recipe.page(), recipe.sources());
     }
 
+    public List<String> eventTypes() {
+        return recipe.events().types().toList();
+    }
+
     @Override
     public String name() {
         return recipe.name();

@@ -1,4 +1,5 @@
 page:
+  other-types: "trade_status_sync"
   title-zh: "支付宝"
   support: lifecycle
   refunds: booked

@@ -1,4 +1,5 @@
 page:
+  other-types: "CHECKOUT.ORDER.APPROVED, CHECKOUT.ORDER.COMPLETED, CUSTOMER.DISPUTE.CREATED, INVOICING.INVOICE.PAID, PAYMENT.REFUND.COMPLETED"
   support: lifecycle
   refunds: booked
   chargebacks: booked

@@ -1,4 +1,5 @@
 page:
+  other-types: "TRANSACTION.SUCCESS, REFUND.SUCCESS, REFUND.ABNORMAL, REFUND.CLOSED, PAYSCORE.USER_PAID"
   title-zh: "微信支付 API v3"
   support: lifecycle
   refunds: booked

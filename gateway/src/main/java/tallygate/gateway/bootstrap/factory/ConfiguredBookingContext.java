@@ -47,8 +47,7 @@ public record ConfiguredBookingContext(
             if (isOwn
                     || endpoint.account().equals(event.account())
                     || endpoint.formerly().contains(event.account())) {
-                if (endpoint.route().equals(route)
-                        || endpoint.additionalRoutes().contains(route)) {
+                if (endpoint.feeds(route)) {
                     return Optional.of(route);
                 }
                 closest = isOwn || closest == null ? endpoint : closest;

@@ -9,12 +9,14 @@ import java.util.function.Supplier;
 import tallygate.callback.EffectKind;
 import tallygate.callback.handler.BodyExpression;
 import tallygate.callback.handler.SelectExpression;
+import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.EndpointConfig;
 import tallygate.config.GatewayConfig;
 import tallygate.config.HttpHandlerConfig;
 import tallygate.config.ResignConfig;
 import tallygate.config.RouteConfig;
 import tallygate.config.SagaHandlerConfig;
+import tallygate.config.key.Suggestion;
 import tallygate.config.source.Problem;
 import tallygate.gateway.task.EventSelector;
 
@@ -33,15 +35,58 @@ public final class RoutingWarnings {
                     .flatMap(provider -> provider.warnings().stream())
                     .forEach(text -> warnings.add(endpoint.credentials().problem("provider", text)));
             for (RouteConfig route : config.routes().values()) {
-                if (route.name().equals(endpoint.route())
-                        || endpoint.additionalRoutes().contains(route.name())) {
+                if (endpoint.feeds(route.name())) {
                     about(route, endpoint.provider())
                             .forEach(text -> warnings.add(
                                     endpoint.credentials().problem("route", "route " + route.name() + " " + text)));
                 }
             }
         }
+        for (RouteConfig route : config.routes().values()) {
+            List<EndpointConfig> endpoints = config.endpoints().stream()
+                    .filter(endpoint -> endpoint.feeds(route.name()))
+                    .toList();
+            List<String> names =
+                    endpoints.stream().map(EndpointConfig::provider).distinct().toList();
+            for (String entry : endpoints.isEmpty() ? List.<String>of() : route.events()) {
+                unknownType(entry.replaceFirst("^" + EventSelector.EXCEPT_PREFIX, ""), names, bindings.providers())
+                        .ifPresent(text -> warnings.add(endpoints
+                                .getFirst()
+                                .credentials()
+                                .problem("route", "route " + route.name() + " " + text)));
+            }
+        }
         return warnings;
+    }
+
+    /**
+     * Most definitions name only the types that concern money. Another type is therefore wrong only if it is one slip away from a
+     * named one, or if every provider of the route has a complete definition that does not match it.
+     */
+    private static Optional<String> unknownType(String type, List<String> names, Providers providers) {
+        List<String> patterns = names.stream()
+                .flatMap(name -> providers.eventTypes(name).stream())
+                .toList();
+        if (type.contains("*")
+                || type.startsWith(EventSelector.EFFECT_PREFIX)
+                || type.startsWith("tallygate.")
+                || EffectKind.of(type).isPresent()
+                || patterns.contains(type)
+                || names.stream().anyMatch(name -> providers.eventTypes(name).isEmpty())) {
+            return Optional.empty();
+        }
+        List<String> known =
+                patterns.stream().filter(pattern -> !pattern.contains("*")).toList();
+        boolean isComplete = names.stream()
+                .allMatch(name -> providers.notes(name).orElseThrow().knowsAllTypes());
+        if (known.stream().noneMatch(word -> Suggestion.isSlip(type, word))
+                && (!isComplete || new EventSelector(patterns).selectsType(type))) {
+            return Optional.empty();
+        }
+        return Optional.of("names " + type + " in events, which is no known event type of " + String.join(" or ", names)
+                + Suggestion.nearest(type, known)
+                        .map(near -> "; did you mean " + near + "?")
+                        .orElse(""));
     }
 
     private static Optional<String> staleSignatures(ResignConfig resign, String provider) {

@@ -61,8 +61,7 @@ final class ReceiverChecks {
 
     private List<EndpointConfig> endpointsOf(RouteConfig route) {
         return config.endpoints().stream()
-                .filter(endpoint -> endpoint.route().equals(route.name())
-                        || endpoint.additionalRoutes().contains(route.name()))
+                .filter(endpoint -> endpoint.feeds(route.name()))
                 .toList();
     }
 

@@ -2,10 +2,16 @@ package tallygate.gateway.bootstrap.factory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
@@ -38,6 +44,72 @@ class RoutingWarningsTest {
         assertThat(warnings("handler: { kind: log }, events: ['charge.*'], effects: every-event"))
                 .isEmpty();
         assertThat(warnings("handler: { kind: log }, events: ['effect:*']")).isEmpty();
+    }
+
+    private static List<String> typeWarnings(Providers providers, String entry, String... names) {
+        String endpoints = Stream.of(names)
+                .map("{ name: %1$s, provider: %1$s, route: r }"::formatted)
+                .collect(Collectors.joining(", "));
+        GatewayConfig config = ((Loading.Loaded)
+                        GatewayConfig.parse("""
+                            endpoints: [%s]
+                            routes: { r: { handler: { kind: log }, effects: every-event, events: ["%s"] } }
+                            """.formatted(endpoints, entry), Path.of("/"), Map.of()))
+                .config();
+        return RoutingWarnings.of(config, EndpointBindings.of(config.endpoints(), providers)).stream()
+                .map(Object::toString)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stripe, payment_intent.suceeded, did you mean payment_intent.succeeded?",
+        "stripe, payment_intent.success, did you mean payment_intent.succeeded?",
+        "stripe, checkout.session.complete, did you mean checkout.session.completed?",
+        "stripe, !charge.refundd, did you mean charge.refunded?",
+        "stripe, PAYMENT.CAPTURE.COMPLETED, no known event type of stripe",
+        "stripe paypal, PAYMENT.CAPTURE.COMPLETE, did you mean PAYMENT.CAPTURE.COMPLETED?",
+        "paypal, payment.capture.completed, did you mean PAYMENT.CAPTURE.COMPLETED?",
+        "adyen, AUTHORIZATION, did you mean AUTHORISATION?",
+        "wechatpay-v3, TRANSACTION.SUCESS, did you mean TRANSACTION.SUCCESS?"
+    })
+    void warnsAboutATypeThatTheProviderDoesNotHave(String providers, String entry, String expected) {
+        assertThat(typeWarnings(Providers.builtIn(), entry, providers.split(" ", -1)))
+                .singleElement()
+                .asString()
+                .contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stripe, payment_intent.succeeded",
+        "stripe, customer.subscription.deleted",
+        "stripe, payout.paid",
+        "stripe, payment_intent.*",
+        "stripe, effect:paid",
+        "stripe, tallygate.correction",
+        "stripe paypal, PAYMENT.CAPTURE.DENIED",
+        "stripe svix, charge.succeded",
+        "paypal, BILLING.SUBSCRIPTION.ACTIVATED",
+        "lemonsqueezy, subscription_unpaused",
+        "github, push"
+    })
+    void acceptsEveryTypeThatTheProviderMayHave(String providers, String entry) {
+        assertThat(typeWarnings(Providers.builtIn(), entry, providers.split(" ", -1)))
+                .isEmpty();
+    }
+
+    @Test
+    void doesNotJudgeTheTypesOfAnOwnDefinition() throws IOException {
+        try (var square = Providers.class.getResourceAsStream("/tallygate/callback/provider/providers/square.yaml")) {
+            String yaml =
+                    new String(square.readAllBytes(), StandardCharsets.UTF_8).replace("name: square", "name: own");
+            Providers providers =
+                    ((Providers.Loading.Loaded) Providers.withFiles(Map.of("own.yaml", yaml))).providers();
+
+            assertThat(typeWarnings(providers, "payment.update", "square")).hasSize(1);
+            assertThat(typeWarnings(providers, "payment.update", "own")).isEmpty();
+        }
     }
 
     @Test
