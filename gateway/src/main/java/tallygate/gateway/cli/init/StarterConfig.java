@@ -105,6 +105,9 @@ final class StarterConfig {
                                 .filter(key -> !values.containsKey(key))
                                 .map(CredentialKey::name)
                                 .collect(Collectors.joining(", ")))));
+        if (name.equals("stripe")) {
+            endpoints.append("    # order-field: customer  # %s\n".formatted(text("init.comment.subscriptions")));
+        }
         keys.warnings().forEach(warning -> endpoints.append("    # " + warning + "\n"));
         String format = switch (name) {
             case "wechatpay-v2", "wechatpay-v3", "wechatpay-v3-sm" -> "wechat";
