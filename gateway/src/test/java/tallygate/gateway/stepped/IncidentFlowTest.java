@@ -10,6 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an operator on call hears of an outage, and what the retry button does. */
 class IncidentFlowTest {
@@ -76,6 +78,23 @@ class IncidentFlowTest {
                 .contains("Undelivered: 90.00 EUR");
         assertThat(sent("alerts"))
                 .anySatisfy(alert -> assertThat(alert.path("text").asText()).contains("未投递金额：90.00 EUR"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, 1, login", "404, 6, does not know the path"})
+    void errorsThatComeWithStatus200AreOneIncidentThatNamesThem(int code, int payments, String cause) throws Exception {
+        gateway.receiver()
+                .respond("/orders", _ -> StubReceiver.Reply.json("{\"msg\":\"private\",\"code\":" + code + "}"));
+        for (int i = 0; i < payments; i++) {
+            pay("A" + i);
+        }
+        pass(6);
+
+        assertThat(sent("alerts")).singleElement().satisfies(alert -> {
+            assertThat(alert.path("kind").asText()).isEqualTo("route-failing");
+            assertThat(alert.toString()).contains("error " + code, cause).doesNotContain("private");
+        });
+        assertThat(gateway.get("/alerts").body()).contains("error " + code);
     }
 
     @Test

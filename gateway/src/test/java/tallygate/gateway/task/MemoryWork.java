@@ -101,7 +101,9 @@ final class MemoryWork {
                 toPending(tasks, row, isThere ? now : later(now, park.delay()), reason, takenBack);
                 row.statusUrl = park.reason().isBeforeStart() ? row.statusUrl : park.statusUrl();
                 row.crashes = park.reason().isBeforeStart() ? row.crashes : 0;
-                row.lastError = MemoryRow.cut(park.error());
+                if (reason != WaitReason.BREAKER || row.lastOutcome == LastOutcome.NONE) {
+                    row.lastError = MemoryRow.cut(park.error());
+                }
             }
             case TaskTransition.Release _ -> toPending(tasks, row, now, WaitReason.NONE, 1);
         }

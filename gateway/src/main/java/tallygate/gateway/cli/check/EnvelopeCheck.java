@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -69,6 +70,9 @@ final class EnvelopeCheck {
         if (isUnauthorised(plain)) {
             return failed("envelope.secret-refused", http(plain));
         }
+        if (plain.status() / 100 == 2 && !isTaken(plain)) {
+            return failed("envelope.no-success", plain.summary());
+        }
         isAccepted = true;
         if (!isTaken(plain)) {
             return failed("envelope.no-effect-refused", http(plain));
@@ -89,8 +93,19 @@ final class EnvelopeCheck {
         }
         TrialDelivery awkward = send(event("raw", AWKWARD_PAYLOAD));
         return isTaken(awkward)
-                ? passed("envelope.proven", http(plain), http(forged))
+                ? passed(
+                        couldDemandEmptyBody(plain) ? "envelope.proven-empty" : "envelope.proven",
+                        http(plain),
+                        http(forged))
                 : failed("envelope.not-raw", http(awkward));
+    }
+
+    private boolean couldDemandEmptyBody(TrialDelivery response) {
+        HttpConfig.SuccessWhen success = route.format().success();
+        return (response.status() == 200 || response.status() == 204)
+                && response.body().isEmpty()
+                && success.body().isEmpty()
+                && !success.statuses().equals(Set.of(204));
     }
 
     /** Whether {@link #path} has got through to the receiver, so that further rules can be tested. */
@@ -173,7 +188,8 @@ final class EnvelopeCheck {
     }
 
     private static String http(TrialDelivery response) {
-        return response.status() == 0 ? response.summary() : "HTTP " + response.status();
+        boolean saysEnough = response.status() >= 300 || isTaken(response);
+        return saysEnough ? "HTTP " + response.status() : response.summary();
     }
 
     private TrialDelivery send(Delivery delivery) throws InterruptedException {

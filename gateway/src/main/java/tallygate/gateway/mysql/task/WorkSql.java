@@ -116,7 +116,7 @@ public final class WorkSql {
          WHERE status = {task.processing} AND (id, lease_epoch) IN ((…), (0, 0))
         """, "(?, ?)");
 
-    /** All transitions except success, with per-row values. */
+    /** All transitions except success, with per-row values. An open breaker does not hide the failure that opened it. */
     static final MultiRowSql TRANSITION = MultiRowSql.of(
             """
             UPDATE async_task t
@@ -133,7 +133,8 @@ public final class WorkSql {
                    t.lease_owner = 0,
                    t.wait_reason = IF(m.wait_reason = {wait.early} AND t.signalled = 1, 0, m.wait_reason),
                    t.last_outcome = IF(m.outcome < 0, t.last_outcome, m.outcome),
-                   t.last_error = COALESCE(m.error, t.last_error),
+                   t.last_error = IF(m.wait_reason = {wait.breaker} AND t.last_outcome <> {outcome.none},
+                                     t.last_error, COALESCE(m.error, t.last_error)),
                    t.status_url = IF(m.unstarted = 1, t.status_url, m.status_url),
                    t.updated_at = UTC_TIMESTAMP(3)
              WHERE t.status = {task.processing} AND t.lease_epoch = m.epoch

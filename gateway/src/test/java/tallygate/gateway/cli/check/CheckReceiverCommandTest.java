@@ -260,6 +260,50 @@ class CheckReceiverCommandTest {
         assertThat(booked.values()).as("every test payment is refunded").allMatch(net -> net == 0);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        204              | html-page: retry                 | true
+        200              | status: 200                      | true
+        204              | status: [200, 204], body: ""     | false
+        204              | status: 204                      | false
+        200 {"code":200} | html-page: retry                 | false
+        """)
+    void recommendsAnEmptyBodyToAReceiverThatSendsNone(String success, String successWhen, boolean isRecommended)
+            throws IOException {
+        String url = serve((headers, body) -> receive(Fault.NONE, headers, body).replace("204", success));
+
+        TestCommands.Result result = check(signed(url) + ", success-when: { " + successWhen + " }");
+
+        assertThat(result.exit()).as(result.out()).isZero();
+        assertThat(result.out().contains("success-when: { status: [200, 204], body: \"\" }"))
+                .isEqualTo(isRecommended);
+    }
+
+    @Test
+    void namesALoginWallThatRespondsWith200() throws IOException {
+        TestCommands.Result result = check(signed(serve((_, _) -> "200 {\"code\":401,\"msg\":\"no token\"}")));
+
+        assertThat(result.out())
+                .hasLineCount(1)
+                .contains("[failed]", "error 401", "login")
+                .doesNotContain("no token");
+    }
+
+    @Test
+    void aRefusalInTheBodyOfA200IsARefusal() throws IOException {
+        String url = serve((headers, body) ->
+                receive(Fault.NONE, headers, body).replace("401", "200 {\"code\":500,\"msg\":null}"));
+
+        assertThat(check(signed(url)).out())
+                .contains("error 500): rule 7 holds")
+                .doesNotContain("[failed]");
+    }
+
+    private static String signed(String url) {
+        return "url: '" + url + "', timeout: 1m, secret: '"
+                + Base64.getEncoder().encodeToString(KEY) + "'";
+    }
+
     @Test
     void aCorrectReceiverPassesWithoutAConfiguration() throws IOException {
         String url = serve((headers, body) -> receive(Fault.NONE, headers, body));
