@@ -21,7 +21,7 @@ final class ResponseClassifier {
 
     /** The start of a page, after any comments and XML declaration. A comment may run past the size limit. */
     private static final Pattern HTML_PAGE = Pattern.compile(
-            "(?is)(?:\\s|\uFEFF|<!--.*?-->|<\\?xml.*?>)*+<(?:!--|!doctype\\s+html|(?:html|head|body|title|meta|script)[\\s/>])");
+            "(?is)(?:\\s|\uFEFF|<!--.*?-->|<\\?xml.*?>)*+<(?:!--|!doctype\\s+html|(?:html|head|body|title|meta|script|h1)[\\s/>])");
 
     private final HttpConfig.Answers answers;
     private final InstantSource clock;

@@ -1,6 +1,7 @@
 package tallygate.gateway.task;
 
 import java.time.Instant;
+import java.util.Optional;
 import tallygate.callback.Announcement.Direction;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
@@ -33,6 +34,11 @@ public record RelatedEvent(
         boolean takesBack = EffectKeys.collects(":" + otherEffect) && money() == Direction.OUT;
         boolean isSameEffect = !effect.isEmpty() && effect.equals(otherEffect);
         return age > 0 && money() != Direction.NOTHING && !isSameEffect && (isSameObject || takesBack);
+    }
+
+    /** Whether this state is of the same second as the other event, and so may be the older one after all. */
+    public boolean mayPrecede(PaymentEvent other) {
+        return money() == Direction.NOTHING && other.occurredAt().equals(Optional.of(time));
     }
 
     /** Whether the event moves or announces money. */

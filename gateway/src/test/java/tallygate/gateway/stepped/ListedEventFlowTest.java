@@ -162,6 +162,17 @@ class ListedEventFlowTest {
     }
 
     @Test
+    void aStateOfTheSameSecondAsADeliveredOneIsWithheldAndReported() throws Exception {
+        webhookLeadsTo("pay.example", "null");
+        String lost = subscription("active");
+        send(lost.replace("active", "incomplete"));
+        gateway.advance(NEXT_CHECK);
+
+        assertThat(plugin()).containsExactly("incomplete");
+        assertThat(open()).containsExactly("webhook-missing active");
+    }
+
+    @Test
     void aLostPaymentIsNotForwardedAfterItsRefundButBookedAndReported() throws Exception {
         webhookLeadsTo("pay.example", "null");
         paid("A");

@@ -199,6 +199,24 @@ class StuckEntryFlowTest {
     }
 
     @Test
+    void aReleasedCopyThatThePluginRefusesDoesNotBlockTheWebhook() throws Exception {
+        gateway.reload(config("opened: 2020-01-01,", "").replace("route: orders", "route: plugin"));
+        gateway.receiver().respond("/plugin", call -> Reply.of(call.body().contains("evt_A") ? 200 : 400));
+        reconcileARowOf("A");
+        String copy = gateway.column("SELECT id FROM async_task").getFirst();
+        assertThat(gateway.command("tasks", "release", "--reason", "the shop lacks it", copy)
+                        .exit())
+                .isZero();
+        gateway.runUntilIdle();
+
+        assertThat(gateway.stripe("shop", gateway.payment("A", 1200))).isEqualTo(200);
+        gateway.runUntilIdle();
+
+        assertThat(gateway.receiver().requests("/plugin"))
+                .anyMatch(call -> call.body().contains("evt_A"));
+    }
+
+    @Test
     void aPluginNeedsNoOrderAndNoEventThatItsRouteExcludes() throws Exception {
         gateway.reload(config("", "").replace("route: orders", "route: plugin"));
 

@@ -83,7 +83,8 @@ final class ReconcileBackfillCommand implements Callable<Integer> {
                     report.path("events").size());
             out.println(
                     apply
-                            ? "They are stored now, and each route delivers those it selects."
+                            ? "They are stored now. Each route gets those that it selects, unless they are outdated or"
+                                    + " cannot be forwarded; reconcile show names what a shop lacks."
                             : "Nothing was stored. Check that they are not booked yet, then repeat with --apply.");
         }
         if (report.hasNonNull("error")) {

@@ -36,13 +36,15 @@ public final class TaskOrderingSql {
 
     /**
      * A related task blocks while it runs, or if it is older and unfinished. A held one does not, since it may never be
-     * released. Nor does a refund or dispute that the receiver has turned down block the payment that it may be waiting for.
+     * released. Nor does a refund or dispute that the receiver has turned down block the payment that it may be waiting for,
+     * or a released copy that a plugin cannot read block its webhook.
      */
     private static final String BLOCKS = """
         AND o.route = c.route AND o.id <> c.id
         AND (o.status = {task.processing}
              OR (o.status IN ({task.pending}, p.blocking)
                  AND NOT (o.status = {task.pending} AND o.wait_reason = {wait.held})
+                AND NOT (o.payment_flags & {flag.reconstructed} <> 0 AND o.payment_flags & {flag.original_format} <> 0)
                  AND NOT (o.biz_type IN ('refund', 'dispute') AND c.biz_type = 'payment'
                           AND (o.retry_count > 0 OR o.wait_reason = {wait.early}))
                  AND (o.created_at < c.created_at OR (o.created_at = c.created_at AND o.id < c.id))))

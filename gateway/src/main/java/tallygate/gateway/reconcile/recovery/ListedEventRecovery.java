@@ -39,16 +39,32 @@ record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore d
             if (task.payment().isIgnored() || (!isOriginal && event.effect().isPresent())) {
                 continue;
             }
-            boolean isReplaced = store.related(task).stream().anyMatch(other -> other.replaces(event));
-            if (isReplaced || (isOriginal && !(missing.isSubscribed() && missing.canBeForwarded()))) {
+            List<RelatedEvent> later = store.related(task).stream()
+                    .filter(other -> other.replaces(event))
+                    .toList();
+            boolean lacksForm = isOriginal && !(missing.isSubscribed() && missing.canBeForwarded());
+            if (lacksForm || !later.isEmpty()) {
                 withheld.add(task.route());
-                if (isOriginal && missing.isSubscribed() && (!isReplaced || RelatedEvent.isOfMoney(event))) {
-                    cause = Optional.of(isReplaced ? "webhook.replaced" : "webhook.not-forwardable");
-                }
+            }
+            // Only a state that is certainly outdated, and tells of no money, can be left out without a word.
+            if (later.isEmpty() && lacksForm) {
+                cause = Optional.of("webhook.not-forwardable");
+            } else if (!later.isEmpty()
+                    && (later.stream().allMatch(other -> other.mayPrecede(event))
+                            || (isOriginal && RelatedEvent.isOfMoney(event)))) {
+                cause = Optional.of("webhook.replaced");
             }
         }
         // Reported first, because a stored event is not recovered again.
-        cause.ifPresent(key -> report(source, event, Sentence.of(key, event.eventId(), event.eventType())));
+        cause.filter(_ -> missing.isSubscribed())
+                .ifPresent(key -> report(
+                        source,
+                        event,
+                        Sentence.of(
+                                key,
+                                event.eventId(),
+                                event.eventType(),
+                                event.bizId().isEmpty() ? event.providerTxnId() : event.bizId())));
         if (!(recovery.recoverListed(source, target, missing, withheld) instanceof Recovery.Result.Fresh(var task))
                 || OpeningFacts.isOpeningFact(event.eventId())) {
             return false;
