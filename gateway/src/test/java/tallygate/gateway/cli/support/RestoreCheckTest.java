@@ -31,7 +31,7 @@ class RestoreCheckTest {
     private static final String REST = """
         endpoints:
           - { name: cards, provider: stripe, secrets: ["${env:UNSET_STRIPE_SECRET}"], api-key: "${file:absent}", route: orders }
-          - { name: bank, provider: paystack, secrets: ["${env:UNSET_PAYSTACK_SECRET}"], route: orders }
+          - { name: bank, provider: paystack, opened: 2026-01-01, secrets: ["${env:UNSET_PAYSTACK_SECRET}"], route: orders }
           - { name: plain, provider: paystack, secrets: ["${env:UNSET_PAYSTACK_SECRET}"], route: orders }
         routes:
           orders: { handler: { kind: http, url: "http://127.0.0.1:9000/", secret: "${env:UNSET_SECRET}" } }
