@@ -17,7 +17,7 @@ import tallygate.gateway.task.TaskId;
  * The rules of one action that is subject to approval. {@link MySqlApprovalStore} calls the methods inside the
  * transaction of the request or the decision, and writes the audit entries.
  */
-interface ActionHandler<A extends OperatorAction> {
+abstract class ActionHandler<A extends OperatorAction> {
     /**
      * What the approver is asked to approve.
      *
@@ -45,37 +45,55 @@ interface ActionHandler<A extends OperatorAction> {
         }
     }
 
-    Class<A> type();
+    private final Class<A> type;
+    private final List<String> names;
+    private final List<Permission> approvers;
 
-    /** The codes under which its requests are stored and audited. */
-    List<String> names();
+    /**
+     * @param names the codes under which its requests are stored and audited
+     * @param approvers each of these permissions is enough to approve; the requester needs the first
+     */
+    ActionHandler(Class<A> type, List<String> names, Permission... approvers) {
+        this.type = type;
+        this.names = names;
+        this.approvers = List.of(approvers);
+    }
 
-    /** Each of these permissions is enough to approve; the requester needs the first. */
-    List<Permission> approvers();
+    final Class<A> type() {
+        return type;
+    }
+
+    final List<String> names() {
+        return names;
+    }
+
+    final List<Permission> approvers() {
+        return approvers;
+    }
 
     /** @throws StoreException REFUSED if the action does not apply to its object */
-    Proposal propose(JdbcSession session, A action) throws SQLException;
+    abstract Proposal propose(JdbcSession session, A action) throws SQLException;
 
     /**
      * Locks the object and describes its state. A request is outdated once this differs from its value at the time of the
      * request. Empty for an action whose {@link #execute} checks the state that its detail names.
      */
-    default String fingerprint(JdbcSession session, Approval.Action target) throws SQLException {
+    String fingerprint(JdbcSession session, Approval.Action target) throws SQLException {
         return "";
     }
 
     /** Stores what does not fit into the request's row. */
-    default void requested(JdbcSession session, long approval, A action) throws SQLException {}
+    void requested(JdbcSession session, long approval, A action) throws SQLException {}
 
     /** The audit code of the request. */
-    default String requestAuditCode() {
+    String requestAuditCode() {
         return "approval-ask";
     }
 
     /** @return empty, with nothing done, if the object has changed since the request */
-    Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException;
+    abstract Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException;
 
-    default void declined(JdbcSession session, Approval.Action target) throws SQLException {}
+    void declined(JdbcSession session, Approval.Action target) throws SQLException {}
 
     static Approval.Action onTask(String name, TaskId task) {
         return new Approval.Action(name, "task", task.toString());

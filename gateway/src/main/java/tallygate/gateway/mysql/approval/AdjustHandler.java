@@ -36,7 +36,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /** Enters a movement by hand. It becomes an event of the gateway's own, which is booked and routed like any other. */
-final class AdjustHandler implements ActionHandler<Adjust> {
+final class AdjustHandler extends ActionHandler<Adjust> {
     private static final String NAME = "ledger-adjust";
 
     private final AdjustmentTasks tasks;
@@ -44,24 +44,10 @@ final class AdjustHandler implements ActionHandler<Adjust> {
     private final PayloadCipher cipher;
 
     AdjustHandler(AdjustmentTasks tasks, LaneIds lanes, PayloadCipher cipher) {
+        super(Adjust.class, List.of(NAME), Permission.OPERATE, Permission.RECONCILE);
         this.tasks = tasks;
         this.lanes = lanes;
         this.cipher = cipher;
-    }
-
-    @Override
-    public Class<Adjust> type() {
-        return Adjust.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.OPERATE, Permission.RECONCILE);
     }
 
     @Override

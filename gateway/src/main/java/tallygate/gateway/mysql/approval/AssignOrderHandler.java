@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
-import java.util.List;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
@@ -9,14 +8,8 @@ import tallygate.gateway.payment.Correction;
 
 /** Moves a payment to an order. */
 final class AssignOrderHandler extends CorrectionHandler<AssignOrder> {
-    @Override
-    public Class<AssignOrder> type() {
-        return AssignOrder.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of("order-assign");
+    AssignOrderHandler() {
+        super(AssignOrder.class, "order-assign");
     }
 
     @Override

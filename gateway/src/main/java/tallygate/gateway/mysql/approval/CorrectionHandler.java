@@ -18,20 +18,19 @@ import tallygate.gateway.payment.Correction;
 import tallygate.gateway.task.TaskId;
 
 /** A correction of a task's payment. The approver sees the entries that it adds; any change of the payment outdates it. */
-abstract class CorrectionHandler<A extends OperatorAction> implements ActionHandler<A> {
+abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler<A> {
     private static final int ENTRIES_MAX = 6;
     private static final int ORDER_LENGTH_MAX = 60;
+
+    CorrectionHandler(Class<A> type, String name) {
+        super(type, List.of(name), Permission.OPERATE);
+    }
 
     /** @param detail as the proposal has it */
     abstract Correction correction(String detail);
 
     /** The state afterwards, for the audit log. */
     abstract String result(String detail);
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.OPERATE);
-    }
 
     final Proposal propose(JdbcSession session, TaskId task, String detail, LocalizedText action) throws SQLException {
         Correction.Preview preview = Corrections.preview(session, task, correction(detail));

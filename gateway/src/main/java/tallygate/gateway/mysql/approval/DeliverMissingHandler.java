@@ -9,25 +9,14 @@ import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 
 /** Lets the next run of a discrepancy's day deliver its statement row, if the webhook is still missing. */
-final class DeliverMissingHandler implements ActionHandler<DeliverMissing> {
+final class DeliverMissingHandler extends ActionHandler<DeliverMissing> {
     private static final String NAME = "discrepancy-deliver";
     private static final String APPROVE_DELIVERY =
             "UPDATE discrepancy SET delivery = {delivery.approved} WHERE id = ? AND theirs_minor = ? AND delivery ="
                     + " {delivery.available} AND status <> {discrepancy.resolved}";
 
-    @Override
-    public Class<DeliverMissing> type() {
-        return DeliverMissing.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.RECONCILE, Permission.OPERATE);
+    DeliverMissingHandler() {
+        super(DeliverMissing.class, List.of(NAME), Permission.RECONCILE, Permission.OPERATE);
     }
 
     @Override

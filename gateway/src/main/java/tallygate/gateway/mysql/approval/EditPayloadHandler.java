@@ -17,7 +17,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.signature.HashAlgorithm;
 
 /** Replaces a task's payload with a draft that is stored until the decision. */
-final class EditPayloadHandler implements ActionHandler<EditPayload> {
+final class EditPayloadHandler extends ActionHandler<EditPayload> {
     static final String NAME = "payload-edit";
     private static final String SEPARATOR = " -> ";
     private static final String SAVE_DRAFT =
@@ -39,22 +39,8 @@ final class EditPayloadHandler implements ActionHandler<EditPayload> {
     private final PayloadCipher cipher;
 
     EditPayloadHandler(PayloadCipher cipher) {
+        super(EditPayload.class, List.of(NAME), Permission.OPERATE);
         this.cipher = cipher;
-    }
-
-    @Override
-    public Class<EditPayload> type() {
-        return EditPayload.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.OPERATE);
     }
 
     @Override

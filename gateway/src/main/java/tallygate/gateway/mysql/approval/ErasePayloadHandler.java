@@ -19,7 +19,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
 /** Erases what a finished task holds of its request, wherever that is stored. */
-final class ErasePayloadHandler implements ActionHandler<ErasePayload> {
+final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     private static final String NAME = "payload-erase";
     private static final String ERASE_PAYLOAD = """
         UPDATE async_task
@@ -50,22 +50,8 @@ final class ErasePayloadHandler implements ActionHandler<ErasePayload> {
     private final PayloadCipher cipher;
 
     ErasePayloadHandler(PayloadCipher cipher) {
+        super(ErasePayload.class, List.of(NAME), Permission.OPERATE);
         this.cipher = cipher;
-    }
-
-    @Override
-    public Class<ErasePayload> type() {
-        return ErasePayload.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.OPERATE);
     }
 
     @Override

@@ -9,7 +9,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
 
 /** Starts a re-encryption, which a background job carries out. */
-final class ReencryptPayloadsHandler implements ActionHandler<ReencryptPayloads> {
+final class ReencryptPayloadsHandler extends ActionHandler<ReencryptPayloads> {
     private static final String NAME = "payload-reencrypt";
     private static final String START_REENCRYPTION =
             "INSERT INTO retention_mark (name) VALUES ('reencrypt') ON DUPLICATE KEY UPDATE last_id = 0";
@@ -17,22 +17,8 @@ final class ReencryptPayloadsHandler implements ActionHandler<ReencryptPayloads>
     private final PayloadCipher cipher;
 
     ReencryptPayloadsHandler(PayloadCipher cipher) {
+        super(ReencryptPayloads.class, List.of(NAME), Permission.CONFIGURE);
         this.cipher = cipher;
-    }
-
-    @Override
-    public Class<ReencryptPayloads> type() {
-        return ReencryptPayloads.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.CONFIGURE);
     }
 
     @Override

@@ -15,7 +15,7 @@ import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
 /** Releases tasks that a revoked key may have signed, each only in the version that the requester saw. */
-final class ReleaseTasksHandler implements ActionHandler<ReleaseTasks> {
+final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
     private static final String ONE = "task-release";
     private static final String SOME = "tasks-release";
 
@@ -27,19 +27,8 @@ final class ReleaseTasksHandler implements ActionHandler<ReleaseTasks> {
     private static final String BEFORE = "on hold";
     private static final String AFTER = "due at once";
 
-    @Override
-    public Class<ReleaseTasks> type() {
-        return ReleaseTasks.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(ONE, SOME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.OPERATE);
+    ReleaseTasksHandler() {
+        super(ReleaseTasks.class, List.of(ONE, SOME), Permission.OPERATE);
     }
 
     /** The detail is the version of a single task, or one line of id and version per task. */

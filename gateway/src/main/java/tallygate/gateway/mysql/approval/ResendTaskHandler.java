@@ -9,7 +9,7 @@ import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 
 /** Makes a delivered task pending again. */
-final class ResendTaskHandler implements ActionHandler<ResendTask> {
+final class ResendTaskHandler extends ActionHandler<ResendTask> {
     private static final String NAME = "task-force";
     private static final String REOPEN = """
         UPDATE async_task
@@ -18,19 +18,8 @@ final class ResendTaskHandler implements ActionHandler<ResendTask> {
          WHERE id = ? AND CONCAT(status, '.', lease_epoch, '.', retry_count) = ? AND status = {task.success} AND payload IS NOT NULL
         """;
 
-    @Override
-    public Class<ResendTask> type() {
-        return ResendTask.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.OPERATE);
+    ResendTaskHandler() {
+        super(ResendTask.class, List.of(NAME), Permission.OPERATE);
     }
 
     @Override

@@ -12,7 +12,7 @@ import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.RevokeKey;
 
 /** Starts a key revocation, which a background job carries out. */
-final class RevokeKeyHandler implements ActionHandler<RevokeKey> {
+final class RevokeKeyHandler extends ActionHandler<RevokeKey> {
     private static final String NAME = "key-revoke";
     private static final String SEPARATOR = " from ";
     private static final String REVOCATION = """
@@ -21,19 +21,8 @@ final class RevokeKeyHandler implements ActionHandler<RevokeKey> {
                 GREATEST(0, TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', CAST(? AS DATETIME(3))) DIV 1000) << 22, ?)
         """;
 
-    @Override
-    public Class<RevokeKey> type() {
-        return RevokeKey.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.CONFIGURE);
+    RevokeKeyHandler() {
+        super(RevokeKey.class, List.of(NAME), Permission.CONFIGURE);
     }
 
     @Override

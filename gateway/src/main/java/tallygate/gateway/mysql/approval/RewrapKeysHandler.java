@@ -10,28 +10,14 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.OperatorAction.RewrapKeys;
 
 /** Wraps all payload keys with the newest configured key. */
-final class RewrapKeysHandler implements ActionHandler<RewrapKeys> {
+final class RewrapKeysHandler extends ActionHandler<RewrapKeys> {
     private static final String NAME = "payload-key-rewrap";
 
     private final PayloadCipher cipher;
 
     RewrapKeysHandler(PayloadCipher cipher) {
+        super(RewrapKeys.class, List.of(NAME), Permission.CONFIGURE);
         this.cipher = cipher;
-    }
-
-    @Override
-    public Class<RewrapKeys> type() {
-        return RewrapKeys.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.CONFIGURE);
     }
 
     @Override

@@ -12,7 +12,7 @@ import tallygate.gateway.operations.OperatorAction.SettleSaga;
 import tallygate.gateway.task.StoreException;
 
 /** Marks a saga whose compensation failed as compensated, and resolves its dead letters. */
-final class SettleSagaHandler implements ActionHandler<SettleSaga> {
+final class SettleSagaHandler extends ActionHandler<SettleSaga> {
     private static final String NAME = "saga-settle";
     private static final String LOCK = """
         SELECT moves, biz_id, saga_type FROM saga_instance WHERE saga_id = ? AND status = {saga.compensation_failed} FOR UPDATE
@@ -24,19 +24,8 @@ final class SettleSagaHandler implements ActionHandler<SettleSaga> {
          WHERE saga_id = ? AND status = {saga.compensation_failed}
         """;
 
-    @Override
-    public Class<SettleSaga> type() {
-        return SettleSaga.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.OPERATE);
+    SettleSagaHandler() {
+        super(SettleSaga.class, List.of(NAME), Permission.OPERATE);
     }
 
     @Override

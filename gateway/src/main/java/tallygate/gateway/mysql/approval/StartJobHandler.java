@@ -9,7 +9,7 @@ import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.OperatorAction.StartJob;
 
 /** Starts a bulk job that waits for approval, or drops it. */
-final class StartJobHandler implements ActionHandler<StartJob> {
+final class StartJobHandler extends ActionHandler<StartJob> {
     private static final String NAME = "bulk-retry";
     private static final String START =
             "UPDATE bulk_job SET status = {job.runs}, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status ="
@@ -18,19 +18,8 @@ final class StartJobHandler implements ActionHandler<StartJob> {
             "UPDATE bulk_job SET status = {job.dropped}, updated_at = UTC_TIMESTAMP(3) WHERE id = ? AND status ="
                     + " {job.waits_for_approval}";
 
-    @Override
-    public Class<StartJob> type() {
-        return StartJob.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of(NAME);
-    }
-
-    @Override
-    public List<Permission> approvers() {
-        return List.of(Permission.OPERATE);
+    StartJobHandler() {
+        super(StartJob.class, List.of(NAME), Permission.OPERATE);
     }
 
     @Override

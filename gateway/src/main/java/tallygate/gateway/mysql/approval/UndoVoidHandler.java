@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
-import java.util.List;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.LocalizedText;
@@ -10,14 +9,8 @@ import tallygate.gateway.payment.Correction;
 
 /** Counts a voided movement or a rejected event again. */
 final class UndoVoidHandler extends CorrectionHandler<UndoVoid> {
-    @Override
-    public Class<UndoVoid> type() {
-        return UndoVoid.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of("void-undo");
+    UndoVoidHandler() {
+        super(UndoVoid.class, "void-undo");
     }
 
     @Override

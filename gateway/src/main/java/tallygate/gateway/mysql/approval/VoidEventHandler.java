@@ -1,7 +1,6 @@
 package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
-import java.util.List;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.VoidEvent;
@@ -9,14 +8,8 @@ import tallygate.gateway.payment.Correction;
 
 /** Voids a movement, with every event that reports it. */
 final class VoidEventHandler extends CorrectionHandler<VoidEvent> {
-    @Override
-    public Class<VoidEvent> type() {
-        return VoidEvent.class;
-    }
-
-    @Override
-    public List<String> names() {
-        return List.of("event-void");
+    VoidEventHandler() {
+        super(VoidEvent.class, "event-void");
     }
 
     @Override
