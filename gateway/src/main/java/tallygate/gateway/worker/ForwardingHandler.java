@@ -32,7 +32,7 @@ import tallygate.signature.UnusableKeyException;
  * its own retries. Where that is impossible, a success response proves nothing, because some plugins refuse a
  * signature with 2xx, so it opens a discrepancy.
  */
-public final class ForwardingHandler implements Handler {
+public final class ForwardingHandler extends HandlerDecorator {
     private static final Logger log = LoggerFactory.getLogger(ForwardingHandler.class);
     private static final String SIGNATURE_STALE = "signature-stale";
 
@@ -55,7 +55,6 @@ public final class ForwardingHandler implements Handler {
     /** @param key for public-key schemes */
     public record Signing(boolean isEnabled, Optional<Resigner.OwnKey> key) {}
 
-    private final Handler delegate;
     private final Signing signing;
     private final Function<String, Optional<Source>> sources;
     private final DiscrepancyStore discrepancies;
@@ -69,7 +68,7 @@ public final class ForwardingHandler implements Handler {
             DiscrepancyStore discrepancies,
             Alerts alerts,
             InstantSource clock) {
-        this.delegate = delegate;
+        super(delegate);
         this.signing = signing;
         this.sources = sources;
         this.discrepancies = discrepancies;
@@ -203,15 +202,5 @@ public final class ForwardingHandler implements Handler {
                 Alert.Severity.WARNING,
                 detail,
                 Map.of("account", delivery.source(), "task", task)));
-    }
-
-    @Override
-    public Map<String, Double> readings() {
-        return delegate.readings();
-    }
-
-    @Override
-    public void close() {
-        delegate.close();
     }
 }

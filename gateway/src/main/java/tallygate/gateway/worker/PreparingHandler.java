@@ -1,7 +1,5 @@
 package tallygate.gateway.worker;
 
-import java.util.Map;
-import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.Handler;
 import tallygate.gateway.payment.DeliveryPreparer;
@@ -9,14 +7,13 @@ import tallygate.gateway.task.LeasedHandler;
 import tallygate.gateway.task.LeasedTask;
 
 /** Runs a route's handler on tasks that {@link DeliveryPreparer} has completed. */
-public final class PreparingHandler implements LeasedHandler {
-    private final Handler delegate;
+public final class PreparingHandler extends HandlerDecorator implements LeasedHandler {
     private final DeliveryPreparer preparer;
 
     private final boolean originalFormat;
 
     public PreparingHandler(Handler delegate, DeliveryPreparer preparer, boolean originalFormat) {
-        this.delegate = delegate;
+        super(delegate);
         this.preparer = preparer;
 
         this.originalFormat = originalFormat;
@@ -34,20 +31,5 @@ public final class PreparingHandler implements LeasedHandler {
             case DeliveryPreparer.Prepared.Ready(LeasedTask ready) ->
                 delegate instanceof LeasedHandler leased ? leased.handle(ready) : handle(DeliveryFactory.of(ready));
         };
-    }
-
-    @Override
-    public Outcome handle(Delivery delivery) throws InterruptedException {
-        return delegate.handle(delivery);
-    }
-
-    @Override
-    public Map<String, Double> readings() {
-        return delegate.readings();
-    }
-
-    @Override
-    public void close() {
-        delegate.close();
     }
 }

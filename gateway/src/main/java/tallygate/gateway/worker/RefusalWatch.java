@@ -18,11 +18,10 @@ import tallygate.callback.provider.BoundProvider;
  * changes, the shop is sent a harmless webhook with a wrong signature: if that gets the new status too, the new status is its
  * refusal. Each node learns the usual statuses anew after a start or reload.
  */
-public final class RefusalWatch implements Handler {
+public final class RefusalWatch extends HandlerDecorator {
     /** Event types come from verified webhooks, but a provider may put ids into them. */
     private static final int TYPES_MAX = 1_000;
 
-    private final Handler delegate;
     private final Function<String, Optional<BoundProvider>> providers;
     private final InstantSource clock;
     private final Map<String, Outcome> usual = new ConcurrentHashMap<>();
@@ -30,7 +29,7 @@ public final class RefusalWatch implements Handler {
 
     /** @param providers by endpoint name */
     public RefusalWatch(Handler delegate, Function<String, Optional<BoundProvider>> providers, InstantSource clock) {
-        this.delegate = delegate;
+        super(delegate);
         this.providers = providers;
         this.clock = clock;
     }
@@ -75,15 +74,5 @@ public final class RefusalWatch implements Handler {
         // The response is no part of the task's attempt.
         return outcome.equals(
                 ScopedValue.where(FailedCall.LISTENER, _ -> {}).call(() -> delegate.forward(forged, successTest)));
-    }
-
-    @Override
-    public Map<String, Double> readings() {
-        return delegate.readings();
-    }
-
-    @Override
-    public void close() {
-        delegate.close();
     }
 }

@@ -1,8 +1,6 @@
 package tallygate.gateway.worker;
 
-import java.util.Map;
 import java.util.Optional;
-import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.Handler;
 import tallygate.gateway.selection.PaymentSelection;
@@ -10,12 +8,11 @@ import tallygate.gateway.task.LeasedHandler;
 import tallygate.gateway.task.LeasedTask;
 
 /** Runs a route's handler only on the payments that the route's {@code select} matches. */
-public final class SelectingHandler implements LeasedHandler {
-    private final Handler delegate;
+public final class SelectingHandler extends HandlerDecorator implements LeasedHandler {
     private final PaymentSelection selection;
 
     public SelectingHandler(Handler delegate, PaymentSelection selection) {
-        this.delegate = delegate;
+        super(delegate);
         this.selection = selection;
     }
 
@@ -26,20 +23,5 @@ public final class SelectingHandler implements LeasedHandler {
             return withheld.get();
         }
         return delegate instanceof LeasedHandler leased ? leased.handle(task) : handle(DeliveryFactory.of(task));
-    }
-
-    @Override
-    public Outcome handle(Delivery delivery) throws InterruptedException {
-        return delegate.handle(delivery);
-    }
-
-    @Override
-    public Map<String, Double> readings() {
-        return delegate.readings();
-    }
-
-    @Override
-    public void close() {
-        delegate.close();
     }
 }
