@@ -45,52 +45,6 @@ public record Delivery(
         String relatedEffectKey,
         boolean isTest) {
 
-    /** A delivery with nothing to book. */
-    public Delivery(
-            long taskId,
-            String source,
-            String endpoint,
-            String provider,
-            String route,
-            String bizType,
-            String bizId,
-            String eventId,
-            String eventType,
-            String effectKey,
-            OptionalLong amountMinor,
-            String currency,
-            int attempt,
-            int handOut,
-            Instant receivedAt,
-            String idempotencyKey,
-            String statusUrl,
-            RawRequest request,
-            byte[] content) {
-        this(
-                taskId,
-                source,
-                endpoint,
-                provider,
-                route,
-                bizType,
-                bizId,
-                eventId,
-                eventType,
-                effectKey,
-                amountMinor,
-                currency,
-                attempt,
-                handOut,
-                receivedAt,
-                idempotencyKey,
-                statusUrl,
-                request,
-                content,
-                Optional.empty(),
-                "",
-                false);
-    }
-
     public Delivery withRequest(RawRequest other) {
         return new Delivery(
                 taskId,

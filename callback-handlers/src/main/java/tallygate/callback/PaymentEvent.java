@@ -79,40 +79,7 @@ public record PaymentEvent(
                 effect,
                 digest,
                 content,
-                "");
-    }
-
-    /** An event without payment facts. */
-    public PaymentEvent(
-            String eventId,
-            String eventType,
-            String bizType,
-            String bizId,
-            String providerTxnId,
-            String amount,
-            OptionalLong amountMinor,
-            String currency,
-            String status,
-            Optional<Instant> occurredAt,
-            Optional<Effect> effect,
-            byte[] digest,
-            byte[] content,
-            String hold) {
-        this(
-                eventId,
-                eventType,
-                bizType,
-                bizId,
-                providerTxnId,
-                amount,
-                amountMinor,
-                currency,
-                status,
-                occurredAt,
-                effect,
-                digest,
-                content,
-                hold,
+                "",
                 PaymentFacts.NONE);
     }
 
@@ -130,66 +97,25 @@ public record PaymentEvent(
 
     /** Replaces the content and keeps the original digest. */
     public PaymentEvent withContent(byte[] other) {
-        return new PaymentEvent(
-                eventId,
-                eventType,
-                bizType,
-                bizId,
-                providerTxnId,
-                amount,
-                amountMinor,
-                currency,
-                status,
-                occurredAt,
-                effect,
-                digest,
-                other,
-                hold,
-                facts);
+        return copy(bizId, effect, other, facts);
     }
 
     /** Replaces the payment facts and keeps the original digest. */
     public PaymentEvent withFacts(PaymentFacts other) {
-        return new PaymentEvent(
-                eventId,
-                eventType,
-                bizType,
-                bizId,
-                providerTxnId,
-                amount,
-                amountMinor,
-                currency,
-                status,
-                occurredAt,
-                effect,
-                digest,
-                content,
-                hold,
-                other);
+        return copy(bizId, effect, content, other);
     }
 
     /** Replaces the order and keeps the original digest. */
     public PaymentEvent withOrder(String order, int rank) {
-        return new PaymentEvent(
-                eventId,
-                eventType,
-                bizType,
-                order,
-                providerTxnId,
-                amount,
-                amountMinor,
-                currency,
-                status,
-                occurredAt,
-                effect,
-                digest,
-                content,
-                hold,
-                facts.withOrderRank(rank));
+        return copy(order, effect, content, facts.withOrderRank(rank));
     }
 
     /** Adds an effect and keeps the original digest. */
     public PaymentEvent withEffect(EffectKind kind, String reference) {
+        return copy(bizId, Optional.of(new Effect(kind.code(), reference)), content, facts);
+    }
+
+    private PaymentEvent copy(String bizId, Optional<Effect> effect, byte[] content, PaymentFacts facts) {
         return new PaymentEvent(
                 eventId,
                 eventType,
@@ -201,7 +127,7 @@ public record PaymentEvent(
                 currency,
                 status,
                 occurredAt,
-                Optional.of(new Effect(kind.code(), reference)),
+                effect,
                 digest,
                 content,
                 hold,

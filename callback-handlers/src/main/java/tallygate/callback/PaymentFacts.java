@@ -57,8 +57,8 @@ public record PaymentFacts(
      */
     public static final int PROVISIONAL_RANK = 99;
 
-    public static final PaymentFacts NONE =
-            new PaymentFacts("", List.of(), false, Basis.INCREMENT, "", 0, Mode.UNKNOWN, "", "");
+    public static final PaymentFacts NONE = new PaymentFacts(
+            "", List.of(), false, Basis.INCREMENT, "", 0, Mode.UNKNOWN, "", "", FIRST_RANK, Announcement.NOTHING);
 
     public PaymentFacts {
         references = List.copyOf(references);
@@ -91,31 +91,6 @@ public record PaymentFacts(
                 announcement,
                 Customer.NONE,
                 Optional.empty());
-    }
-
-    /** Facts of an event whose order has the first rank and that announces nothing. */
-    public PaymentFacts(
-            String paymentId,
-            List<String> references,
-            boolean inheritsOrder,
-            Basis basis,
-            String reverses,
-            long uncapturedMinor,
-            Mode mode,
-            String formerEventId,
-            String formerEffectKey) {
-        this(
-                paymentId,
-                references,
-                inheritsOrder,
-                basis,
-                reverses,
-                uncapturedMinor,
-                mode,
-                formerEventId,
-                formerEffectKey,
-                FIRST_RANK,
-                Announcement.NOTHING);
     }
 
     public boolean restatesMovementBefore(Instant time) {

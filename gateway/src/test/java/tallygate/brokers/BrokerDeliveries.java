@@ -3,6 +3,7 @@ package tallygate.brokers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.Delivery;
 import tallygate.signature.Header;
@@ -40,6 +41,9 @@ public final class BrokerDeliveries {
                         List.of(new Header("Accept-Encoding", "br")),
                         content,
                         "192.0.2.1"),
-                content);
+                content,
+                Optional.empty(),
+                "",
+                false);
     }
 }

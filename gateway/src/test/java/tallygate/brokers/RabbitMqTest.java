@@ -36,6 +36,8 @@ import tallygate.callback.handler.DoneWhen;
 import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.Handlers;
+import tallygate.callback.handler.ResultTokens;
+import tallygate.callback.outbound.ClientOptions;
 import tallygate.project.TestPorts;
 
 /** The AMQP handler's outcome for each behaviour of a real RabbitMQ and its consumers. */
@@ -77,11 +79,19 @@ class RabbitMqTest {
     }
 
     private Handler handler(URI uri, DoneWhen doneWhen, boolean isDeclared) {
-        var queues = new AmqpConfig.Queues("x." + queue, queue, Duration.ofMillis(300), isDeclared);
+        var queues = new AmqpConfig.Queues("x." + queue, queue, Duration.ofMillis(300), isDeclared, Optional.empty());
         var config = new AmqpConfig(
                 uri, Optional.of(server.orElseThrow().management()), queues, doneWhen, Duration.ofSeconds(5));
-        Handler handler =
-                Handlers.of(config, new HandlerTools(InstantSource.system(), System::nanoTime, new Random(1), late));
+        Handler handler = Handlers.of(
+                config,
+                new HandlerTools(
+                        InstantSource.system(),
+                        System::nanoTime,
+                        new Random(1),
+                        late,
+                        new ResultTokens(() -> new byte[32]),
+                        1,
+                        ClientOptions.DEFAULT));
         open.add(handler);
         return handler;
     }

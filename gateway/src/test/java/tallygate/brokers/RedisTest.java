@@ -29,6 +29,8 @@ import tallygate.callback.handler.Handler;
 import tallygate.callback.handler.HandlerTools;
 import tallygate.callback.handler.Handlers;
 import tallygate.callback.handler.RedisConfig;
+import tallygate.callback.handler.ResultTokens;
+import tallygate.callback.outbound.ClientOptions;
 import tallygate.project.TestPorts;
 
 /** The Redis handler's outcome for each behaviour of a real Redis and its consumers. */
@@ -75,7 +77,14 @@ class RedisTest {
     private Handler handler(URI uri, DoneWhen doneWhen) {
         Handler handler = Handlers.of(
                 new RedisConfig(uri, queue, doneWhen, Duration.ofSeconds(10)),
-                new HandlerTools(InstantSource.system(), System::nanoTime, new Random(1), late));
+                new HandlerTools(
+                        InstantSource.system(),
+                        System::nanoTime,
+                        new Random(1),
+                        late,
+                        new ResultTokens(() -> new byte[32]),
+                        1,
+                        ClientOptions.DEFAULT));
         open.add(handler);
         return handler;
     }

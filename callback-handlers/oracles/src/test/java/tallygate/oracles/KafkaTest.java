@@ -41,6 +41,7 @@ import tallygate.callback.handler.KafkaConfig;
 import tallygate.callback.handler.KafkaTopic;
 import tallygate.callback.handler.LateResults;
 import tallygate.callback.handler.ResultTokens;
+import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.saga.KafkaParticipant;
 import tallygate.callback.saga.Reply;
 import tallygate.callback.saga.StepCall;
@@ -71,7 +72,14 @@ class KafkaTest {
         };
         return Handlers.of(
                 new KafkaConfig(broker.servers(), topic, Map.of(), doneWhen, Duration.ofSeconds(10)),
-                new HandlerTools(InstantSource.system(), System::nanoTime, new Random(1), book));
+                new HandlerTools(
+                        InstantSource.system(),
+                        System::nanoTime,
+                        new Random(1),
+                        book,
+                        new ResultTokens(() -> new byte[32]),
+                        1,
+                        ClientOptions.DEFAULT));
     }
 
     private static DoneWhen result(Duration longest) {
@@ -99,7 +107,10 @@ class KafkaTest {
                 "shop:paid:" + task,
                 "",
                 new RawRequest("POST", "https", "pay.example", "/callbacks/shop", List.of(), content, "192.0.2.1"),
-                content);
+                content,
+                Optional.empty(),
+                "",
+                false);
     }
 
     private static KafkaConsumer<String, String> consumer(String topic) {

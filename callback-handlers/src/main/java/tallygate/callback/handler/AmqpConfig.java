@@ -51,10 +51,6 @@ public record AmqpConfig(URI server, Optional<URI> management, Queues queues, Do
             }
         }
 
-        public Queues(String exchange, String queue, Duration retryDelay, boolean isDeclared) {
-            this(exchange, queue, retryDelay, isDeclared, Optional.empty());
-        }
-
         String retryExchange() {
             return exchange + ".retry";
         }

@@ -28,30 +28,22 @@ public record HandlerTools(
         ResultTokens tokens,
         int tracedOneIn,
         ClientOptions clientDefaults) {
-
-    public HandlerTools(
-            InstantSource clock,
-            LongSupplier nanos,
-            RandomGenerator dice,
-            LateResults lateResults,
-            ResultTokens tokens,
-            int tracedOneIn) {
-        this(clock, nanos, dice, lateResults, tokens, tracedOneIn, ClientOptions.DEFAULT);
-    }
     /** The traceparent header. All attempts of a task share a trace, with one span each. */
     Header trace(Delivery delivery) {
         TraceContext trace = TraceContext.ofTask(delivery.taskId());
         return trace.header(trace.attempt(delivery.attempt()), trace.isOneOf(tracedOneIn));
     }
 
-    /** Without tracing, and with tokens that are valid in this process only. */
-    public HandlerTools(InstantSource clock, LongSupplier nanos, RandomGenerator dice, LateResults lateResults) {
-        this(clock, nanos, dice, lateResults, ResultTokens.ofThisProcess(), 1);
-    }
-
     /** Ignores late results. */
     public HandlerTools(InstantSource clock, LongSupplier nanos, RandomGenerator dice) {
-        this(clock, nanos, dice, (_, _, _) -> LateResults.Taken.NOT_OURS);
+        this(
+                clock,
+                nanos,
+                dice,
+                (_, _, _) -> LateResults.Taken.NOT_OURS,
+                ResultTokens.ofThisProcess(),
+                1,
+                ClientOptions.DEFAULT);
     }
 
     /** The result token as a header; empty while the key is unavailable. */

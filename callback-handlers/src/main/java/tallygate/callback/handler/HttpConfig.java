@@ -36,12 +36,7 @@ public record HttpConfig(
     }
 
     public HttpConfig(URI url, Format format, Timeouts timeouts, List<String> secrets, Answers answers) {
-        this(url, format, timeouts, secrets, answers, ClientOptions.DEFAULT);
-    }
-
-    public HttpConfig(
-            URI url, Format format, Timeouts timeouts, List<String> secrets, Answers answers, ClientOptions client) {
-        this(url, format, timeouts, secrets, answers, client, Optional.empty());
+        this(url, format, timeouts, secrets, answers, ClientOptions.DEFAULT, Optional.empty());
     }
 
     /** Envelope format with a 5 s timeout. */

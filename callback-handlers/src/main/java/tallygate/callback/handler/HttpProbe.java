@@ -49,10 +49,6 @@ public final class HttpProbe implements OutcomeProbe {
      */
     public record Settings(URI url, Duration timeout, List<String> secrets, ClientOptions client) {
 
-        public Settings(URI url, Duration timeout, List<String> secrets) {
-            this(url, timeout, secrets, ClientOptions.DEFAULT);
-        }
-
         public Settings {
             secrets = List.copyOf(secrets);
         }

@@ -40,14 +40,6 @@ public final class GuardedOutbound implements Outbound {
         this.nanos = nanos;
     }
 
-    /**
-     * @param inside which hosts inside the operator's network foreign URLs may name
-     * @param nanos a monotonic clock
-     */
-    public static GuardedOutbound of(InsideHosts inside, LongSupplier nanos) {
-        return of(inside, ClientOptions.DEFAULT, nanos);
-    }
-
     public static GuardedOutbound of(InsideHosts inside, ClientOptions options, LongSupplier nanos) {
         return new GuardedOutbound(new UrlGuard(inside), NameService.SYSTEM, options, nanos);
     }

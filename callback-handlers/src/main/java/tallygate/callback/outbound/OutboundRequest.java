@@ -1,6 +1,5 @@
 package tallygate.callback.outbound;
 
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +39,6 @@ public record OutboundRequest(String method, Destination to, List<Header> header
 
     public OutboundRequest within(OutboundLimits other) {
         return new OutboundRequest(method, to, headers, body, other);
-    }
-
-    public URI url() {
-        return to.url();
     }
 
     /** Headers and bodies hold secrets. */

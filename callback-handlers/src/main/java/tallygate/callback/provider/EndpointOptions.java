@@ -48,44 +48,6 @@ public record EndpointOptions(
         merchantIds = List.copyOf(merchantIds);
     }
 
-    /** Options with at most one merchant. */
-    public EndpointOptions(
-            String endpoint,
-            Optional<String> publicUrl,
-            Optional<String> merchantId,
-            Optional<String> appId,
-            Optional<Duration> tolerance,
-            Environment environment,
-            List<String> appIds) {
-        this(
-                endpoint,
-                publicUrl,
-                merchantId,
-                appId,
-                tolerance,
-                environment,
-                appIds,
-                merchantId.stream().toList());
-    }
-
-    /** Options with at most one merchant and one application. */
-    public EndpointOptions(
-            String endpoint,
-            Optional<String> publicUrl,
-            Optional<String> merchantId,
-            Optional<String> appId,
-            Optional<Duration> tolerance,
-            Environment environment) {
-        this(
-                endpoint,
-                publicUrl,
-                merchantId,
-                appId,
-                tolerance,
-                environment,
-                appId.stream().toList());
-    }
-
     private static void checkTolerance(Duration tolerance) {
         if (tolerance.compareTo(TOLERANCE_MIN) < 0 || tolerance.compareTo(TOLERANCE_MAX) > 0) {
             throw new IllegalArgumentException("tolerance must be 1s..7d, was " + tolerance);
@@ -95,6 +57,13 @@ public record EndpointOptions(
     /** Default options. */
     public static EndpointOptions named(String endpoint) {
         return new EndpointOptions(
-                endpoint, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Environment.ANY);
+                endpoint,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Environment.ANY,
+                List.of(),
+                List.of());
     }
 }

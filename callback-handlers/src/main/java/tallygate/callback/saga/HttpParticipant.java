@@ -34,10 +34,6 @@ public final class HttpParticipant implements Participant {
      * @param base its operations are paths below it
      * @param secrets {@code whsec_} + base64; empty: unsigned
      */
-    public HttpParticipant(URI base, List<String> secrets, Duration connect, InstantSource clock, LongSupplier nanos) {
-        this(base, secrets, connect, ClientOptions.DEFAULT, clock, nanos);
-    }
-
     public HttpParticipant(
             URI base,
             List<String> secrets,

@@ -3,6 +3,7 @@ package tallygate.callback.handler;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.Delivery;
 import tallygate.signature.Header;
@@ -48,7 +49,10 @@ final class Deliveries {
                 KEY,
                 statusUrl,
                 request,
-                content.getBytes(StandardCharsets.UTF_8));
+                content.getBytes(StandardCharsets.UTF_8),
+                Optional.empty(),
+                "",
+                false);
     }
 
     static Delivery json(String content) {

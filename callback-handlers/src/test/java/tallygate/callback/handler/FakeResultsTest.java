@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.callback.handler.LateResults.Taken;
+import tallygate.callback.outbound.ClientOptions;
 
 /** Forged and malformed messages in the result queue. */
 @Tag("T-41")
@@ -34,7 +35,8 @@ class FakeResultsTest {
                 return answer;
             },
             tokens,
-            1));
+            1,
+            ClientOptions.DEFAULT));
 
     private static final Delivery DELIVERY = Deliveries.json("{}");
     private static final long TASK = DELIVERY.taskId();
@@ -155,7 +157,8 @@ class FakeResultsTest {
                 new ResultTokens(() -> {
                     throw new IllegalStateException("the database is away");
                 }),
-                1));
+                1,
+                ClientOptions.DEFAULT));
         assertThat(noKey.accept(result(TASK, token(TASK, 1), "done"))).isFalse();
     }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.callback.outbound.ClientOptions;
 
 /** A missing or ambiguous probe response must never count as "not applied". */
 class HttpProbeTest {
@@ -47,7 +48,8 @@ class HttpProbeTest {
     }
 
     private static Map<Long, OutcomeProbe.Answer> ask(URI url) throws InterruptedException {
-        var probe = new HttpProbe(new HttpProbe.Settings(url, NEVER_REACHED, List.of(SECRET)), TOOLS);
+        var probe = new HttpProbe(
+                new HttpProbe.Settings(url, NEVER_REACHED, List.of(SECRET), ClientOptions.DEFAULT), TOOLS);
         try {
             return probe.ask(QUESTIONS);
         } finally {

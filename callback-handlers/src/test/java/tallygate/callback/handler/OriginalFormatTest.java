@@ -230,7 +230,8 @@ class OriginalFormatTest {
                         Optional.empty(),
                         List.of(),
                         List.of(),
-                        Optional.empty()));
+                        Optional.empty()),
+                Optional.empty());
         List<FailedCall> calls = new ArrayList<>();
         try (Handler handler = Handlers.of(config, TOOLS)) {
             ScopedValue.where(FailedCall.LISTENER, calls::add)

@@ -64,7 +64,7 @@ final class ConfirmationModule {
      */
     List<WorkRoute> addRoutes(List<WorkRoute> configured, Collection<EndpointConfig> endpoints, Providers providers) {
         List<WorkRoute> all = new ArrayList<>(configured);
-        names(endpoints, providers).forEach(name -> all.add(new WorkRoute(name, handler, POLICY, LIMITS, RULES)));
+        names(endpoints, providers).forEach(name -> all.add(new WorkRoute(name, "", handler, POLICY, LIMITS, RULES)));
         return all;
     }
 

@@ -47,11 +47,6 @@ record IngestMetrics(
         Timer acknowledgeTime,
         EnumCounters<ShedReason> shed) {
 
-    /** Without traces. */
-    static IngestMetrics in(MeterRegistry registry) {
-        return in(registry, Spans.NONE);
-    }
-
     static IngestMetrics in(MeterRegistry registry, Spans spans) {
         EnumCounters<ShedReason> shed = new EnumCounters<>(
                 ShedReason.values(),

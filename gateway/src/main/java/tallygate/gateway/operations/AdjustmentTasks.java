@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import tallygate.callback.Announcement;
 import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -85,7 +86,9 @@ public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supp
                         0,
                         PaymentFacts.Mode.UNKNOWN,
                         "",
-                        ""));
+                        "",
+                        PaymentFacts.FIRST_RANK,
+                        Announcement.NOTHING));
     }
 
     private static String bizType(EffectKind kind) {

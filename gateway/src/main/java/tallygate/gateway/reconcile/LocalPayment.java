@@ -34,31 +34,6 @@ public record LocalPayment(
         boolean staysVoided,
         Optional<Instant> occurredAt) {
 
-    /** For an effect without an entry. */
-    public LocalPayment(
-            TaskId id,
-            String endpoint,
-            String bizId,
-            String effect,
-            String transaction,
-            OptionalLong amountMinor,
-            String currency,
-            TaskStatus status,
-            boolean isVoided) {
-        this(
-                id,
-                endpoint,
-                bizId,
-                effect,
-                transaction,
-                amountMinor,
-                currency,
-                status,
-                isVoided,
-                false,
-                Optional.empty());
-    }
-
     /** @param id the newest task of its payment */
     public static LocalPayment voided(TaskId id, String effect, boolean staysVoided) {
         return new LocalPayment(

@@ -13,10 +13,6 @@ public final class SagaMetrics {
         this.meters = meters;
     }
 
-    MeterRegistry registry() {
-        return meters;
-    }
-
     void started(String type) {
         meters.counter("tallygate.saga.started", "saga", type).increment();
     }

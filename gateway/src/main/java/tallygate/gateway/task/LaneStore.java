@@ -24,9 +24,6 @@ public interface LaneStore {
             boolean isOrdered,
             Map<String, Pause> versions,
             int retryRequests) {
-        public LaneRow(int lane, String route, Optional<Pause> pause, boolean isOrdered, Map<String, Pause> versions) {
-            this(lane, route, pause, isOrdered, versions, 0);
-        }
 
         public LaneRow {
             versions = Map.copyOf(versions);

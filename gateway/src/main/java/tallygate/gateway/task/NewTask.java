@@ -30,20 +30,6 @@ public record NewTask(
     private static final Instant OCCURRED_MIN = Instant.parse("1970-01-01T00:00:00Z");
     private static final Instant OCCURRED_MAX = Instant.parse("9999-01-01T00:00:00Z");
 
-    /** A task that belongs to no payment. */
-    public NewTask(
-            TaskId id,
-            String source,
-            String endpoint,
-            String provider,
-            String route,
-            PaymentEvent event,
-            String effectKey,
-            RawRequest request,
-            Start start) {
-        this(id, source, endpoint, provider, route, event, effectKey, request, start, PaymentInfo.NONE);
-    }
-
     /** The initial state of a task. */
     public sealed interface Start {
         /** Inserted already leased by this node (status 1, epoch 1, attempts 1): handed over in memory after the commit. */

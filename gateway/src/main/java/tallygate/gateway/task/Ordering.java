@@ -12,9 +12,6 @@ import java.time.Duration;
  * @param bindsOtherNodes the lane is marked as ordered, so that nodes without ordering skip it
  */
 public record Ordering(Duration settle, boolean isFailureBlocking, boolean isByPayment, boolean bindsOtherNodes) {
-    public Ordering(Duration settle, boolean isFailureBlocking) {
-        this(settle, isFailureBlocking, false, true);
-    }
 
     public Ordering {
         if (settle.isNegative()) {

@@ -68,7 +68,8 @@ public final class TaskSubmissionService {
                 event(submitted),
                 "",
                 new RawRequest("", "", "", "", List.of(), submitted.payload(), ""),
-                submitted.in().isZero() ? new NewTask.Start.Due() : new NewTask.Start.Later(submitted.in()));
+                submitted.in().isZero() ? new NewTask.Start.Due() : new NewTask.Start.Later(submitted.in()),
+                PaymentInfo.NONE);
         return switch (store.insert(List.of(task), 0, Duration.ofSeconds(30)).getFirst()) {
             case Insertion.Fresh(TaskId id) -> new Result.Stored(id);
             case Insertion.Earlier(TaskId id) -> new Result.Stored(id);

@@ -36,12 +36,9 @@ public sealed interface TaskTransition {
     record Park(
             Lease lease, Duration delay, WaitReason reason, String error, String statusUrl, Optional<FailedCall> call)
             implements TaskTransition {
-        public Park(Lease lease, Duration delay, WaitReason reason, String error, String statusUrl) {
-            this(lease, delay, reason, error, statusUrl, Optional.empty());
-        }
 
         public Park(Lease lease, Duration delay, WaitReason reason, String error) {
-            this(lease, delay, reason, error, "");
+            this(lease, delay, reason, error, "", Optional.empty());
         }
     }
 
@@ -52,12 +49,9 @@ public sealed interface TaskTransition {
      */
     record Fail(Lease lease, LastOutcome outcome, String error, boolean isProbed, Optional<FailedCall> call)
             implements TaskTransition {
-        public Fail(Lease lease, LastOutcome outcome, String error, boolean isProbed) {
-            this(lease, outcome, error, isProbed, Optional.empty());
-        }
 
         public Fail(Lease lease, LastOutcome outcome, String error) {
-            this(lease, outcome, error, false);
+            this(lease, outcome, error, false, Optional.empty());
         }
     }
 

@@ -79,6 +79,9 @@ public final class HarmlessWebhook {
                 id + "-" + kind,
                 "",
                 request,
-                request.body());
+                request.body(),
+                Optional.empty(),
+                "",
+                false);
     }
 }

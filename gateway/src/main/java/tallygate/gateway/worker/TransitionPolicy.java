@@ -35,7 +35,7 @@ public final class TransitionPolicy {
             case TaskTransition.Done done -> new TaskTransition.Done(done.lease(), rule.after());
             case TaskTransition.Fail fail
             when fail.outcome() == LastOutcome.UNKNOWN ->
-                new TaskTransition.Fail(fail.lease(), fail.outcome(), fail.error(), true);
+                new TaskTransition.Fail(fail.lease(), fail.outcome(), fail.error(), true, Optional.empty());
             case TaskTransition.Fail _,
                     TaskTransition.Retry _,
                     TaskTransition.Park _,
@@ -151,6 +151,6 @@ public final class TransitionPolicy {
         Duration spread = new Jitter.Share(10).spread(rules.roundUpToStep(planned), random);
         Duration bounded = spread.compareTo(waits.maxRetryAfter()) < 0 ? spread : waits.maxRetryAfter();
         return new TaskTransition.Park(
-                task.lease(), bounded, WaitReason.EARLY, ErrorText.of(reason), parked.statusUrl());
+                task.lease(), bounded, WaitReason.EARLY, ErrorText.of(reason), parked.statusUrl(), Optional.empty());
     }
 }

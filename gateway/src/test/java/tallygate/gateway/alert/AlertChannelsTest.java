@@ -38,6 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.InsideHosts;
 import tallygate.config.text.Language;
@@ -95,7 +96,7 @@ class AlertChannelsTest {
                 new HttpAlertChannel.Settings("ops", Alert.Severity.NOTICE, url, secret),
                 kind,
                 new AlertText("node-1", Optional.of(URI.create("https://console.shop")), Language.ENGLISH),
-                GuardedOutbound.of(InsideHosts.NONE, System::nanoTime),
+                GuardedOutbound.of(InsideHosts.NONE, ClientOptions.DEFAULT, System::nanoTime),
                 InstantSource.fixed(NOW));
     }
 

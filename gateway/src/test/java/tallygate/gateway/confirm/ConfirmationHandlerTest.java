@@ -191,7 +191,10 @@ class ConfirmationHandlerTest {
                 "key",
                 "",
                 new RawRequest("POST", "https", "h", "/callbacks/mollie", List.of(), body, ""),
-                body);
+                body,
+                Optional.empty(),
+                "",
+                false);
     }
 
     private Outcome handle(int attempt) throws InterruptedException {

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import tallygate.gateway.task.InMemoryStore;
+import tallygate.gateway.trace.Spans;
 
 /** Seeded fault-injection simulation of the production ingest path. */
 @Tag("scales")
@@ -48,7 +49,7 @@ class IntakeSimulationTest {
     private final SimNode.SimShared shared = shared(meters);
 
     private static SimNode.SimShared shared(SimpleMeterRegistry meters) {
-        IngestMetrics metrics = IngestMetrics.in(meters);
+        IngestMetrics metrics = IngestMetrics.in(meters, Spans.NONE);
         return new SimNode.SimShared(
                 metrics,
                 ActiveEndpoint.of(

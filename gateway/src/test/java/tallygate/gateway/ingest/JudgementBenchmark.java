@@ -24,6 +24,7 @@ import tallygate.gateway.alert.LoggedAlerts;
 import tallygate.gateway.ingest.endpoint.RejectionLimits;
 import tallygate.gateway.ingest.endpoint.RejectionMonitors;
 import tallygate.gateway.privacy.CvvRedactor;
+import tallygate.gateway.trace.Spans;
 import tallygate.signature.RawRequest;
 
 /** The steps from a request to its event, for a Stripe callback of 1 KB. */
@@ -49,7 +50,7 @@ public class JudgementBenchmark {
         requests = StripeSample.requests(0, REQUESTS);
         document = JsonReader.read(requests.getFirst().body());
         var registry = new SimpleMeterRegistry();
-        IngestMetrics metrics = IngestMetrics.in(registry);
+        IngestMetrics metrics = IngestMetrics.in(registry, Spans.NONE);
         var monitors = new RejectionMonitors(RejectionLimits.standard().alarm(), new LoggedAlerts(), registry);
         routes = new EndpointRouter(StripeSample.table().endpoints().stream()
                 .map(endpoint -> ActiveEndpoint.of(endpoint, metrics, monitors))

@@ -19,6 +19,7 @@ import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.RejectedRequest;
 import tallygate.gateway.task.RejectedStore;
 import tallygate.gateway.task.Rejection;
+import tallygate.gateway.trace.Spans;
 import tallygate.signature.Reason;
 
 class RejectionTest {
@@ -99,7 +100,8 @@ class RejectionTest {
                 new RejectedStore.Quotas(1, 1),
                 new RejectionLimits.Alarm(10, Duration.ZERO),
                 RejectionLimits.Rates.standard());
-        RejectionRecorder refusals = new RejectionRecorder(store, limits, IngestMetrics.in(meters), rig.clock);
+        RejectionRecorder refusals =
+                new RejectionRecorder(store, limits, IngestMetrics.in(meters, Spans.NONE), rig.clock);
         assertThat(refusals.write(List.of(rejection(), rejection()))).isTrue();
         refusals.record(rejection());
         assertThat(meters.get("tallygate.rejected.dropped").counter().count()).isEqualTo(1);

@@ -22,6 +22,7 @@ import tallygate.gateway.task.HandOver;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.trace.Spans;
 import tallygate.signature.RawRequest;
 
 /** A node's writer and dedup cache without their thread, for a simulation that steps them. */
@@ -50,7 +51,7 @@ public final class SimIntake {
         private final Map<String, ActiveEndpoint> activeEndpoints = new ConcurrentHashMap<>();
 
         public Shared(MeterRegistry registry) {
-            metrics = IngestMetrics.in(registry);
+            metrics = IngestMetrics.in(registry, Spans.NONE);
             monitors = new RejectionMonitors(RejectionLimits.standard().alarm(), new RecordingAlerts(), registry);
         }
 

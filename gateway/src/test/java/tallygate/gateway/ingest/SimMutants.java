@@ -12,6 +12,7 @@ import tallygate.gateway.task.DedupKey;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -151,7 +152,8 @@ final class SimMutants {
                                     t.event(),
                                     t.effectKey(),
                                     t.request(),
-                                    t.start()))
+                                    t.start(),
+                                    PaymentInfo.NONE))
                             .toList(),
                     owner,
                     lease);

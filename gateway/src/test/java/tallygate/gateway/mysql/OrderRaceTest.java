@@ -34,7 +34,7 @@ import tallygate.gateway.task.WorkStore;
 @Tag("mysql")
 @Tag("running-clock")
 class OrderRaceTest {
-    private static final Ordering ORDER = new Ordering(Duration.ofMillis(300), true);
+    private static final Ordering ORDER = new Ordering(Duration.ofMillis(300), true, false, true);
     private static final int KEYS = 40;
     private static final int STEPS = 5;
 

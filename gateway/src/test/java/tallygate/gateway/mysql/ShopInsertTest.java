@@ -100,7 +100,7 @@ class ShopInsertTest {
             insert(shop, "7", "sms-7");
             insert(shop, "7", "sms-8");
             shop.commit();
-            Ordering order = new Ordering(Duration.ofSeconds(4), true);
+            Ordering order = new Ordering(Duration.ofSeconds(4), true, false, true);
             rig.work().claimInOrder("orders", order, 200, 1, Duration.ofSeconds(30), true);
             rig.advance(Duration.ofSeconds(5));
             assertThat(rig.work().claimInOrder("orders", order, 200, 1, Duration.ofSeconds(30), true))

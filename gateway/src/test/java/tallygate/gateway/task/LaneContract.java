@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.audit.AuditRow;
@@ -74,8 +75,8 @@ interface LaneContract extends StoreContract {
         rig().insert(Samples.leased(id, "evt_1").task());
         String url = "http://orders.internal/jobs/7";
         rig().work()
-                .apply(List.of(
-                        new TaskTransition.Park(new Lease(id, 1), Duration.ZERO, WaitReason.EARLY, "accepted", url)));
+                .apply(List.of(new TaskTransition.Park(
+                        new Lease(id, 1), Duration.ZERO, WaitReason.EARLY, "accepted", url, Optional.empty())));
         LeasedTask asked = rig().claim(WorkStore.Scan.DUE, "orders").getFirst();
         assertThat(asked.statusUrl()).isEqualTo(url);
         rig().work().apply(List.of(new TaskTransition.Release(asked.lease())));

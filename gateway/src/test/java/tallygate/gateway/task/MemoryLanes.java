@@ -24,7 +24,7 @@ final class MemoryLanes {
 
     private LaneStore.LaneRow of(String route) {
         return lanes.computeIfAbsent(
-                route, name -> new LaneStore.LaneRow(lanes.size() + 1, name, Optional.empty(), false, Map.of()));
+                route, name -> new LaneStore.LaneRow(lanes.size() + 1, name, Optional.empty(), false, Map.of(), 0));
     }
 
     boolean pause(String route, Actor actor, String why) {
@@ -34,7 +34,7 @@ final class MemoryLanes {
         }
         var pause = new LaneStore.Pause(clock.instant(), actor.name(), why);
         put(
-                new LaneStore.LaneRow(lane.lane(), route, Optional.of(pause), lane.isOrdered(), lane.versions()),
+                new LaneStore.LaneRow(lane.lane(), route, Optional.of(pause), lane.isOrdered(), lane.versions(), 0),
                 actor,
                 "lane-pause",
                 why);
@@ -49,7 +49,7 @@ final class MemoryLanes {
         Map<String, LaneStore.Pause> versions = new LinkedHashMap<>(lane.versions());
         versions.put(version, new LaneStore.Pause(clock.instant(), actor.name(), why));
         put(
-                new LaneStore.LaneRow(lane.lane(), route, lane.pause(), lane.isOrdered(), versions),
+                new LaneStore.LaneRow(lane.lane(), route, lane.pause(), lane.isOrdered(), versions, 0),
                 actor,
                 "handler-pause",
                 "version " + version + ": " + why);
@@ -62,7 +62,7 @@ final class MemoryLanes {
             return false;
         }
         put(
-                new LaneStore.LaneRow(lane.lane(), route, Optional.empty(), lane.isOrdered(), Map.of()),
+                new LaneStore.LaneRow(lane.lane(), route, Optional.empty(), lane.isOrdered(), Map.of(), 0),
                 actor,
                 "lane-resume",
                 why);
@@ -75,7 +75,7 @@ final class MemoryLanes {
             return false;
         }
         put(
-                new LaneStore.LaneRow(lane.lane(), route, lane.pause(), isOrdered, lane.versions()),
+                new LaneStore.LaneRow(lane.lane(), route, lane.pause(), isOrdered, lane.versions(), 0),
                 actor,
                 "lane-order",
                 why);

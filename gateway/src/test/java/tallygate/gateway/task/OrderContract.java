@@ -9,7 +9,7 @@ import tallygate.gateway.audit.Actor;
 
 /** Tasks of one business key run one after the other, the oldest row first. */
 interface OrderContract extends StoreContract {
-    Ordering STRICT = new Ordering(Duration.ofSeconds(4), true);
+    Ordering STRICT = new Ordering(Duration.ofSeconds(4), true, false, true);
 
     private List<LeasedTask> claimInOrder(Ordering ordering) {
         return rig().work().claimInOrder("orders", ordering, 200, StoreRig.ME, StoreRig.LEASE, true);
@@ -62,7 +62,7 @@ interface OrderContract extends StoreContract {
         rig().advance(Duration.ofMinutes(11));
         assertThat(claimInOrder(STRICT)).isEmpty();
         rig().advance(Duration.ofMinutes(11));
-        assertThat(claimInOrder(new Ordering(STRICT.settle(), false)))
+        assertThat(claimInOrder(new Ordering(STRICT.settle(), false, false, true)))
                 .extracting(LeasedTask::lease)
                 .containsExactly(new Lease(refund, 1));
         rig().work().apply(List.of(new TaskTransition.Release(new Lease(refund, 1))));
@@ -79,7 +79,7 @@ interface OrderContract extends StoreContract {
     @Test
     default void waitsForSettleTimeBeforeClaiming() {
         // A real database's clock keeps running during the test, so the steps are long.
-        var slow = new Ordering(Duration.ofSeconds(40), true);
+        var slow = new Ordering(Duration.ofSeconds(40), true, false, true);
         TaskId payment = store("payment", "order-1");
         assertThat(claimInOrder(slow)).isEmpty();
         assertThat(rig().row(payment).waitReason()).isEqualTo(WaitReason.ORDER);

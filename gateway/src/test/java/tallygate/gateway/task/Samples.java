@@ -65,7 +65,8 @@ public record Samples(
     }
 
     public NewTask task() {
-        return new NewTask(id, source, "shop-stripe", "stripe", route, event(), effectKey, request(), start);
+        return new NewTask(
+                id, source, "shop-stripe", "stripe", route, event(), effectKey, request(), start, PaymentInfo.NONE);
     }
 
     private PaymentEvent event() {

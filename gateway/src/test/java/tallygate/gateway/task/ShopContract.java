@@ -109,13 +109,17 @@ interface ShopContract extends StoreContract {
     default void keepsTheNewProbeOfATaskThatEndedAgainBeforeTheResultWasRecorded() {
         TaskId id = rig().ids().next();
         rig().insert(Samples.leased(id, "evt_1").task());
-        rig().work().apply(List.of(new TaskTransition.Fail(new Lease(id, 1), LastOutcome.UNKNOWN, "timeout", true)));
+        rig().work()
+                .apply(List.of(new TaskTransition.Fail(
+                        new Lease(id, 1), LastOutcome.UNKNOWN, "timeout", true, Optional.empty())));
         assertThat(rig().probes().claim("orders", 10, Duration.ofHours(1))).hasSize(1);
         rig().admin()
                 .change(new StateChange(
                         id, TaskStatus.FAILED, TaskStatus.PENDING, new Actor("probe", "gateway"), "again"));
         Lease second = rig().claim(WorkStore.Scan.DUE, "orders").getFirst().lease();
-        rig().work().apply(List.of(new TaskTransition.Fail(second, LastOutcome.UNKNOWN, "timeout", true)));
+        rig().work()
+                .apply(List.of(
+                        new TaskTransition.Fail(second, LastOutcome.UNKNOWN, "timeout", true, Optional.empty())));
 
         rig().probes().settle(id, ProbeStore.Answer.NOT_APPLIED, "reopened", true);
 
@@ -128,7 +132,9 @@ interface ShopContract extends StoreContract {
     default void probesUnknownFailureImmediatelyAndKeepsResult() {
         TaskId id = rig().ids().next();
         rig().insert(Samples.leased(id, "evt_1").task());
-        rig().work().apply(List.of(new TaskTransition.Fail(new Lease(id, 1), LastOutcome.UNKNOWN, "timeout", true)));
+        rig().work()
+                .apply(List.of(new TaskTransition.Fail(
+                        new Lease(id, 1), LastOutcome.UNKNOWN, "timeout", true, Optional.empty())));
         ProbeStore.Probe probe =
                 rig().probes().claim("orders", 10, Duration.ofHours(1)).getFirst();
         assertThat(probe.task().id()).isEqualTo(id);

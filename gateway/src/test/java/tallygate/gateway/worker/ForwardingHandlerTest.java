@@ -112,7 +112,10 @@ class ForwardingHandlerTest {
                 "key",
                 "",
                 request,
-                request.body()));
+                request.body(),
+                Optional.empty(),
+                "",
+                false));
     }
 
     @ParameterizedTest

@@ -35,7 +35,7 @@ class OutageTest {
 
     private static WorkRoute route(String name, StubHandler handler, RouteRules rules) {
         var policy = RetryPolicy.of(new Backoff.Fixed(Duration.ofMillis(50), 7), new Jitter.Share(20));
-        return new WorkRoute(name, handler, policy, LIMITS, rules);
+        return new WorkRoute(name, "", handler, policy, LIMITS, rules);
     }
 
     private StubHandler receiver(AtomicInteger calls) {

@@ -43,6 +43,7 @@ class ProbeTest {
         var policy = RetryPolicy.of(new Backoff.Fixed(Duration.ofMillis(20), 1), new Jitter.Share(0));
         return new WorkRoute(
                 "orders",
+                "",
                 handler,
                 policy,
                 new WorkRoute.Limits(8, 16, Duration.ofMinutes(1)),

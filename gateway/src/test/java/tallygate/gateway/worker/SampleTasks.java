@@ -49,7 +49,8 @@ public final class SampleTasks {
                 event(id, id, 0),
                 "shop:paid:pi_" + id,
                 REQUEST,
-                start);
+                start,
+                PaymentInfo.NONE);
     }
 
     /** @param variant another one is the same event with other content */

@@ -3,6 +3,7 @@ package tallygate.gateway.worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tallygate.callback.Delivery;
 import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
@@ -21,15 +22,17 @@ final class SimRules {
             new Jitter.Share(20),
             Map.of(),
             Map.of(),
-            new WaitPolicy(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofSeconds(3)));
+            new WaitPolicy(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofSeconds(3)),
+            Optional.empty(),
+            Duration.ZERO);
     private static final WorkRoute.Limits LIMITS = new WorkRoute.Limits(2, 2, Duration.ofSeconds(1));
 
     private SimRules() {}
 
     /** The third node knows one of them only. */
     static List<WorkRoute> routes(SimPlan plan, int node, boolean hasBreaker, SimReceiver receiver) {
-        var a = new WorkRoute("a", SimRules::notCalled, POLICY, LIMITS, of(plan, false, hasBreaker, receiver));
-        var b = new WorkRoute("b", SimRules::notCalled, POLICY, LIMITS, of(plan, true, hasBreaker, receiver));
+        var a = new WorkRoute("a", "", SimRules::notCalled, POLICY, LIMITS, of(plan, false, hasBreaker, receiver));
+        var b = new WorkRoute("b", "", SimRules::notCalled, POLICY, LIMITS, of(plan, true, hasBreaker, receiver));
         return node == 2 ? List.of(a) : List.of(a, b);
     }
 
@@ -52,7 +55,7 @@ final class SimRules {
                 Duration.ofDays(1));
         RouteRules rules = hasBreaker ? WorkerRig.WITHOUT_BREAKER.with(breaker) : WorkerRig.WITHOUT_BREAKER;
         return isOrdered
-                ? rules.inOrder(new Ordering(Duration.ofMillis(100), false))
+                ? rules.inOrder(new Ordering(Duration.ofMillis(100), false, false, true))
                 : rules.probedBy(new ProbeRule(receiver::probe, Duration.ofMillis(300), 10, 20, true));
     }
 }

@@ -88,7 +88,8 @@ class TransitionPolicyTest {
     void capsRequestedDelay() {
         WaitPolicy waits =
                 new WaitPolicy(Duration.ofSeconds(5), Duration.ofMinutes(5), Duration.ofDays(1), Duration.ofMinutes(2));
-        var policy = new RetryPolicy(EXACT.backoff(), EXACT.jitter(), Map.of(), Map.of(), waits);
+        var policy = new RetryPolicy(
+                EXACT.backoff(), EXACT.jitter(), Map.of(), Map.of(), waits, Optional.empty(), Duration.ZERO);
         var outcome = new Outcome.Park("no such order", Duration.ofMinutes(30));
         assertThat(TransitionPolicy.after(outcome, task(0, YOUNG), policy, random))
                 .isInstanceOfSatisfying(
@@ -125,7 +126,14 @@ class TransitionPolicyTest {
     @Test
     void theRulesOfTheTasksBusinessTypeApply() {
         var sms = RetryPolicy.of(new Backoff.Fixed(Duration.ofSeconds(3), 1), new Jitter.Share(0));
-        var policy = new RetryPolicy(EXACT.backoff(), EXACT.jitter(), Map.of(), Map.of("sms", sms), WaitPolicy.DEFAULT);
+        var policy = new RetryPolicy(
+                EXACT.backoff(),
+                EXACT.jitter(),
+                Map.of(),
+                Map.of("sms", sms),
+                WaitPolicy.DEFAULT,
+                Optional.empty(),
+                Duration.ZERO);
         var outcome = new Outcome.Unknown("timeout");
         assertThat(TransitionPolicy.after(outcome, SampleTasks.task("sms", 1, YOUNG), policy, random))
                 .isInstanceOf(TaskTransition.Fail.class);

@@ -56,7 +56,7 @@ class WorkRulesTest {
     }
 
     private static WorkRoute route(String name, StubHandler handler, RetryPolicy policy, RouteRules rules) {
-        return new WorkRoute(name, handler, policy, LIMITS, rules);
+        return new WorkRoute(name, "", handler, policy, LIMITS, rules);
     }
 
     private void runUntilAlert(String kind, String subject) {
@@ -139,7 +139,9 @@ class WorkRulesTest {
                 new Jitter.Share(0),
                 Map.of(),
                 Map.of(),
-                new WaitPolicy(Duration.ofMillis(20), Duration.ofMillis(50), Duration.ofMillis(200)));
+                new WaitPolicy(Duration.ofMillis(20), Duration.ofMillis(50), Duration.ofMillis(200)),
+                Optional.empty(),
+                Duration.ZERO);
         var handler = new StubHandler(_ -> new Outcome.Park("no such order", Duration.ZERO));
         rig.insertDue("orders", 1, 1);
         rig.start(route("orders", handler, policy, WorkerRig.WITHOUT_BREAKER));
@@ -163,7 +165,7 @@ class WorkRulesTest {
                 "orders",
                 handler,
                 QUICK,
-                WorkerRig.WITHOUT_BREAKER.inOrder(new Ordering(Duration.ofMillis(50), true))));
+                WorkerRig.WITHOUT_BREAKER.inOrder(new Ordering(Duration.ofMillis(50), true, false, true))));
         runUntilAlert("order-blocked", "1");
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.FAILED);
     }

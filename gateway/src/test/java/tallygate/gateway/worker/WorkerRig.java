@@ -69,7 +69,7 @@ final class WorkerRig {
 
     static WorkRoute route(String name, Handler handler, WorkRoute.Limits limits) {
         var quick = RetryPolicy.of(new Backoff.Fixed(Duration.ofMillis(20), 7), new Jitter.Share(20));
-        return new WorkRoute(name, handler, quick, limits, WITHOUT_BREAKER);
+        return new WorkRoute(name, "", handler, quick, limits, WITHOUT_BREAKER);
     }
 
     static WorkRoute route(String name, Handler handler) {

@@ -33,13 +33,9 @@ public record CallbackPlan(
         }
     }
 
-    public CallbackPlan(long seed, int count, double duplicates, double forged, int bodyBytes, int notices) {
-        this(seed, count, duplicates, forged, bodyBytes, notices, false);
-    }
-
     /** One event per payment. */
     public CallbackPlan(long seed, int count, double duplicates, double forged, int bodyBytes) {
-        this(seed, count, duplicates, forged, bodyBytes, 1);
+        this(seed, count, duplicates, forged, bodyBytes, 1, false);
     }
 
     /** Only new, valid events of the default size. */

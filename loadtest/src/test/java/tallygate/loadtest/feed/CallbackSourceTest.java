@@ -108,7 +108,7 @@ class CallbackSourceTest {
     void generatesSeveralEventsPerPayment() throws IOException {
         var events = new HashSet<String>();
         var payments = new HashSet<JsonNode>();
-        for (Callback callback : all(new CallbackPlan(1, 30, 0, 0, 600, 3))) {
+        for (Callback callback : all(new CallbackPlan(1, 30, 0, 0, 600, 3, false))) {
             events.add(callback.eventId());
             payments.add(new ObjectMapper().readTree(callback.body()).path("data"));
         }

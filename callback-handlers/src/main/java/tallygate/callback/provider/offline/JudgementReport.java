@@ -17,7 +17,6 @@ import tallygate.callback.provider.BoundProvider;
 import tallygate.callback.provider.EndpointOptions.Environment;
 import tallygate.callback.provider.Finding;
 import tallygate.callback.provider.Judgement;
-import tallygate.callback.provider.Problem;
 import tallygate.callback.provider.read.JsonWriter;
 import tallygate.signature.RawRequest;
 import tallygate.signature.Reason;
@@ -103,13 +102,6 @@ public final class JudgementReport {
                         Finding.Cause.WRONG_KEY,
                         "it is valid for endpoint " + name
                                 + ": the sender uses that endpoint's key, or calls the wrong URL");
-    }
-
-    /** For an endpoint that cannot be bound: its requests fail, the others do not. */
-    public static String broken(String endpoint, List<Problem> problems) {
-        return unjudged(
-                endpoint,
-                String.join("; ", problems.stream().map(Problem::toString).toList()));
     }
 
     /** For a request that could not be verified at all. */

@@ -171,7 +171,9 @@ record RejectionDiagnosis(Recipe recipe, Endpoint endpoint, List<BoundMode> mode
                     options.merchantId(),
                     options.appId(),
                     options.tolerance(),
-                    options.environment());
+                    options.environment(),
+                    options.appId().stream().toList(),
+                    options.merchantId().stream().toList());
             if (verify(request, new Endpoint(other, endpoint.settings()), modes).isPresent()) {
                 return Optional.of(new Finding(
                         Cause.URL_REWRITTEN,

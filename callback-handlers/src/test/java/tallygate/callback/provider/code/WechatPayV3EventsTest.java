@@ -172,7 +172,9 @@ class WechatPayV3EventsTest {
                 Optional.of("19"),
                 Optional.empty(),
                 Optional.empty(),
-                EndpointOptions.Environment.ANY);
+                EndpointOptions.Environment.ANY,
+                List.of(),
+                Optional.of("19").stream().toList());
         JsonValue notice = JsonReader.read("{\"event_type\":\"TRANSACTION.SUCCESS\"}");
         String content = "{\"combine_mchid\":\"19\",\"sub_orders\":[{\"mchid\":\"22\",\"transaction_id\":\"42\"}]}";
         assertThat(WechatPayV3Events.read(notice, content.getBytes(StandardCharsets.UTF_8), options))

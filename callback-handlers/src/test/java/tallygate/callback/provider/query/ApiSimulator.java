@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.outbound.GuardedOutbound;
 import tallygate.callback.outbound.InsideHosts;
 import tallygate.callback.provider.Binding;
@@ -101,7 +102,7 @@ final class ApiSimulator implements AutoCloseable {
 
     static QueryTools tools() {
         return new QueryTools(
-                GuardedOutbound.of(InsideHosts.NONE, System::nanoTime),
+                GuardedOutbound.of(InsideHosts.NONE, ClientOptions.DEFAULT, System::nanoTime),
                 InstantSource.fixed(NOW),
                 new SplittableRandom(1));
     }

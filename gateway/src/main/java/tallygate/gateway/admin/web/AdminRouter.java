@@ -26,10 +26,6 @@ public final class AdminRouter {
         this.all = List.copyOf(sorted);
     }
 
-    public List<AdminRoute> all() {
-        return all;
-    }
-
     sealed interface Match {
         record Found(AdminRoute route, Map<String, String> path) implements Match {
             public Found {

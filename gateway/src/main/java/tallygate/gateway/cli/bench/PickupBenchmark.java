@@ -14,6 +14,7 @@ import tallygate.callback.handler.Handler;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.WorkStore;
@@ -131,6 +132,7 @@ final class PickupBenchmark {
                 event,
                 "",
                 request,
-                new NewTask.Start.Due());
+                new NewTask.Start.Due(),
+                PaymentInfo.NONE);
     }
 }

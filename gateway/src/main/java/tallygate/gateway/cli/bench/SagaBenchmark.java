@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
+import tallygate.callback.outbound.ClientOptions;
 import tallygate.callback.saga.HttpParticipant;
 import tallygate.callback.saga.Participant;
 import tallygate.gateway.alert.LoggedAlerts;
@@ -180,6 +181,7 @@ final class SagaBenchmark {
                             URI.create("http://127.0.0.1:" + port + "/" + name),
                             List.of(),
                             Duration.ofSeconds(2),
+                            ClientOptions.DEFAULT,
                             Clock.systemUTC(),
                             System::nanoTime));
         }

@@ -19,6 +19,7 @@ import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.IntakeStore;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 import tallygate.signature.RawRequest;
@@ -170,7 +171,8 @@ public final class MySqlIntakeStore implements IntakeStore {
                 bare,
                 "",
                 body,
-                new NewTask.Start.Due());
+                new NewTask.Start.Due(),
+                PaymentInfo.NONE);
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -52,6 +53,8 @@ final class BookedTasks {
                 row.optionalLong("amount_minor"),
                 row.getString("currency"),
                 TaskStatus.of(row.getInt("status")),
-                false);
+                false,
+                false,
+                Optional.empty());
     }
 }

@@ -235,7 +235,9 @@ final class Bookings {
                                     amount.stream().mapToLong(Money::minor).findAny(),
                                     amount.map(Money::currency).orElse(""),
                                     task.status(),
-                                    false);
+                                    false,
+                                    false,
+                                    Optional.empty());
                             return new Booking(
                                     local,
                                     Optional.empty(),

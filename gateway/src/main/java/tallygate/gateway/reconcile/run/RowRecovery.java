@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.StateQuery;
@@ -250,7 +251,9 @@ final class RowRecovery {
                         0,
                         PaymentFacts.Mode.UNKNOWN,
                         "",
-                        ""));
+                        "",
+                        PaymentFacts.FIRST_RANK,
+                        Announcement.NOTHING));
     }
 
     /** Stripe and PayPal look up a refund by its own id. The others are queried by its payment. */

@@ -20,12 +20,8 @@ public record ExpectedStatement(
         merchants = Set.copyOf(merchants);
     }
 
-    public ExpectedStatement(LocalDate day, Set<String> merchants, String sha1, ReadOptions options) {
-        this(Optional.of(Period.of(day)), merchants, sha1, options, day);
-    }
-
     public ExpectedStatement(LocalDate day, Set<String> merchants, String sha1) {
-        this(day, merchants, sha1, ReadOptions.DEFAULT);
+        this(Optional.of(Period.of(day)), merchants, sha1, ReadOptions.DEFAULT, day);
     }
 
     public ExpectedStatement with(Notation notation) {

@@ -221,7 +221,8 @@ public final class StatementReader {
                         "",
                         Fee.NOT_STATED,
                         name,
-                        time));
+                        time,
+                        Settlement.NOT_STATED));
             }
         }
 

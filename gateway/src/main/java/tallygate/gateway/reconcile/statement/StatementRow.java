@@ -59,18 +59,6 @@ public record StatementRow(
         this(line, kind, ids, grossMinor, currency, fee, status, occurredAt, settlement, Details.NONE);
     }
 
-    public StatementRow(
-            long line,
-            RowKind kind,
-            RowIds ids,
-            long grossMinor,
-            String currency,
-            Fee fee,
-            String status,
-            Instant occurredAt) {
-        this(line, kind, ids, grossMinor, currency, fee, status, occurredAt, Settlement.NOT_STATED);
-    }
-
     /** Describes a value of {@link #line} for people. */
     public static Sentence position(long line) {
         return line < LINES_PER_FILE

@@ -121,7 +121,8 @@ final class UnionPayParser {
                 "CNY",
                 fee(Field.FEE.of(line)),
                 type,
-                time(Field.TIME.of(line), context));
+                time(Field.TIME.of(line), context),
+                Settlement.NOT_STATED);
     }
 
     private static RowKind kind(String type) {

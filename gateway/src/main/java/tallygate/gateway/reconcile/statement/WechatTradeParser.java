@@ -63,7 +63,8 @@ final class WechatTradeParser extends WechatParser {
                         currency,
                         fee,
                         state,
-                        time);
+                        time,
+                        Settlement.NOT_STATED);
             default -> throw cells.invalid("交易状态", Sentence.of("file.wechat-status"));
         };
     }

@@ -39,16 +39,6 @@ public record RetryPolicy(
                     Duration.ofHours(2))),
             new Jitter.Share(20));
 
-    /** Without a deadline or rounding. */
-    public RetryPolicy(
-            Backoff backoff,
-            Jitter jitter,
-            Map<LastOutcome, Backoff> byOutcome,
-            Map<String, RetryPolicy> byBizType,
-            WaitPolicy waits) {
-        this(backoff, jitter, byOutcome, byBizType, waits, Optional.empty(), Duration.ZERO);
-    }
-
     public RetryPolicy {
         byOutcome = Map.copyOf(byOutcome);
         byBizType = Map.copyOf(byBizType);
@@ -69,7 +59,8 @@ public record RetryPolicy(
 
     /** One backoff for all outcomes and business types. */
     public static RetryPolicy of(Backoff backoff, Jitter jitter) {
-        return new RetryPolicy(backoff, jitter, Map.of(), Map.of(), WaitPolicy.DEFAULT);
+        return new RetryPolicy(
+                backoff, jitter, Map.of(), Map.of(), WaitPolicy.DEFAULT, Optional.empty(), Duration.ZERO);
     }
 
     public RetryPolicy forBizType(String bizType) {

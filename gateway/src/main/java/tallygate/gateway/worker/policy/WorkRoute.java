@@ -13,14 +13,9 @@ public record WorkRoute(
         String name, String version, Handler handler, RetryPolicy policy, Limits limits, RouteRules rules) {
     private static final int VERSION_CHARS_MAX = 64;
 
-    /** Without a handler version. */
-    public WorkRoute(String name, Handler handler, RetryPolicy policy, Limits limits, RouteRules rules) {
-        this(name, "", handler, policy, limits, rules);
-    }
-
     /** With {@link RouteRules#DEFAULT}. */
     public WorkRoute(String name, Handler handler, RetryPolicy policy, Limits limits) {
-        this(name, handler, policy, limits, RouteRules.DEFAULT);
+        this(name, "", handler, policy, limits, RouteRules.DEFAULT);
     }
 
     public WorkRoute {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.EventList;
@@ -260,7 +261,9 @@ abstract class ReconcileRig {
                         0,
                         PaymentFacts.Mode.UNKNOWN,
                         "",
-                        ""));
+                        "",
+                        PaymentFacts.FIRST_RANK,
+                        Announcement.NOTHING));
         EventRouting.Routed routed = SampleAccounts.target("shop", "stripe")
                 .routing()
                 .route("shop", reported, EventRouting.Origin.SINGLE)

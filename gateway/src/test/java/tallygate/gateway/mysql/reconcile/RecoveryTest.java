@@ -20,6 +20,7 @@ import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.task.Insertion;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.signature.RawRequest;
 
 /** Recovery of missing callbacks, on a real database. */
@@ -69,7 +70,8 @@ class RecoveryTest extends ReconcileRig {
                 event,
                 "wechat-shop:" + event.effect().orElseThrow().key(),
                 new RawRequest("POST", "https", "", "/callbacks/shop-wechat", List.of(), new byte[0], "10.0.0.1"),
-                new NewTask.Start.Due());
+                new NewTask.Start.Due(),
+                PaymentInfo.NONE);
     }
 
     @Test

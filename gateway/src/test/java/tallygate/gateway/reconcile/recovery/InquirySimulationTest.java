@@ -148,7 +148,9 @@ class InquirySimulationTest {
                                                 row.amountMinor(),
                                                 row.currency(),
                                                 row.status(),
-                                                false)));
+                                                false,
+                                                false,
+                                                Optional.empty())));
                         return found;
                     });
         }

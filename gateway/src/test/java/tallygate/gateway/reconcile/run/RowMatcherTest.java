@@ -20,6 +20,7 @@ import tallygate.gateway.reconcile.recovery.InquiryProcessor;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -40,11 +41,31 @@ class RowMatcherTest {
     }
 
     private static StatementRow row(RowKind kind, RowIds ids, long gross) {
-        return new StatementRow(2, kind, ids, gross, "CNY", Fee.NOT_STATED, "", Instant.parse("2026-05-02T01:00:00Z"));
+        return new StatementRow(
+                2,
+                kind,
+                ids,
+                gross,
+                "CNY",
+                Fee.NOT_STATED,
+                "",
+                Instant.parse("2026-05-02T01:00:00Z"),
+                Settlement.NOT_STATED);
     }
 
     private static LocalPayment local(String effect, long minor, String currency, TaskStatus status) {
-        return new LocalPayment(TASK, "shop", "PG-1", effect, "T1", OptionalLong.of(minor), currency, status, false);
+        return new LocalPayment(
+                TASK,
+                "shop",
+                "PG-1",
+                effect,
+                "T1",
+                OptionalLong.of(minor),
+                currency,
+                status,
+                false,
+                false,
+                Optional.empty());
     }
 
     private static RowMatcher.Context known(RelatedMovements related, LocalPayment... tasks) {

@@ -124,7 +124,11 @@ class TableReadingTest {
     void readsTheOrderFromTheEndpointsOrderField() {
         var options = new ReadOptions(Optional.empty(), Notation.AUTO, List.of("metadata.cart"), "", List.of(), "");
         String file = HEADER.strip() + ",payment_metadata[cart]\n" + ROW.strip() + ",C-7";
-        assertThat(Read.rows(STRIPE, file, new ExpectedStatement(DAY.lastDay(), Set.of(), "", options)))
+        assertThat(Read.rows(
+                        STRIPE,
+                        file,
+                        new ExpectedStatement(
+                                Optional.of(Period.of(DAY.lastDay())), Set.of(), "", options, DAY.lastDay())))
                 .extracting(row -> row.ids().order())
                 .containsExactly("C-7");
     }

@@ -33,7 +33,7 @@ class RouteLimiterTest {
         var rules = new RouteRules(5, 2, Duration.ofMillis(200), 0, breaker, Optional.empty(), Optional.empty());
         var limits = new WorkRoute.Limits(CONCURRENCY, 0, Duration.ofMinutes(1));
         return new RouteLimiter(
-                new WorkRoute("orders", StubHandler.done(), RetryPolicy.DEFAULT, limits, rules), nanos::get);
+                new WorkRoute("orders", "", StubHandler.done(), RetryPolicy.DEFAULT, limits, rules), nanos::get);
     }
 
     private void tick(Duration time) {

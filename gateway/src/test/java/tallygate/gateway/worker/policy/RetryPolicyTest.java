@@ -116,7 +116,8 @@ class RetryPolicyTest {
     void routeCanCapRetryAfter() {
         WaitPolicy waits =
                 new WaitPolicy(Duration.ofSeconds(5), Duration.ofMinutes(5), Duration.ofDays(1), Duration.ofMinutes(2));
-        var policy = new RetryPolicy(RetryPolicy.DEFAULT.backoff(), NONE, Map.of(), Map.of(), waits);
+        var policy = new RetryPolicy(
+                RetryPolicy.DEFAULT.backoff(), NONE, Map.of(), Map.of(), waits, Optional.empty(), Duration.ZERO);
         assertThat(policy.delay(0, LastOutcome.REFUSED, Optional.of(Duration.ofHours(1)), random))
                 .contains(Duration.ofMinutes(2));
     }
@@ -135,7 +136,9 @@ class RetryPolicyTest {
                 NONE,
                 Map.of(LastOutcome.UNKNOWN, new Backoff.Fixed(Duration.ofSeconds(30), 2)),
                 Map.of("sms", sms),
-                WaitPolicy.DEFAULT);
+                WaitPolicy.DEFAULT,
+                Optional.empty(),
+                Duration.ZERO);
         assertThat(policy.delay(0, LastOutcome.UNKNOWN, NO_RETRY_AFTER, random)).contains(Duration.ofSeconds(30));
         assertThat(policy.delay(2, LastOutcome.UNKNOWN, NO_RETRY_AFTER, random)).isEmpty();
         assertThat(policy.delay(2, LastOutcome.REFUSED, NO_RETRY_AFTER, random)).contains(Duration.ofSeconds(16));
