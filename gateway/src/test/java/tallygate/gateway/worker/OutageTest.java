@@ -50,7 +50,9 @@ class OutageTest {
     void parksTasksDuringOutageWithoutBlockingOtherRoutes() {
         var calls = new AtomicInteger();
         var other = StubHandler.done();
-        rig.start(route("away", receiver(calls), RouteRules.DEFAULT.with(BREAKER)), WorkerRig.route("other", other));
+        rig.start(
+                route("away", receiver(calls), WorkerRig.withBreaker(RouteRules.DEFAULT, BREAKER)),
+                WorkerRig.route("other", other));
         rig.insertDue("away", 1, 200);
         rig.runUntil(() -> rig.store.rows().stream()
                 .anyMatch(row -> row.waitReason() == WaitReason.BREAKER && row.attempts() == row.retryCount()));
@@ -88,7 +90,7 @@ class OutageTest {
             bySlot.merge((rig.clock.getAsLong() - back.get()) / 1_000_000_000L, 1, Integer::sum);
             return new Outcome.Done("ok");
         });
-        rig.start(route("orders", handler, RouteRules.DEFAULT.with(BREAKER)));
+        rig.start(route("orders", handler, WorkerRig.withBreaker(RouteRules.DEFAULT, BREAKER)));
         rig.insertDue("orders", 1, 2_000);
         rig.runUntil(() -> calls.get() >= 30);
         isDown.set(false);

@@ -47,7 +47,7 @@ class ProbeTest {
                 handler,
                 policy,
                 new WorkRoute.Limits(8, 16, Duration.ofMinutes(1)),
-                WorkerRig.WITHOUT_BREAKER.probedBy(rule));
+                WorkerRig.probedBy(WorkerRig.WITHOUT_BREAKER, rule));
     }
 
     private static ProbeRule rule(OutcomeProbe probe, boolean isReopening) {

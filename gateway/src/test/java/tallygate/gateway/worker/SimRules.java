@@ -53,9 +53,10 @@ final class SimRules {
                 1,
                 Duration.ZERO,
                 Duration.ofDays(1));
-        RouteRules rules = hasBreaker ? WorkerRig.WITHOUT_BREAKER.with(breaker) : WorkerRig.WITHOUT_BREAKER;
+        RouteRules rules =
+                hasBreaker ? WorkerRig.withBreaker(WorkerRig.WITHOUT_BREAKER, breaker) : WorkerRig.WITHOUT_BREAKER;
         return isOrdered
-                ? rules.inOrder(new Ordering(Duration.ofMillis(100), false, false, true))
-                : rules.probedBy(new ProbeRule(receiver::probe, Duration.ofMillis(300), 10, 20, true));
+                ? WorkerRig.inOrder(rules, new Ordering(Duration.ofMillis(100), false, false, true))
+                : WorkerRig.probedBy(rules, new ProbeRule(receiver::probe, Duration.ofMillis(300), 10, 20, true));
     }
 }

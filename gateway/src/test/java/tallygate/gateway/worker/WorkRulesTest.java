@@ -165,7 +165,7 @@ class WorkRulesTest {
                 "orders",
                 handler,
                 QUICK,
-                WorkerRig.WITHOUT_BREAKER.inOrder(new Ordering(Duration.ofMillis(50), true, false, true))));
+                WorkerRig.inOrder(WorkerRig.WITHOUT_BREAKER, new Ordering(Duration.ofMillis(50), true, false, true))));
         runUntilAlert("order-blocked", "1");
         assertThat(rig.row(1).status()).isEqualTo(TaskStatus.FAILED);
     }

@@ -25,8 +25,10 @@ import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.InMemoryStore;
 import tallygate.gateway.task.LaneStore;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.Ordering;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.worker.policy.ProbeRule;
 import tallygate.gateway.worker.policy.RetryPolicy;
 import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WorkConfig;
@@ -191,5 +193,38 @@ final class WorkerRig {
             assertThat(System.nanoTime()).as("the workers do not become idle").isLessThan(deadline);
             LockSupport.parkNanos(20_000);
         }
+    }
+
+    static RouteRules inOrder(RouteRules base, Ordering ordering) {
+        return new RouteRules(
+                base.priority(),
+                base.minConcurrency(),
+                base.scan(),
+                base.poison(),
+                base.breaker(),
+                Optional.of(ordering),
+                base.probe());
+    }
+
+    static RouteRules probedBy(RouteRules base, ProbeRule rule) {
+        return new RouteRules(
+                base.priority(),
+                base.minConcurrency(),
+                base.scan(),
+                base.poison(),
+                base.breaker(),
+                base.order(),
+                Optional.of(rule));
+    }
+
+    static RouteRules withBreaker(RouteRules base, RouteRules.Breaker breaker) {
+        return new RouteRules(
+                base.priority(),
+                base.minConcurrency(),
+                base.scan(),
+                base.poison(),
+                Optional.of(breaker),
+                base.order(),
+                base.probe());
     }
 }

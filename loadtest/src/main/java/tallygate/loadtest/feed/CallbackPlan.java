@@ -37,9 +37,4 @@ public record CallbackPlan(
     public CallbackPlan(long seed, int count, double duplicates, double forged, int bodyBytes) {
         this(seed, count, duplicates, forged, bodyBytes, 1, false);
     }
-
-    /** Only new, valid events of the default size. */
-    public static CallbackPlan fresh(long seed, int count) {
-        return new CallbackPlan(seed, count, 0, 0, BODY_BYTES);
-    }
 }

@@ -35,14 +35,15 @@ class CallbackSourceTest {
     void anotherSeedGivesOtherEvents() {
         var ids = new HashSet<String>();
         for (long seed = 0; seed < 20; seed++) {
-            all(CallbackPlan.fresh(seed, 500)).forEach(callback -> ids.add(callback.eventId()));
+            all(new CallbackPlan(seed, 500, 0, 0, CallbackPlan.BODY_BYTES))
+                    .forEach(callback -> ids.add(callback.eventId()));
         }
         assertThat(ids).hasSize(20 * 500);
     }
 
     @Test
     void eventIdsAreUniqueAndDistributed() {
-        List<Callback> callbacks = all(CallbackPlan.fresh(3, 50_000));
+        List<Callback> callbacks = all(new CallbackPlan(3, 50_000, 0, 0, CallbackPlan.BODY_BYTES));
         assertThat(callbacks).extracting(Callback::eventId).doesNotHaveDuplicates();
         assertThat(callbacks.stream()
                         .map(callback -> callback.eventId().charAt(4))
@@ -100,7 +101,9 @@ class CallbackSourceTest {
     @Test
     void eventsHappenedOnTheDayOfTheRun() throws IOException {
         JsonNode event = new ObjectMapper()
-                .readTree(all(CallbackPlan.fresh(1, 1)).getFirst().body());
+                .readTree(all(new CallbackPlan(1, 1, 0, 0, CallbackPlan.BODY_BYTES))
+                        .getFirst()
+                        .body());
         assertThat(Instant.ofEpochSecond(event.path("created").asLong())).isEqualTo("2031-05-06T00:00:00Z");
     }
 

@@ -49,7 +49,7 @@ class SignedFeedTest {
 
     @Test
     void aFeedLargerThanOneChunkKeepsEveryRequestWhole() {
-        SignedFeed feed = feed(CallbackPlan.fresh(9, 20_000));
+        SignedFeed feed = feed(new CallbackPlan(9, 20_000, 0, 0, CallbackPlan.BODY_BYTES));
         for (int i = 0; i < feed.size(); i += 37) {
             assertThat(parsed(feed.request(i)).group(6)).contains(feed.eventId(i));
         }
@@ -58,7 +58,7 @@ class SignedFeedTest {
 
     @Test
     void requestBuffersAreIndependent() {
-        SignedFeed feed = feed(CallbackPlan.fresh(9, 2));
+        SignedFeed feed = feed(new CallbackPlan(9, 2, 0, 0, CallbackPlan.BODY_BYTES));
         ByteBuffer first = feed.request(0);
         first.position(first.limit());
         assertThat(feed.request(0).remaining()).isEqualTo(first.limit());

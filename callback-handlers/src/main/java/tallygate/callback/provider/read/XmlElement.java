@@ -16,13 +16,6 @@ public record XmlElement(String name, String text, List<XmlElement> children) {
         children = List.copyOf(children);
     }
 
-    /** The text of the only child of that name; empty when there is none or several. */
-    public Optional<String> sole(String child) {
-        List<XmlElement> named =
-                children.stream().filter(c -> c.name().equals(child)).toList();
-        return named.size() == 1 ? Optional.of(named.getFirst().text()) : Optional.empty();
-    }
-
     /** The text of the first element at a slash-separated path; empty if there is none. */
     public String textAt(String path) {
         Optional<XmlElement> current = Optional.of(this);

@@ -1,7 +1,6 @@
 package tallygate.callback.provider.recipe;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,27 +81,6 @@ public record ProviderNotes(Map<String, String> page, List<String> sources) {
             case "payment-only" -> Support.PAYMENT_ONLY;
             default -> Support.SIGNATURE_ONLY;
         };
-    }
-
-    /** What the gateway does with one kind of movement. */
-    public enum Handling {
-        BOOKED,
-        /** Delivered with an effect key but without an amount, which the receiver must fetch. */
-        KEY_ONLY,
-        /** Not booked; it opens a discrepancy. */
-        REPORTED,
-        /** The provider's notification cannot be verified. */
-        REJECTED,
-        /** No notification is known, so only reconciliation or the shop itself can find it. */
-        NOT_SENT
-    }
-
-    /** @param movement {@code refunds} or {@code chargebacks} */
-    public Handling handling(String movement) {
-        return Arrays.stream(Handling.values())
-                .filter(handling -> handling.name().replace('_', '-').equalsIgnoreCase(page.get(movement)))
-                .findFirst()
-                .orElse(Handling.REPORTED);
     }
 
     /** The event types to select in the provider's dashboard. Empty if there is no selection, or nothing is booked. */

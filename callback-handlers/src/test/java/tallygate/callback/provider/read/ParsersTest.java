@@ -89,9 +89,8 @@ class ParsersTest {
     @Test
     void cdataAndPlainTextAreTheSame() throws UnreadableException {
         XmlElement xml = XmlReader.read(utf8("<xml><a><![CDATA[支付]]></a><b>支付</b><b/></xml>"));
-        assertThat(xml.sole("a")).hasValue("支付");
+        assertThat(xml.textAt("a")).isEqualTo("支付");
         assertThat(xml.textAt("b")).isEqualTo("支付");
-        assertThat(xml.sole("b")).isEmpty();
     }
 
     @ParameterizedTest

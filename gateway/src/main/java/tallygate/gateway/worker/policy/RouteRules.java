@@ -36,20 +36,8 @@ public record RouteRules(
         }
     }
 
-    public RouteRules inOrder(Ordering ordering) {
-        return new RouteRules(priority, minConcurrency, scan, poison, breaker, Optional.of(ordering), probe);
-    }
-
-    public RouteRules probedBy(ProbeRule rule) {
-        return new RouteRules(priority, minConcurrency, scan, poison, breaker, order, Optional.of(rule));
-    }
-
     public RouteRules scannedEvery(Duration other) {
         return new RouteRules(priority, minConcurrency, other, poison, breaker, order, probe);
-    }
-
-    public RouteRules with(Breaker other) {
-        return new RouteRules(priority, minConcurrency, scan, poison, Optional.of(other), order, probe);
     }
 
     /**

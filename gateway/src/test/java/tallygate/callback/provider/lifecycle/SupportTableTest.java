@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,7 +21,6 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.callback.provider.recipe.ProviderNotes;
-import tallygate.callback.provider.recipe.ProviderNotes.Handling;
 
 /**
  * Checks what each definition claims about refunds and chargebacks against its samples, and the table in the manual against
@@ -88,7 +88,7 @@ class SupportTableTest {
     @MethodSource("providers")
     void samplesAreBookedOrReportedAsTheDefinitionClaims(String provider) {
         for (String movement : List.of("refunds", "chargebacks")) {
-            Handling claimed = PROVIDERS.notes(provider).orElseThrow().handling(movement);
+            Handling claimed = claimed(PROVIDERS.notes(provider).orElseThrow(), movement);
             List<Handling> observed = observed(provider, movement);
             if (claimed == Handling.NOT_SENT || claimed == Handling.REJECTED) {
                 assertThat(observed).as(movement).isEmpty();
@@ -131,12 +131,12 @@ class SupportTableTest {
                 new ArrayList<>(List.of("[`" + provider + "`](" + provider + ".md)", translate(payments, language)));
         List<String> sampled = new ArrayList<>();
         for (String movement : List.of("payments", "refunds", "chargebacks")) {
-            boolean isSent = movement.equals("payments") || notes.handling(movement) != Handling.NOT_SENT;
+            boolean isSent = movement.equals("payments") || claimed(notes, movement) != Handling.NOT_SENT;
             if (!observed(provider, movement).isEmpty() || (isSent && isSampledElsewhere(provider, movement))) {
                 sampled.add(translate(movement, language));
             }
             if (!movement.equals("payments")) {
-                cells.add(translate(label(notes.handling(movement)), language));
+                cells.add(translate(label(claimed(notes, movement)), language));
             }
         }
         boolean needsTrust = PROVIDERS.named(provider).orElseThrow().keys().stream()
@@ -147,7 +147,7 @@ class SupportTableTest {
                         + (needsTrust ? " ¹" : "")
                         + (notes.page().containsKey("needs-api") ? " ²" : "")
                         + (notes.text("reconciliation-only", language).isEmpty()
-                                        || notes.handling("refunds") == Handling.NOT_SENT
+                                        || claimed(notes, "refunds") == Handling.NOT_SENT
                                 ? ""
                                 : " ³"));
         cells.add(sampled.isEmpty() ? "–" : String.join(language.equals("en") ? ", " : "、", sampled));
@@ -162,5 +162,28 @@ class SupportTableTest {
 
     private static String translate(String word, String language) {
         return language.equals("en") ? word : CHINESE.getOrDefault(word, word);
+    }
+
+    /** What the gateway does with one kind of movement. */
+    private enum Handling {
+        BOOKED,
+        /** Delivered with an effect key but without an amount, which the receiver must fetch. */
+        KEY_ONLY,
+        /** Not booked; it opens a discrepancy. */
+        REPORTED,
+        /** The provider's notification cannot be verified. */
+        REJECTED,
+        /** No notification is known, so only reconciliation or the shop itself can find it. */
+        NOT_SENT
+    }
+
+    /** @param movement {@code refunds} or {@code chargebacks} */
+    private static Handling claimed(ProviderNotes notes, String movement) {
+        return Arrays.stream(Handling.values())
+                .filter(handling -> handling.name()
+                        .replace('_', '-')
+                        .equalsIgnoreCase(notes.page().get(movement)))
+                .findFirst()
+                .orElse(Handling.REPORTED);
     }
 }
