@@ -31,6 +31,7 @@ class AnnouncementFlowTest {
         """;
 
     private static final String DISPUTE = "charge.dispute.created";
+    private static final String ORDER = "'metadata':{'order_id':'A-1'}";
 
     private SteppedGateway gateway;
     private int events;
@@ -82,14 +83,14 @@ class AnnouncementFlowTest {
         assertThat(open()).containsExactlyInAnyOrder("shop charge.refunded", "shop " + DISPUTE);
 
         send("refund.created", "'id':'re_1','status':'pending','payment_intent':'pi_1'");
-        send("charge.dispute.funds_withdrawn", "'id':'dp_3','charge':'ch_3'");
+        send("charge.dispute.funds_withdrawn", "'id':'dp_3','charge':'ch_3'," + ORDER);
         assertThat(open()).containsExactly("shop " + DISPUTE);
         assertThat(gateway.column("SELECT detail FROM discrepancy WHERE status = 0"))
                 .singleElement()
                 .asString()
                 .contains("evt_2");
 
-        send("charge.dispute.funds_withdrawn", "'id':'dp_2','charge':'ch_2'");
+        send("charge.dispute.funds_withdrawn", "'id':'dp_2','charge':'ch_2'," + ORDER);
         assertThat(open()).isEmpty();
     }
 
@@ -97,7 +98,7 @@ class AnnouncementFlowTest {
     void eventsThatArriveTogetherRaiseNothing() throws Exception {
         send(DISPUTE, "'id':'dp_1','charge':'ch_1','status':'needs_response'");
         gateway.advance(Duration.ofSeconds(10));
-        send("charge.dispute.funds_withdrawn", "'id':'dp_1','charge':'ch_1'");
+        send("charge.dispute.funds_withdrawn", "'id':'dp_1','charge':'ch_1'," + ORDER);
 
         assertThat(open()).isEmpty();
         assertThat(gateway.number("SELECT COUNT(*) FROM discrepancy")).isZero();
