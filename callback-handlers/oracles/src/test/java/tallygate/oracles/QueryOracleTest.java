@@ -89,7 +89,7 @@ class QueryOracleTest {
                                 new Header("Wechatpay-Signature", signature)),
                         body));
         assertThat(found).isInstanceOf(Found.Known.class);
-        String resource = asked.url().getRawPath() + "?" + asked.url().getRawQuery();
+        String resource = asked.to().url().getRawPath() + "?" + asked.to().url().getRawQuery();
         String nonce = header("Authorization").replaceAll(".*nonce_str=\"([^\"]+)\".*", "$1");
         String text = "GET\n" + resource + "\n" + timestamp + "\n" + nonce + "\n\n";
         assertThat(header("Authorization"))
