@@ -67,7 +67,7 @@ public final class RoutingWarnings {
         List<String> patterns = names.stream()
                 .flatMap(name -> providers.eventTypes(name).stream())
                 .toList();
-        if (type.contains("*")
+        if ((type.contains("*") && patterns.stream().anyMatch(pattern -> mayOverlap(type, pattern)))
                 || type.startsWith(EventSelector.EFFECT_PREFIX)
                 || type.startsWith("tallygate.")
                 || EffectKind.of(type).isPresent()
@@ -75,8 +75,9 @@ public final class RoutingWarnings {
                 || names.stream().anyMatch(name -> providers.eventTypes(name).isEmpty())) {
             return Optional.empty();
         }
-        List<String> known =
-                patterns.stream().filter(pattern -> !pattern.contains("*")).toList();
+        List<String> known = new ArrayList<>(patterns);
+        known.removeIf(pattern -> pattern.contains("*"));
+        known.add(EventSelector.EFFECT_PREFIX + "*");
         boolean isComplete = names.stream()
                 .allMatch(name -> providers.notes(name).orElseThrow().knowsAllTypes());
         if (known.stream().noneMatch(word -> Suggestion.isSlip(type, word))
@@ -87,6 +88,13 @@ public final class RoutingWarnings {
                 + Suggestion.nearest(type, known)
                         .map(near -> "; did you mean " + near + "?")
                         .orElse(""));
+    }
+
+    /** Compares only the text before the first {@code *}. */
+    private static boolean mayOverlap(String pattern, String known) {
+        String start = pattern.substring(0, pattern.indexOf('*'));
+        int wildcard = known.indexOf('*');
+        return known.startsWith(start) || (wildcard > 0 && start.startsWith(known.substring(0, wildcard)));
     }
 
     private static Optional<String> staleSignatures(ResignConfig resign, String provider) {
