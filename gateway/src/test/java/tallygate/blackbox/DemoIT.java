@@ -97,7 +97,9 @@ class DemoIT {
         assertIsQuiet(first);
         run(find("(?m)^ +(.* sign .*)", first));
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> get("/sagas?status=completed").path("items").size() == 2);
+                .until(() -> get("/sagas?status=completed").path("items").size() == 2
+                        && output().contains("effect=refunded")
+                        && output().contains("effect=charged-back"));
         stopAll();
 
         JsonNode closed = closeLastMonth(serve());

@@ -62,12 +62,9 @@ final class Demo implements AutoCloseable {
         writeOnce("receiver.secret", "whsec_" + Secrets.hex(random, 24));
         writeOnce("opened", lastMonth().atDay(1).toString());
         String secret = "${file:receiver.secret}";
-        String route = switch (kind) {
-            case WEEK ->
-                "handler: { kind: http, url: \"http://127.0.0.1:%d/payment-events\", secret: \"%s\" }"
-                        .formatted(receiver.port(), secret);
-            case SAGA -> "handler: { kind: saga, saga: order-create }, events: [\"effect:paid\"]";
-        };
+        // The saga takes only payments. Their refunds and disputes need the receiver, or they would be reported.
+        String sagaRoute = "  order: { handler: { kind: saga, saga: order-create }, events: [\"effect:paid\"] }\n";
+        boolean hasSaga = kind == DemoKind.SAGA;
         String yaml = """
             # The demo overwrites this file at every start. For your own configuration, run tallygate init.
             server:
@@ -82,12 +79,15 @@ final class Demo implements AutoCloseable {
                 environment: test
                 opened: ${file:opened}
                 route: demo
+                additional-routes: [%3$s]
             statements:
               %2$s: { format: stripe, recover: statement }
             routes:
-              demo: { %3$s }
-            """.formatted(ConfigFiles.scalar(FOLDER.toAbsolutePath()), ACCOUNT, route);
-        return Files.writeString(FOLDER.resolve("tallygate.yaml"), yaml + services.yaml(secret));
+              demo: { handler: { kind: http, url: "http://127.0.0.1:%4$d/payment-events", secret: "%5$s" } }
+            """.formatted(
+                ConfigFiles.scalar(FOLDER.toAbsolutePath()), ACCOUNT, hasSaga ? "order" : "", receiver.port(), secret);
+        return Files.writeString(
+                FOLDER.resolve("tallygate.yaml"), yaml + (hasSaga ? sagaRoute : "") + services.yaml(secret));
     }
 
     private YearMonth lastMonth() {
