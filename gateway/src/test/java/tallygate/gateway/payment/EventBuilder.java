@@ -42,9 +42,12 @@ public final class EventBuilder {
     }
 
     public static EventBuilder event(String id, String effect, long amount) {
-        EventBuilder builder = event(id).effect(effect);
-        builder.amount = OptionalLong.of(amount);
-        return builder;
+        return event(id).effect(effect).amount(amount);
+    }
+
+    public EventBuilder amount(long minor) {
+        amount = OptionalLong.of(minor);
+        return this;
     }
 
     public EventBuilder effect(String key) {

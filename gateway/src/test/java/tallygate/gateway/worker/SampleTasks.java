@@ -91,6 +91,14 @@ public final class SampleTasks {
                 Duration.ZERO);
     }
 
+    static LeasedTask after(AttemptHistory history) {
+        return task(
+                new Lease(new TaskId(7), 3),
+                subject("shop", "orders", "payment", "evt_7", "shop:paid:pi_7"),
+                history,
+                Duration.ZERO);
+    }
+
     static LeasedTask identified(String source, String effectKey, String eventId) {
         return task(
                 new Lease(new TaskId(7), 3),

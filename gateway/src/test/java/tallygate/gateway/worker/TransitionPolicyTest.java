@@ -9,9 +9,12 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tallygate.callback.Outcome;
 import tallygate.config.Backoff;
 import tallygate.config.value.Jitter;
+import tallygate.gateway.task.AttemptHistory;
 import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskTransition;
@@ -57,6 +60,21 @@ class TransitionPolicyTest {
                 .isInstanceOfSatisfying(
                         TaskTransition.Fail.class,
                         fail -> assertThat(fail.outcome()).isEqualTo(LastOutcome.UNKNOWN));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, NONE, REFUSED",
+        "0, REFUSED, REFUSED",
+        "0, UNKNOWN, UNKNOWN",
+        "1, NONE, UNKNOWN",
+        "1, REFUSED, UNKNOWN"
+    })
+    void aRefusalIsCertainOnlyIfNoEarlierAttemptMayHaveBeenApplied(
+            int crashes, LastOutcome earlier, LastOutcome expected) {
+        LeasedTask task = SampleTasks.after(new AttemptHistory(0, 2, crashes, earlier));
+        assertThat(TransitionPolicy.after(new Outcome.Retry("HTTP 503", Optional.empty()), task, EXACT, random))
+                .isEqualTo(new TaskTransition.Retry(task.lease(), Duration.ofSeconds(1), expected, "HTTP 503"));
     }
 
     @Test
