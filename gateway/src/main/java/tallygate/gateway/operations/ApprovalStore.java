@@ -31,6 +31,7 @@ public interface ApprovalStore {
      * Stores the request, and executes it at once if approvals are switched off.
      *
      * @return the approval's id
+     * @throws InvalidArgumentException if the reason or an argument is empty or too long
      * @throws tallygate.gateway.task.StoreException REFUSED, with the reason, if the action does not apply to its object
      */
     long request(OperatorAction action, Actor actor, String reason);

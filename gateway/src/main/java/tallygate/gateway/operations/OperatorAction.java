@@ -2,6 +2,7 @@ package tallygate.gateway.operations;
 
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -25,7 +26,7 @@ public sealed interface OperatorAction {
     @SuppressWarnings("ArrayRecordComponent")
     record EditPayload(TaskId task, byte[] content) implements OperatorAction {}
 
-    /** Erases a finished task's request and payload. Ids and amounts are kept. */
+    /** Erases the requests and payloads of the task's whole payment. Ids and amounts are kept. */
     record ErasePayload(TaskId task) implements OperatorAction {}
 
     /** Moves the task's payment to an order. */
@@ -80,4 +81,13 @@ public sealed interface OperatorAction {
 
     /** Marks a saga whose compensation failed as compensated. */
     record SettleSaga(String saga) implements OperatorAction {}
+
+    /** The reason for any action, as the audit log stores it. */
+    static String checkedReason(@Nullable String given) {
+        String reason = given == null ? "" : given.strip();
+        if (reason.isEmpty() || reason.length() > 1000) {
+            throw new InvalidArgumentException("reason", LocalizedText.of("error.reason-length", reason.length()));
+        }
+        return reason;
+    }
 }

@@ -1,6 +1,7 @@
 package tallygate.gateway.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static tallygate.gateway.admin.AdminRig.body;
 
 import java.nio.charset.StandardCharsets;
@@ -318,5 +319,18 @@ class ApprovalsTest {
                     .as("no reason")
                     .isEqualTo(400);
         }
+    }
+
+    @Test
+    void theStoreChecksReasonAndSizeForEveryCaller() {
+        TaskId task = rig.failed("evt-1", "422");
+        assertThatThrownBy(() -> approvals.request(new OperatorAction.EditPayload(task, new byte[1]), MARTA, " "))
+                .hasMessageStartingWith("reason: ");
+        assertThatThrownBy(() -> approvals.request(new OperatorAction.EditPayload(task, new byte[600_000]), MARTA, "x"))
+                .hasMessageStartingWith("content: ");
+        assertThat(rig.api("POST", "/api/v1/tasks/" + task + "/content", "{\"content\":\"{}\"}")
+                        .status())
+                .isEqualTo(400);
+        assertThat(approvals.list(1)).isEmpty();
     }
 }

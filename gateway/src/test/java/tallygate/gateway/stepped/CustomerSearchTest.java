@@ -1,6 +1,7 @@
 package tallygate.gateway.stepped;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
@@ -197,5 +199,72 @@ class CustomerSearchTest {
 
         assertThat(find(ADA)).containsExactly("A-4", "A-3", "A-2", "A-1");
         assertThat(gateway.column("SELECT digest FROM payment_customer")).doesNotContainAnyElementsOf(unprotected);
+    }
+
+    @Test
+    void erasureCoversEveryEventRouteAndCopyOfThePayment() throws Exception {
+        start(SHOP);
+        checkout("A-1", "cus_Ada", ADA);
+        checkout("B-1", "cus_Bob", "bob@example.org");
+        approved(new OperatorAction.AssignOrder(task("evt_sA-1"), "A-9"));
+        gateway.advance(Duration.ofMinutes(1));
+        gateway.execute("""
+            INSERT INTO rejected_callback (endpoint, provider, reason, detail, remote_address, arrived_at, keep_until, request,
+                                           request_digest, result)
+            SELECT endpoint, provider, '', '', '', created_at, created_at + INTERVAL 1 DAY, payload, '', CONCAT('genuine task=', id)
+              FROM async_task WHERE source = 'shop' AND event_id LIKE 'evt_s%'
+            """);
+
+        approved(new OperatorAction.ErasePayload(task("evt_iA-1")));
+
+        assertThat(payloads()).containsExactlyInAnyOrder("evt_iB-1", "evt_iB-1", "evt_sB-1", "evt_sB-1");
+        assertThat(gateway.column("SELECT result FROM rejected_callback"))
+                .containsExactly("genuine task=" + task("evt_sB-1"));
+    }
+
+    @Test
+    void erasureCoversTheRouteCopiesOfAnEventWithoutAPayment() throws Exception {
+        start(SHOP);
+        send("""
+            {"id":"evt_c","type":"customer.updated","created":%d,"data":{"object":{"id":"cus_Ada","email":"%s"}}}
+            """.formatted(gateway.now().getEpochSecond(), ADA));
+        gateway.runUntilIdle();
+        assertThat(payloads()).hasSize(2);
+
+        approved(new OperatorAction.ErasePayload(task("evt_c")));
+
+        assertThat(payloads()).isEmpty();
+    }
+
+    @Test
+    void anUnfinishedDeliveryKeepsThePaymentWholeAndFindable() throws Exception {
+        start(SHOP);
+        gateway.receiver().respond("/books", 500);
+        checkout("A-1", "cus_Ada", ADA);
+
+        assertThatThrownBy(() -> approved(new OperatorAction.ErasePayload(task("evt_sA-1"))))
+                .hasMessageContaining("unfinished task");
+
+        assertThat(payloads()).hasSize(4);
+        assertThat(find(ADA)).containsExactly("A-1");
+    }
+
+    @Test
+    void anEventThatIsNotBookedYetOutdatesTheErasure() throws Exception {
+        start(SHOP);
+        session("A-1", "cus_Ada", ADA);
+        gateway.advance(Duration.ofMinutes(1));
+        ApprovalStore approvals = gateway.stores().approvals();
+        long request =
+                approvals.request(new OperatorAction.ErasePayload(task("evt_sA-1")), new Actor("lin", "test"), "asked");
+        intent("A-1", "cus_Ada");
+
+        assertThat(approvals.decide(request, true, new Actor("marta", "test"), ""))
+                .isEqualTo(ApprovalStore.Outcome.OVERTAKEN);
+        assertThat(payloads()).hasSize(4);
+    }
+
+    private List<String> payloads() throws Exception {
+        return gateway.column("SELECT CONVERT(event_id USING utf8mb4) FROM async_task WHERE payload IS NOT NULL");
     }
 }

@@ -473,8 +473,8 @@ public final class BooksApi {
     public long requestDelivery(AdminRequest call, Optional<Integer> version, String reason) {
         DiscrepancyRow row =
                 discrepancies.find(call.id("id")).orElseThrow(() -> ProblemException.notFound("error.no-discrepancy"));
-        if (version.isEmpty() || reason.isBlank()) {
-            throw ProblemException.badRequest(version.isEmpty() ? "version" : "reason", "error.required");
+        if (version.isEmpty()) {
+            throw ProblemException.badRequest("version", "error.required");
         }
         DiscrepancyFinding finding = row.finding();
         if (row.version() != version.get()

@@ -22,7 +22,6 @@ import tallygate.gateway.task.TaskId;
 
 /** Payload edits and erasure, key revocation and encryption key rotation, all subject to approval. */
 public final class PrivacyApi {
-    private static final int CONTENT_MAX = 512 * 1024;
 
     private final ApprovalStore approvals;
     private final RevocationStore revocations;
@@ -133,13 +132,10 @@ public final class PrivacyApi {
     private AdminResponse edit(AdminRequest call) {
         Edit request = call.body(Edit.class);
         String content = Optional.ofNullable(request.content()).orElse("");
-        if (content.isEmpty() || content.length() > CONTENT_MAX) {
-            throw ProblemException.badRequest("content", "error.length", CONTENT_MAX, content.length());
-        }
         long approval = approvals.request(
                 new EditPayload(new TaskId(call.id("id")), content.getBytes(StandardCharsets.UTF_8)),
                 call.actor(),
-                TasksApi.reason(request.reason()));
+                request.reason());
         return TasksApi.requested(approvals, approval);
     }
 
@@ -154,7 +150,7 @@ public final class PrivacyApi {
         Instant from = Optional.ofNullable(request.from())
                 .orElseThrow(() -> ProblemException.badRequest("from", "error.required"));
         var revocation = new RevokeKey(call.path("endpoint"), call.path("key"), from);
-        long approval = approvals.request(revocation, call.actor(), TasksApi.reason(request.reason()));
+        long approval = approvals.request(revocation, call.actor(), request.reason());
         return TasksApi.requested(approvals, approval);
     }
 

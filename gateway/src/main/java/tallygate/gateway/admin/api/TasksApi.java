@@ -19,6 +19,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 import tallygate.gateway.operations.TaskSearch;
@@ -251,13 +252,8 @@ public final class TasksApi {
         return reason(call.body(Why.class).reason());
     }
 
-    /** Stripped. @throws ProblemException 400 when it is absent, empty or too long */
     static String reason(@Nullable String given) {
-        String reason = Optional.ofNullable(given).orElse("").strip();
-        if (reason.isEmpty() || reason.length() > 1000) {
-            throw ProblemException.badRequest("reason", "error.reason-length", reason.length());
-        }
-        return reason;
+        return OperatorAction.checkedReason(given);
     }
 
     private static TaskRow reported(ChangeResult changed) {

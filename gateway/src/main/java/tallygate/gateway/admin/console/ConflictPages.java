@@ -116,7 +116,7 @@ public final class ConflictPages {
     }
 
     private AdminResponse resolve(AdminRequest call) {
-        if (!operations.resolveConflict(call.id("id"), call.actor(), call.requiredField("reason"))) {
+        if (!operations.resolveConflict(call.id("id"), call.actor(), call.formReason())) {
             throw ProblemException.conflict("error.conflict-resolved");
         }
         return AdminResponse.seeOther("/conflicts");

@@ -16,6 +16,7 @@ import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.node.LaneReading;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.task.BackoffStore;
 import tallygate.gateway.task.LaneStore;
 
@@ -148,25 +149,22 @@ public final class LanePages {
 
     private AdminResponse pause(AdminRequest call) {
         String route = find(call).route();
-        lanes.pause(route, call.actor(), reason(call));
+        lanes.pause(route, call.actor(), call.formReason());
         return AdminResponse.seeOther(pathOf(route));
     }
 
     private AdminResponse retryNow(AdminRequest call) {
         String route = find(call).route();
-        String reason = call.form("reason").filter(text -> !text.isBlank()).orElse("no reason given");
+        String reason = call.form("reason")
+                .filter(text -> !text.isBlank())
+                .map(OperatorAction::checkedReason)
+                .orElse("no reason given");
         return AdminResponse.seeOther(pathOf(route) + "?retried=" + backoff.retryNow(route, call.actor(), reason));
     }
 
     private AdminResponse resume(AdminRequest call) {
         String route = find(call).route();
-        lanes.resume(route, call.actor(), reason(call));
+        lanes.resume(route, call.actor(), call.formReason());
         return AdminResponse.seeOther(pathOf(route));
-    }
-
-    private static String reason(AdminRequest call) {
-        return call.form("reason")
-                .filter(text -> !text.isBlank())
-                .orElseThrow(() -> ProblemException.badRequest("reason", "error.required"));
     }
 }

@@ -20,6 +20,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.EditPayload;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.operations.OperatorAction.ReencryptPayloads;
@@ -55,16 +56,22 @@ public final class PrivacyPages {
     public List<AdminRoute> routes() {
         return List.of(
                 AdminRoute.get("/privacy", Permission.CONFIGURE, this::privacy),
-                AdminRoute.post("/privacy/rewrap", Permission.CONFIGURE, this::rewrap)
+                AdminRoute.post("/privacy/rewrap", Permission.CONFIGURE, call -> request(call, new RewrapKeys()))
                         .requiringConfirmation(),
-                AdminRoute.post("/privacy/reencrypt", Permission.CONFIGURE, this::reencrypt)
+                AdminRoute.post(
+                                "/privacy/reencrypt",
+                                Permission.CONFIGURE,
+                                call -> request(call, new ReencryptPayloads()))
                         .requiringConfirmation(),
                 AdminRoute.post("/privacy/revoke", Permission.CONFIGURE, this::revoke)
                         .requiringConfirmation(),
                 AdminRoute.get("/tasks/{id}/edit", Permission.PAYLOAD, this::editing),
                 AdminRoute.post("/tasks/{id}/edit", Permission.OPERATE, this::edit)
                         .requiringConfirmation(),
-                AdminRoute.post("/tasks/{id}/erase", Permission.OPERATE, this::erase)
+                AdminRoute.post(
+                                "/tasks/{id}/erase",
+                                Permission.OPERATE,
+                                call -> request(call, new ErasePayload(new TaskId(call.id("id")))))
                         .requiringConfirmation(),
                 AdminRoute.get("/approvals/{id}/content", Permission.PAYLOAD, this::draft));
     }
@@ -128,16 +135,6 @@ public final class PrivacyPages {
                         : Cell.withIcon("work", context.text("privacy.in-progress")));
     }
 
-    private AdminResponse rewrap(AdminRequest call) {
-        return AdminResponse.seeOther(
-                "/approvals/" + approvals.request(new RewrapKeys(), call.actor(), call.requiredField("reason")));
-    }
-
-    private AdminResponse reencrypt(AdminRequest call) {
-        return AdminResponse.seeOther(
-                "/approvals/" + approvals.request(new ReencryptPayloads(), call.actor(), call.requiredField("reason")));
-    }
-
     private AdminResponse revoke(AdminRequest call) {
         Instant from;
         try {
@@ -145,11 +142,7 @@ public final class PrivacyPages {
         } catch (DateTimeException e) {
             throw ProblemException.badRequest("from", "error.invalid-instant");
         }
-        long approval = approvals.request(
-                new RevokeKey(call.requiredField("endpoint"), call.requiredField("key"), from),
-                call.actor(),
-                call.requiredField("reason"));
-        return AdminResponse.seeOther("/approvals/" + approval);
+        return request(call, new RevokeKey(call.requiredField("endpoint"), call.requiredField("key"), from));
     }
 
     private TaskContent read(AdminRequest call, TaskId task) {
@@ -171,15 +164,7 @@ public final class PrivacyPages {
 
     private AdminResponse edit(AdminRequest call) {
         byte[] content = call.requiredField("content").getBytes(StandardCharsets.UTF_8);
-        long approval = approvals.request(
-                new EditPayload(new TaskId(call.id("id")), content), call.actor(), call.requiredField("reason"));
-        return AdminResponse.seeOther("/approvals/" + approval);
-    }
-
-    private AdminResponse erase(AdminRequest call) {
-        long approval = approvals.request(
-                new ErasePayload(new TaskId(call.id("id"))), call.actor(), call.requiredField("reason"));
-        return AdminResponse.seeOther("/approvals/" + approval);
+        return request(call, new EditPayload(new TaskId(call.id("id")), content));
     }
 
     private AdminResponse draft(AdminRequest call) {
@@ -193,5 +178,10 @@ public final class PrivacyPages {
                         .content());
         return views.page(
                 call, "draft", Map.of("id", Long.toString(approval.id()), "now", now, "wanted", masked(wanted)));
+    }
+
+    private AdminResponse request(AdminRequest call, OperatorAction action) {
+        return AdminResponse.seeOther(
+                "/approvals/" + approvals.request(action, call.actor(), call.requiredField("reason")));
     }
 }

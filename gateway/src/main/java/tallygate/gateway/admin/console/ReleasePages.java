@@ -20,8 +20,7 @@ public final class ReleasePages {
     }
 
     private AdminResponse release(AdminRequest call) {
-        ReleasesApi.Released released =
-                releases.release(call.forms("task"), call.actor(), call.requiredField("reason"));
+        ReleasesApi.Released released = releases.release(call.forms("task"), call.actor(), call.formReason());
         return AdminResponse.seeOther(
                 released.approval().isPresent()
                         ? "/approvals/" + released.approval().getAsLong()

@@ -190,23 +190,22 @@ public final class SagaPages {
     private AdminResponse compensate(AdminRequest call) {
         SagaId id = id(call);
         return toResponse(
-                store.compensate(id, call.actor(), call.requiredField("reason")),
-                "/sagas/" + LocalUrls.encode(id.value()));
+                store.compensate(id, call.actor(), call.formReason()), "/sagas/" + LocalUrls.encode(id.value()));
     }
 
     private AdminResponse rerun(AdminRequest call) {
         SagaId id = id(call);
-        return toResponse(store.rerun(id, call.actor(), call.requiredField("reason")), "/sagas/" + id.rerun());
+        return toResponse(store.rerun(id, call.actor(), call.formReason()), "/sagas/" + id.rerun());
     }
 
     private AdminResponse acceptRollback(AdminRequest call) {
         SagaId id = id(call);
-        return toResponse(store.acceptRollback(id, call.actor(), call.requiredField("reason")), "/sagas/" + id);
+        return toResponse(store.acceptRollback(id, call.actor(), call.formReason()), "/sagas/" + id);
     }
 
     private AdminResponse settle(AdminRequest call) {
         SagaId id = id(call);
-        OptionalLong pending = SagasApi.settle(store, approvals, call, id, call.requiredField("reason"));
+        OptionalLong pending = SagasApi.settle(store, approvals, call, id, call.formReason());
         return AdminResponse.seeOther(
                 pending.isPresent() ? "/approvals/" + pending.getAsLong() : "/sagas/" + LocalUrls.encode(id.value()));
     }

@@ -19,6 +19,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.OperationsStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.payment.OrderLedger;
 import tallygate.gateway.privacy.Masking;
@@ -152,8 +153,11 @@ public final class TaskPages {
         }
         String reason = switch (call.requiredField("to")) {
             case "retry", "force" ->
-                call.form("reason").filter(text -> !text.isBlank()).orElse("no reason given");
-            default -> call.requiredField("reason");
+                call.form("reason")
+                        .filter(text -> !text.isBlank())
+                        .map(OperatorAction::checkedReason)
+                        .orElse("no reason given");
+            default -> call.formReason();
         };
         switch (call.requiredField("to")) {
             case "retry" -> tasksApi.transition(task, TaskStatus.PENDING, call.actor(), reason);

@@ -157,7 +157,7 @@ public final class UserPages {
     private AdminResponse role(AdminRequest call) {
         Role role = Role.of(call.requiredField("role"))
                 .orElseThrow(() -> ProblemException.badRequest("role", "error.invalid-role"));
-        accounts.role(call.path("name"), role, call.actor(), call.requiredField("reason"));
+        accounts.role(call.path("name"), role, call.actor(), call.formReason());
         return AdminResponse.seeOther("/users/" + LocalUrls.encode(call.path("name")));
     }
 

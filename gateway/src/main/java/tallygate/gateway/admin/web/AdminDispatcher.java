@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.Secrets;
+import tallygate.gateway.operations.InvalidArgumentException;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.StoreException;
 import tallygate.signature.Header;
@@ -87,6 +88,9 @@ public final class AdminDispatcher implements WebServer.Handler {
                     }
                 }
             };
+        } catch (InvalidArgumentException e) {
+            return problem(
+                    ProblemException.badRequest(e.field(), e.why()), request, authentication.caller(), List.of());
         } catch (ProblemException e) {
             return problem(e, request, authentication.caller(), List.of());
         } catch (StoreException e) {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.identity.Caller;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.signature.RawRequest;
 
 /**
@@ -71,6 +72,10 @@ public record AdminRequest(RawRequest request, Caller caller, Map<String, String
     /** @throws ProblemException 400 when the field is absent or empty */
     public String requiredField(String name) {
         return form(name).orElseThrow(() -> ProblemException.badRequest(name, "error.required"));
+    }
+
+    public String formReason() {
+        return OperatorAction.checkedReason(requiredField("reason"));
     }
 
     /** The body as JSON. @throws ProblemException 400 or 415 */

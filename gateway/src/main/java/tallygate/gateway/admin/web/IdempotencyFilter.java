@@ -6,6 +6,7 @@ import java.util.Optional;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.Secrets;
+import tallygate.gateway.operations.InvalidArgumentException;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
 
@@ -68,7 +69,7 @@ final class IdempotencyFilter {
                         Optional.of(new IdempotencyStore.Known.Done(kept.status(), kept.contentType(), kept.body())));
             }
             return reply;
-        } catch (ProblemException e) {
+        } catch (ProblemException | InvalidArgumentException e) {
             idempotencyStore.end(caller, key, Optional.empty());
             throw e;
         }

@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.approval;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -10,6 +11,7 @@ import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.operations.InvalidArgumentException;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.EditPayload;
 import tallygate.gateway.privacy.CvvRedactor;
@@ -20,6 +22,7 @@ import tallygate.signature.HashAlgorithm;
 final class EditPayloadHandler extends ActionHandler<EditPayload> {
     static final String NAME = "payload-edit";
     private static final String SEPARATOR = " -> ";
+    private static final int CONTENT_MAX = 512 * 1024;
     private static final String SAVE_DRAFT =
             "INSERT INTO payload_draft (approval_id, content, payload_key, content_digest) VALUES (?, ?, ?, ?)";
     private static final String DRAFT =
@@ -45,6 +48,10 @@ final class EditPayloadHandler extends ActionHandler<EditPayload> {
 
     @Override
     public Proposal propose(JdbcSession session, EditPayload action) throws SQLException {
+        int length = new String(action.content(), StandardCharsets.UTF_8).length();
+        if (length == 0 || length > CONTENT_MAX) {
+            throw new InvalidArgumentException("content", LocalizedText.of("error.length", CONTENT_MAX, length));
+        }
         TaskId task = action.task();
         LockedTask locked = LockedTask.require(session, cipher, task);
         if (!locked.needsOperator()) {
@@ -103,7 +110,7 @@ final class EditPayloadHandler extends ActionHandler<EditPayload> {
     }
 
     private void saveHistory(JdbcSession session, long approval, LockedTask locked) throws SQLException {
-        TaskId id = new TaskId(locked.binding().id());
+        TaskId id = locked.id();
         byte[] digest = locked.digest();
         PayloadCipher.Ciphertext kept =
                 cipher.encrypt(locked.content().content(), contentAad("payload_history", id, digest));

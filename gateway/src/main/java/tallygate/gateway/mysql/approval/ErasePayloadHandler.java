@@ -6,11 +6,16 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.CustomerIndex;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
@@ -18,7 +23,7 @@ import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
-/** Erases what a finished task holds of its request, wherever that is stored. */
+/** Erases the requests of a payment, wherever they are stored: all of them, or none while one is still needed. */
 final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     private static final String NAME = "payload-erase";
     private static final String ERASE_PAYLOAD = """
@@ -47,6 +52,36 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     private static final String EMPTY_CONFLICTS =
             "UPDATE callback_conflict SET request = ?, content = NULL, payload_key = 0 WHERE task_id = ?";
 
+    private static final String ERASE_DRAFTS = """
+        DELETE d FROM payload_draft d JOIN approval a ON a.id = d.approval_id WHERE a.object_id = ?
+        """;
+    private static final String ACCEPTED_REJECTIONS = "SELECT id FROM rejected_callback WHERE LOCATE(?, result) > 0";
+    private static final String ERASE_REJECTION = "DELETE FROM rejected_callback WHERE id = ?";
+
+    /** A rollback that awaits review may still be run again from its payload. */
+    private static final String UNFINISHED_SAGA = """
+        SELECT s.id FROM async_task t JOIN saga_instance s ON s.biz_id = t.biz_id AND s.task_id = t.id
+         WHERE t.id = ? AND (s.status NOT IN ({saga.completed}, {saga.compensated})
+                             OR EXISTS (SELECT 1 FROM saga_rollback_review r WHERE r.saga_row = s.id))
+        """;
+
+    /**
+     * What one erasure touches.
+     *
+     * @param tasks all tasks of the payment
+     * @param payloads those of them that still have a payload
+     * @param neighbours tasks of other payments that came in the same requests
+     */
+    private record Scope(Set<TaskId> tasks, List<LockedTask> payloads, List<LockedTask> neighbours) {
+        String state() {
+            return payloads.stream().map(LockedTask::state).collect(Collectors.joining("\n"));
+        }
+
+        List<LockedTask> locked() {
+            return Stream.concat(payloads.stream(), neighbours.stream()).toList();
+        }
+    }
+
     private final PayloadCipher cipher;
 
     ErasePayloadHandler(PayloadCipher cipher) {
@@ -57,73 +92,110 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
     @Override
     public Proposal propose(JdbcSession session, ErasePayload action) throws SQLException {
         TaskId task = action.task();
-        LockedTask locked = LockedTask.require(session, cipher, task);
-        if (!locked.isEnded()) {
-            throw ActionHandler.refused(task, "has not ended, so its payload is still needed");
+        Scope scope = lockScope(session, task);
+        if (scope.payloads().isEmpty()) {
+            throw ActionHandler.refused(task, "does not exist, or its payload is gone");
         }
-        List<LockedTask> others = lockRestOfBatch(session, task);
-        for (LockedTask other : others) {
-            if (!other.isEnded()) {
-                throw ActionHandler.refused(
-                        task,
-                        "shares its request with unfinished task "
-                                + other.binding().id());
-            }
+        Optional<String> unfinished = unfinishedWork(session, scope);
+        if (unfinished.isPresent()) {
+            throw ActionHandler.refused(task, "cannot be erased yet: " + unfinished.get() + " still needs its payload");
         }
-        LocalizedText summary = others.isEmpty()
+        LocalizedText summary = scope.neighbours().isEmpty()
                 ? LocalizedText.of("effect.erase", task)
-                : LocalizedText.of("effect.erase-batch", task, others.size());
+                : LocalizedText.of(
+                        "effect.erase-batch", task, scope.neighbours().size());
         return new Proposal(
                 ActionHandler.onTask(NAME, task),
-                locked.state(),
-                summary.append(TaskAmounts.summary(session, List.of(task))));
+                scope.state(),
+                summary.append(LocalizedText.of(
+                                "effect.erase-payment", scope.payloads().size()))
+                        .append(TaskAmounts.summary(session, List.of(task))));
     }
 
     @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
-        TaskId id = approved.task();
-        Optional<LockedTask> found = LockedTask.find(session, cipher, id)
-                .filter(locked -> locked.isEnded() && locked.state().equals(approved.detail()));
-        if (found.isEmpty()) {
+        Scope scope = lockScope(session, approved.task());
+        if (!scope.state().equals(approved.detail())
+                || unfinishedWork(session, scope).isPresent()) {
             return Optional.empty();
         }
-        List<LockedTask> others = lockRestOfBatch(session, id);
-        if (!others.stream().allMatch(LockedTask::isEnded)) {
-            return Optional.empty();
+        for (TaskId task : scope.tasks()) {
+            new BatchRequests(session, cipher).delete(task);
+            erase(session, task);
         }
-        for (LockedTask other : others) {
-            eraseBatchRequest(session, other, found.get().content().content());
+        CustomerIndex.erase(session, scope.tasks());
+        for (LockedTask neighbour : scope.neighbours()) {
+            eraseBatchRequest(session, neighbour, scope.payloads());
         }
-        new BatchRequests(session, cipher).delete(id);
-
-        CustomerIndex.erase(session, id);
-        session.update(ERASE_HISTORY, id);
-        session.update(ERASE_RESPONSES, id);
-        session.update(ERASE_SAGAS, id);
-        session.update(ERASE_SENDERS, id);
-        session.update(EMPTY_CONFLICTS, RequestBytes.whole(RequestBytes.NO_REQUEST), id);
-        String before = "content_sha256=" + HexFormat.of().formatHex(found.get().digest());
-        return Change.ifUpdated(session.prepare(ERASE_PAYLOAD, id), before, "erased");
+        for (LockedTask task : scope.locked()) {
+            for (long rejection :
+                    session.prepare(ACCEPTED_REJECTIONS, "task=" + task.id()).list(row -> row.getLong("id"))) {
+                session.update(ERASE_REJECTION, rejection);
+            }
+        }
+        String digests = scope.payloads().stream()
+                .map(task -> HexFormat.of().formatHex(task.digest()))
+                .distinct()
+                .collect(Collectors.joining(","));
+        return Optional.of(new Change("content_sha256=" + TextColumns.truncate(digests, 16_000), "erased"));
     }
 
-    /** Locks the other tasks that came in the same request, so that none is reopened during an erasure. */
-    private List<LockedTask> lockRestOfBatch(JdbcSession session, TaskId id) throws SQLException {
-        List<LockedTask> others = new ArrayList<>();
-        for (TaskId other : new BatchRequests(session, cipher).otherTasks(id)) {
-            LockedTask.find(session, cipher, other).ifPresent(others::add);
+    /** Locks the tasks, so that none is reopened during the erasure. */
+    private Scope lockScope(JdbcSession session, TaskId task) throws SQLException {
+        Set<TaskId> tasks = CustomerIndex.tasksOfPayment(session, task);
+        Set<TaskId> neighbours = new TreeSet<>();
+        for (TaskId own : tasks) {
+            neighbours.addAll(new BatchRequests(session, cipher).otherTasks(own));
         }
-        return others;
+        neighbours.removeAll(tasks);
+        return new Scope(tasks, lockPayloads(session, tasks), lockPayloads(session, neighbours));
     }
 
-    /** Leaves another task of the batch only its own event, or no payload if that cannot be separated from the erased one. */
-    private void eraseBatchRequest(JdbcSession session, LockedTask other, byte[] erased) throws SQLException {
+    private List<LockedTask> lockPayloads(JdbcSession session, Set<TaskId> tasks) throws SQLException {
+        List<LockedTask> locked = new ArrayList<>();
+        for (TaskId task : tasks) {
+            LockedTask.find(session, cipher, task).ifPresent(locked::add);
+        }
+        return locked;
+    }
+
+    private static Optional<String> unfinishedWork(JdbcSession session, Scope scope) throws SQLException {
+        for (LockedTask task : scope.locked()) {
+            if (!task.isEnded()) {
+                return Optional.of("unfinished task " + task.id());
+            }
+            if (session.prepare(UNFINISHED_SAGA, task.id())
+                    .first(row -> row.getLong("id"))
+                    .isPresent()) {
+                return Optional.of("the unfinished saga of task " + task.id());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static void erase(JdbcSession session, TaskId task) throws SQLException {
+        for (String statement : List.of(ERASE_PAYLOAD, ERASE_HISTORY, ERASE_RESPONSES, ERASE_SAGAS, ERASE_SENDERS)) {
+            session.update(statement, task);
+        }
+        session.update(ERASE_DRAFTS, task.toString());
+        session.update(EMPTY_CONFLICTS, RequestBytes.whole(RequestBytes.NO_REQUEST), task);
+    }
+
+    /** Leaves a neighbour only its own event, or no payload if that cannot be separated from the erased ones. */
+    private void eraseBatchRequest(JdbcSession session, LockedTask other, List<LockedTask> erased) throws SQLException {
         RawRequest request = other.content().request();
         byte[] event = other.content().content();
         boolean hasCopy = !request.target().isEmpty();
         boolean isWholeBatch = hasCopy ? Arrays.equals(event, request.body()) : event.length == 0;
-        if (isWholeBatch || Arrays.equals(event, erased)) {
-            session.update(ERASE_PAYLOAD, other.binding().id());
-            CustomerIndex.erase(session, new TaskId(other.binding().id()));
+        if (isWholeBatch
+                || erased.stream()
+                        .anyMatch(task -> Arrays.equals(event, task.content().content()))) {
+            erase(session, other.id());
+            // Its customer must stay findable while another event of that payment has a payload.
+            Set<TaskId> payment = CustomerIndex.tasksOfPayment(session, other.id());
+            if (lockPayloads(session, payment).isEmpty()) {
+                CustomerIndex.erase(session, payment);
+            }
         } else if (hasCopy) {
             PayloadCipher.Ciphertext payload = cipher.isEnabled()
                     ? cipher.encrypt(

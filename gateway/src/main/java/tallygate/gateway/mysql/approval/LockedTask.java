@@ -52,6 +52,10 @@ record LockedTask(
                 .orElseThrow(() -> ActionHandler.refused(id, "does not exist, or its payload is gone"));
     }
 
+    TaskId id() {
+        return new TaskId(binding.id());
+    }
+
     byte[] digest() {
         return HashAlgorithm.SHA256.of(content.content());
     }

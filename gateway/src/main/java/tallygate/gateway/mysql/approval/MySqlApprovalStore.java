@@ -115,8 +115,9 @@ public final class MySqlApprovalStore implements ApprovalStore {
 
     @Override
     public long request(OperatorAction action, Actor actor, String reason) {
+        String checked = OperatorAction.checkedReason(reason);
         return transactor.transaction("request approval", session -> {
-            long id = store(session, handlerOf(action), action, actor, reason);
+            long id = store(session, handlerOf(action), action, actor, checked);
             if (!isRequired && decide(session, id, true, actor, "approvals are switched off") != Outcome.DONE) {
                 throw new StoreException(
                         StoreException.Kind.REFUSED,
@@ -141,7 +142,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 proposal.detail(),
                 effect,
                 actor.name(),
-                TextColumns.truncate(reason, 1000),
+                reason,
                 HOURS,
                 digest(target, proposal.detail(), effect),
                 TextColumns.truncate(proposal.summary().encode(), 16_000),

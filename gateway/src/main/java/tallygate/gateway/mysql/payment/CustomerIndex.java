@@ -1,19 +1,24 @@
 package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import tallygate.gateway.mysql.encryption.CustomerDigests.Digests;
 import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskIds;
 
 /** Table {@code payment_customer}. Intake stores a customer's digests with the task, and its booking copies them here. */
 public final class CustomerIndex {
@@ -25,6 +30,15 @@ public final class CustomerIndex {
             MultiRowSql.of("DELETE FROM payment_customer WHERE task_id IN ((…))", "?");
     private static final MultiRowSql CLEAR =
             MultiRowSql.of("UPDATE async_task FORCE INDEX (PRIMARY) SET customer = NULL WHERE id IN ((…))", "?");
+
+    private static final String BY_PAYMENT_ID = """
+        SELECT id, source FROM async_task FORCE INDEX (k_txn) WHERE provider_txn_id = ?
+        UNION SELECT id, source FROM async_task FORCE INDEX (k_payment) WHERE payment_ref = ?
+        """;
+    private static final String ROUTE_COPIES = """
+        SELECT c.id FROM async_task t JOIN async_task c ON c.endpoint = t.endpoint AND c.event_id = t.event_id
+         WHERE t.id = ? AND t.endpoint <> '' AND c.id BETWEEN ? AND ?
+        """;
 
     private record Row(TaskId task, long digest, int key) {}
 
@@ -50,12 +64,40 @@ public final class CustomerIndex {
         Batches.update(session, INSERT, rows, (to, row) -> to.addAll(row.task(), row.digest(), row.key()));
     }
 
-    /** Removes the customer from all tasks of this task's payment, since any of them may hold the row. */
-    public static void erase(JdbcSession session, TaskId task) throws SQLException {
-        Set<TaskId> tasks = new HashSet<>(Set.of(task));
-        paymentsOf(session, List.of(task)).forEach(payment -> tasks.addAll(payment.taskIds()));
+    /** @param tasks all tasks of a payment, since any of them may hold the row */
+    public static void erase(JdbcSession session, Set<TaskId> tasks) throws SQLException {
         Batches.updateAll(session, CLEAR, tasks);
         Batches.updateAll(session, DELETE, tasks);
+    }
+
+    /** The task, its copies on other routes, and all tasks of its payment, booked or not. Oldest first. */
+    public static Set<TaskId> tasksOfPayment(JdbcSession session, TaskId task) throws SQLException {
+        Set<TaskId> tasks = new TreeSet<>(Set.of(task));
+        Instant received = TaskIds.instantOf(task);
+        tasks.addAll(session.prepare(
+                        ROUTE_COPIES,
+                        task,
+                        TaskIds.firstOf(received.minusSeconds(60)),
+                        TaskIds.firstOf(received.plusSeconds(60)))
+                .list(row -> row.taskId("id")));
+        paymentsOf(session, tasks).forEach(payment -> tasks.addAll(payment.taskIds()));
+        Set<String> accounts = new HashSet<>();
+        Set<String> paymentIds = new HashSet<>();
+        for (PaymentTask member : PaymentTaskRows.withoutPayloads(session).read(tasks)) {
+            accounts.addAll(member.accounts());
+            paymentIds.addAll(member.fact().ids());
+        }
+        for (String id : paymentIds) {
+            try (var row = session.prepare(BY_PAYMENT_ID, IdColumns.column(id), IdColumns.column(id))
+                    .rows()) {
+                while (row.next()) {
+                    if (accounts.contains(EffectKeys.account(row.text("source")))) {
+                        tasks.add(row.taskId("id"));
+                    }
+                }
+            }
+        }
+        return tasks;
     }
 
     /** The distinct payments of these tasks. Leaves out a damaged one, which the ledger's check reports. */
