@@ -24,7 +24,7 @@ public final class DailyTotals {
                 day.atStartOfDay(zone).toInstant().isBefore(filter.until());
                 day = day.plusDays(1)) {
             Map<Line, Line> ofDay = new TreeMap<>(BY_ACCOUNT);
-            for (LedgerStore.Sum sum : ledger.summarisedSums(
+            for (LedgerStore.Sum sum : ledger.sums(
                     day.atStartOfDay(zone).toInstant(),
                     day.plusDays(1).atStartOfDay(zone).toInstant(),
                     filter.isTest())) {

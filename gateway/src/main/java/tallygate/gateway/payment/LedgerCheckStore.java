@@ -17,7 +17,12 @@ public interface LedgerCheckStore {
         /** All, in the order of their arrival. */
         PAYMENTS,
         /** Those that a row of {@code ledger_entry} names, which finds rows that no payment has. */
-        ROWS
+        ROWS,
+        /** Those that a task names, which finds booked events that no payment has. */
+        TASKS;
+
+        /** Together these find every difference. */
+        public static final List<Scan> COMPLETE = List.of(PAYMENTS, ROWS, TASKS);
     }
 
     /**
@@ -29,7 +34,7 @@ public interface LedgerCheckStore {
     record Difference(String payment, String order, List<Sentence> details) {}
 
     /**
-     * @param checked payments, or rows for {@link Scan#ROWS}
+     * @param checked payments; rows for {@link Scan#ROWS}, and none for {@link Scan#TASKS}
      * @param cursor where the next page starts
      */
     record Page(int checked, List<Difference> differences, String cursor, boolean isLast) {}
@@ -62,10 +67,10 @@ public interface LedgerCheckStore {
     /** How long the longest-waiting event has been due for booking; zero if none is. */
     Duration bookingDelay();
 
-    /** Checks every payment and row, for as long as that takes. */
+    /** Checks every payment, row and task, for as long as that takes. */
     default List<Difference> checkAll() {
         Map<String, Difference> found = new LinkedHashMap<>();
-        for (Scan scan : List.of(Scan.PAYMENTS, Scan.ROWS)) {
+        for (Scan scan : Scan.COMPLETE) {
             Page page = new Page(0, List.of(), "", false);
             while (!page.isLast()) {
                 page = check(scan, page.cursor(), Period.ALWAYS);

@@ -47,10 +47,9 @@ public final class LedgerMonitor {
         return NextRun.after(step(Scan.CHANGED).orElse(INTERVAL));
     }
 
-    /** Checks the next page of all payments and of all rows, and resolves the differences that are gone. */
+    /** Checks the next page of all payments, rows and tasks, and resolves the differences that are gone. */
     public void sweep() {
-        step(Scan.PAYMENTS);
-        step(Scan.ROWS);
+        Scan.COMPLETE.forEach(this::step);
         List<DiscrepancyRow> open = discrepancies.list(new DiscrepancyQuery(
                 Set.of(DiscrepancyStatus.OPEN),
                 Optional.empty(),

@@ -54,14 +54,11 @@ public interface LedgerStore {
     List<LedgerRow> page(Filter filter, Optional<Cursor> after, int limit);
 
     /**
-     * Reads every entry of the period, as a proof of the books must.
+     * Reads every entry of the period.
      *
      * @param until exclusive
      */
     List<Sum> sums(Instant from, Instant until, boolean isTest);
-
-    /** Like {@link #sums}, but takes past hours from their summaries. An entry changed in SQL may be missed for a while. */
-    List<Sum> summarisedSums(Instant from, Instant until, boolean isTest);
 
     /** By currency, how many of the order's effects have no entry because their amount is not known. */
     Map<String, Long> unknownAmounts(String order);

@@ -1,6 +1,7 @@
 package tallygate.gateway.payment;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,9 +25,18 @@ import tallygate.gateway.task.TaskStatus;
 
 /**
  * Verifies one payment, without I/O: its facts add up to its entries, its rows repeat those entries, and each route's
- * deliveries add up to the entries that it selects. A task that is missing counts as expired.
+ * deliveries add up to the entries that it selects. It lists every task that was booked for it, and only
+ * retention has removed any.
  */
 public final class PaymentCheck {
+    /**
+     * What is stored of the tasks that one or more payments list.
+     *
+     * @param doneWithoutSuccess those whose status is success although their last attempt did not succeed, or they had none
+     * @param expiredThrough retention has deleted no task with a higher id
+     */
+    public record Tasks(Map<TaskId, PaymentTask> found, Set<TaskId> doneWithoutSuccess, long expiredThrough) {}
+
     private final Payment payment;
     private final Balance balance;
     private final List<Sentence> differences = new ArrayList<>();
@@ -38,13 +48,17 @@ public final class PaymentCheck {
 
     /**
      * @param rows all rows of {@code ledger_entry} that belong to the payment
-     * @param tasks those of its tasks that still exist
+     * @param unlisted the booked tasks that name the payment, but that no record lists
      * @return empty if everything agrees
      */
-    public static List<Sentence> differences(Payment payment, List<StoredEntry> rows, List<PaymentTask> tasks) {
+    public static List<Sentence> differences(
+            Payment payment, List<StoredEntry> rows, Tasks stored, List<PaymentTask> unlisted) {
         var check = new PaymentCheck(payment);
         check.checkEntries();
         check.checkRows(rows);
+        unlisted.forEach(
+                task -> check.report("check.task-unlisted", task.event().id(), task.id()));
+        List<PaymentTask> tasks = check.checkMembers(stored);
         // Tasks are ahead of their payment until a booking that is due has run.
         if (tasks.stream().allMatch(task -> task.progress().trigger() == Trigger.NONE)) {
             check.checkVerdicts(tasks);
@@ -90,6 +104,26 @@ public final class PaymentCheck {
             }
         }
         surplus.forEach(row -> report("check.row-surplus", describe(row)));
+    }
+
+    /** Returns the payment's tasks that still exist. */
+    private List<PaymentTask> checkMembers(Tasks stored) {
+        List<PaymentTask> tasks = new ArrayList<>();
+        for (Payment.Member member : payment.members()) {
+            PaymentTask task = stored.found().get(member.task());
+            if (task != null) {
+                tasks.add(task);
+                // A sibling ends without an attempt.
+                if (!task.booking().effectKey().isEmpty()
+                        && stored.doneWithoutSuccess().contains(task.id())) {
+                    report("check.task-undelivered", member.route(), task.id());
+                }
+            } else if (member.task().value() > stored.expiredThrough()) {
+                report("check.task-missing", member.route(), member.task());
+            }
+        }
+        tasks.sort(Comparator.comparing(PaymentTask::id));
+        return tasks;
     }
 
     /** Booking the tasks again must not change which events count. */

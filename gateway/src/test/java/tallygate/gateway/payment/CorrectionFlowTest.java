@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.task.BackoffStore;
 
@@ -255,6 +256,7 @@ class CorrectionFlowTest {
         String select = "select: \"payload.data.object.metadata.site == 'books'\"";
         start(select);
         shop.checkout("A", 4500);
+        gateway.execute(LedgerDifferences.ALLOW_EXPIRY);
         gateway.execute("DELETE FROM async_task");
         gateway.reload(CONFIG.formatted("books", select));
         shop.refund("A", "re_1", 500);
@@ -273,6 +275,7 @@ class CorrectionFlowTest {
         gateway = new SteppedGateway(folder, config.formatted("books"));
         shop = new StripeShop(gateway);
         shop.checkout("A", 4500);
+        gateway.execute(LedgerDifferences.ALLOW_EXPIRY);
         gateway.execute("DELETE FROM async_task");
         gateway.reload(config.formatted("books-v2"));
         shop.refund("A", "re_1", 500);

@@ -12,8 +12,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway;
+import tallygate.gateway.task.PaymentInfo.Flag;
+import tallygate.gateway.task.RetentionStore;
 
 /** Damage to the ledger's tables is found, named and repaired. */
 @Tag("mysql")
@@ -95,6 +100,7 @@ class LedgerCheckFlowTest {
 
     @Test
     void aPaymentIsRebuiltFromItsRowsAfterItsTasksHaveExpired() throws Exception {
+        gateway.execute(LedgerDifferences.ALLOW_EXPIRY);
         gateway.execute("DELETE FROM async_task");
         gateway.execute("UPDATE payment SET state = 'lost' WHERE payment_key = 'shop:pi_A'");
         shop.refund("A", "re_2", 100);
@@ -129,6 +135,94 @@ class LedgerCheckFlowTest {
         gateway.execute("UPDATE async_task SET amount_minor = 500 WHERE route = 'audit' AND event_id = 'refund_re_1'");
         gateway.advance(Duration.ofSeconds(80));
         assertThat(shop.open("ledger-differs")).singleElement().asString().contains("shop:pi_B");
+    }
+
+    /** Verify names the payment, the background check reports it, and its recheck leaves the discrepancy open. */
+    private void assertFound(String payment, String detail) throws Exception {
+        var verified = gateway.command("ledger", "verify");
+        assertThat(verified.out()).contains(payment, detail, "Payments that differ: 1.");
+        assertThat(gateway.stores().ledgerCheck().check(payment, "")).isPresent();
+        gateway.advance(Duration.ofSeconds(80));
+        assertThat(shop.open("ledger-differs")).singleElement().asString().contains(payment, detail);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void findsAPaymentThatIsMissingFromBothTables(boolean isFromEarlierVersion) throws Exception {
+        gateway.advance(Duration.ofMinutes(1));
+        if (isFromEarlierVersion) {
+            gateway.execute("UPDATE async_task SET payment_flags = payment_flags & ~" + Flag.LEDGER.bit());
+            gateway.execute("UPDATE ledger_history SET last_task_id = (SELECT MAX(id) FROM async_task)");
+        }
+        gateway.execute("DELETE FROM payment WHERE 'shop:pi_B' IN (payment_key, part_of)");
+        gateway.execute("DELETE FROM ledger_entry WHERE order_id = 'B'");
+
+        assertFound("shop:pi_B", "its record lacks event");
+        assertThat(gateway.command("ledger", "verify", "--through", "2020-01-01")
+                        .exit())
+                .isZero();
+    }
+
+    @Test
+    void findsARefundThatAnOlderDumpOfBothTablesLacks() throws Exception {
+        String state = gateway.column("SELECT HEX(state) FROM payment WHERE payment_key = 'shop:pi_B'")
+                .getFirst();
+        long lastRow = gateway.number("SELECT MAX(id) FROM payment");
+        shop.refund("B", "re_2", 34);
+        gateway.execute("UPDATE payment SET state = x'" + state + "' WHERE payment_key = 'shop:pi_B'");
+        gateway.execute("DELETE FROM payment WHERE id > " + lastRow);
+        gateway.execute("DELETE FROM ledger_entry WHERE effect_key = 'shop:refunded:re_2'");
+
+        assertFound("shop:pi_B", "its record lacks event refund_re_2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "last_outcome = 0", // only its attempt tells
+                "lease_epoch = lease_epoch + 1", // reopened
+                "last_outcome = 0, lease_epoch = 0", // never started
+                "last_outcome = 0, lease_epoch = lease_epoch + 1, lease_owner = 7" // still running
+            })
+    void findsACarrierThatIsMarkedDoneWithoutASuccess(String columns) throws Exception {
+        gateway.receiver().respond("/orders", 400);
+        shop.refund("B", "re_2", 34);
+        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
+        gateway.execute("UPDATE async_task SET status = 2, " + columns + " WHERE id = " + shop.task("refund_re_2"));
+
+        assertFound("shop:pi_B", "without a successful attempt");
+    }
+
+    @Test
+    void tellsADeletedTaskFromThoseThatAShortenedRetentionRemoved() throws Exception {
+        gateway.pass(Duration.ofSeconds(1));
+        gateway.execute("UPDATE retention_mark SET next_step_time = UTC_TIMESTAMP(3)");
+        RetentionStore retention = gateway.stores().retention();
+        retention.step(RetentionStore.Pass.ROWS, Duration.ZERO, 100, Duration.ZERO);
+        retention.step(RetentionStore.Pass.ROWS, Duration.ofDays(400), 100, Duration.ZERO);
+        assertThat(gateway.number("SELECT COUNT(*) FROM async_task")).isZero();
+        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
+
+        shop.refund("B", "re_2", 34);
+        gateway.execute("DELETE FROM async_task WHERE id = " + shop.task("refund_re_2"));
+
+        assertFound("shop:pi_B", "has not expired");
+    }
+
+    @Test
+    void aTaskThatAnEarlierVersionMayHaveExpiredIsNoDifference() throws Exception {
+        RetentionStore retention = gateway.stores().retention();
+        retention.step(RetentionStore.Pass.ROWS, Duration.ofDays(400), 100, Duration.ZERO);
+        gateway.execute("DELETE FROM async_task");
+        gateway.pass(Duration.ofDays(3));
+        assertThat(gateway.stores().ledgerCheck().checkAll()).hasSize(2);
+
+        // All that an earlier version records of a step.
+        gateway.execute("UPDATE retention_mark SET last_id = 0, next_step_time = UTC_TIMESTAMP(3) WHERE name = 'rows'");
+        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
+        assertThat(retention.step(RetentionStore.Pass.ROWS, Duration.ofDays(400), 100, Duration.ZERO))
+                .isInstanceOf(RetentionStore.Step.PassEnded.class);
+        assertThat(gateway.stores().ledgerCheck().checkAll()).isEmpty();
     }
 
     @Test

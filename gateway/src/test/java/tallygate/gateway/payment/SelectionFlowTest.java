@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
@@ -122,6 +123,7 @@ class SelectionFlowTest {
     @Test
     void aRefundFollowsAPaymentWhoseTasksWereDeleted() throws SQLException {
         send("hasty", "expired", session("b"));
+        cluster.execute(LedgerDifferences.ALLOW_EXPIRY);
         cluster.execute("DELETE FROM async_task WHERE source LIKE 'expired%'");
         send("hasty", "expired", REFUND);
 

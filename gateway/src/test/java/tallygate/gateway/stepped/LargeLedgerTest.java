@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -174,7 +173,7 @@ class LargeLedgerTest {
         long read = 0;
         for (boolean isTest : List.of(true, false)) {
             long before = rowsRead();
-            List<LedgerStore.Sum> sums = new MySqlLedgerStore(connection).summarisedSums(from, until, isTest);
+            List<LedgerStore.Sum> sums = new MySqlLedgerStore(connection).sums(from, until, isTest);
             read = rowsRead() - before;
             assertThat(sums)
                     .extracting(
@@ -190,14 +189,24 @@ class LargeLedgerTest {
     }
 
     @Test
-    void totalsReadOnlyTheEntriesOfPartialHours() throws Exception {
-        Instant hour = gateway.now().truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(45));
-
-        assertThat(assertTotalsMatchEntries(hour, hour.plus(Duration.ofDays(1))))
-                .isLessThan(100);
-        Instant inIndia = hour.plus(Duration.ofMinutes(30));
-        assertThat(assertTotalsMatchEntries(inIndia, inIndia.plus(Duration.ofDays(1))))
+    void totalsReadOnlyTheEntriesOfTheirPeriod() throws Exception {
+        Instant from = gateway.now().minus(Duration.ofHours(45));
+        assertThat(assertTotalsMatchEntries(from, from.plus(Duration.ofHours(1))))
                 .isLessThan(ENTRIES / 10);
+    }
+
+    @Test
+    void noOutdatedSumIsLeftForARollback() throws Exception {
+        gateway.execute("UPDATE ledger_hour SET sums = 'false shop EUR paid 1 1000'");
+        assertTotalsMatchEntries(Instant.EPOCH, gateway.now());
+
+        long now = gateway.now().getEpochSecond();
+        gateway.stripe("shop", gateway.payment("Rollback-B", 45).replace(":" + now, ":" + (now - 28 * 3600)));
+        gateway.runUntilIdle();
+        summarise();
+
+        assertThat(gateway.number("SELECT hour_number FROM ledger_hour WHERE sums IS NULL"))
+                .isEqualTo(now / 3600 - 28);
     }
 
     @Test
@@ -217,7 +226,7 @@ class LargeLedgerTest {
         gateway.execute("UPDATE node SET lease_until = UTC_TIMESTAMP() - INTERVAL 1 SECOND WHERE node = 900");
         summarise();
 
-        assertThat(assertTotalsMatchEntries(Instant.EPOCH, gateway.now())).isLessThan(ENTRIES / 10);
+        assertTotalsMatchEntries(Instant.EPOCH, gateway.now());
         assertThat(all("y-old", 50)).containsExactly("By-Old");
     }
 

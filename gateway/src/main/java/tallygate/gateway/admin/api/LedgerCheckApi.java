@@ -31,7 +31,7 @@ public final class LedgerCheckApi {
     private static final int DIFFERENCES_MAX = 200;
 
     /**
-     * A part of the check, which reads all payments and then all rows of ledger_entry.
+     * A part of the check, which reads all payments, then all rows of ledger_entry, then all tasks.
      *
      * @param payments how many this call has checked
      * @param entries how many rows of ledger_entry it has traced to their payments
@@ -91,7 +91,7 @@ public final class LedgerCheckApi {
     private AdminResponse verify(AdminRequest call) {
         Period period = period(call);
         String after = call.query("after").orElse(Scan.PAYMENTS + ":");
-        if (!after.matches("(?s)PAYMENTS:\\d{0,18}|ROWS:(\\d{1,14}_.*)?")) {
+        if (!after.matches("(?s)(PAYMENTS|TASKS):\\d{0,18}|ROWS:(\\d{1,14}_.*)?")) {
             throw ProblemException.badRequest("after", "ledger.invalid-cursor");
         }
         Instant end = clock.instant().plus(CALL_TIME);
@@ -107,7 +107,10 @@ public final class LedgerCheckApi {
             checked.merge(scan, (long) page.checked(), Long::sum);
             page.differences().forEach(found -> differences.put(found.payment(), DifferingPayment.of(found)));
             next = page.isLast()
-                    ? Optional.of(Scan.ROWS + ":").filter(_ -> scan == Scan.PAYMENTS)
+                    ? Scan.COMPLETE.stream()
+                            .skip(Scan.COMPLETE.indexOf(scan) + 1L)
+                            .findFirst()
+                            .map(following -> following + ":")
                     : Optional.of(scan + ":" + page.cursor());
         }
         return AdminResponse.ok(new LedgerVerification(

@@ -64,7 +64,6 @@ public final class ActivityReader {
     private Activity.Day read(LocalDate date, ZoneId zone) {
         Instant from = date.atStartOfDay(zone).toInstant();
         Instant until = date.plusDays(1).atStartOfDay(zone).toInstant();
-        return new Activity.Day(
-                date, ledger.summarisedSums(from, until, false), operations.deliveryCounts(from, until));
+        return new Activity.Day(date, ledger.sums(from, until, false), operations.deliveryCounts(from, until));
     }
 }

@@ -1,5 +1,7 @@
 package tallygate.gateway.mysql.operations;
 
+import tallygate.gateway.mysql.task.AdminSql;
+
 /** Retention statements. Each step covers a bounded range of the primary key. */
 public final class RetentionSql {
     static final String LOCK_CURSOR = """
@@ -124,11 +126,13 @@ public final class RetentionSql {
 
     static final String DELETE_STATEMENT_ROWS = "DELETE FROM statement_row WHERE file_id = ? ORDER BY line LIMIT ?";
 
+    /** Assignments take effect from left to right. */
     static final String ADVANCE_CURSOR = """
         UPDATE retention_mark
-           SET last_id = ?, next_step_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND
+           SET last_id = ?, reached_id = GREATEST(last_id, %s),
+               next_step_time = UTC_TIMESTAMP(3) + INTERVAL ? MICROSECOND, reached_step_time = next_step_time
          WHERE name = ?
-        """;
+        """.formatted(AdminSql.RETENTION_REACHED);
 
     private RetentionSql() {}
 

@@ -14,14 +14,13 @@ import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.payment.LedgerHours;
-import tallygate.gateway.mysql.payment.LedgerSums;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
 
 /**
  * Table {@code ledger_hour}. No index serves a part of an order number, and one on amounts would cost every booking a write. So
  * the orders and amounts of each past hour are copied into one row, which a search reads many times faster than the entries.
- * The row also holds the hour's sums; see {@link LedgerSums}.
+ * Only version 0.4.0 uses column {@code sums}, and reads the entries where it is NULL.
  */
 final class HourSummaries {
     private static final int HOURS_PER_STEP = 24;
@@ -65,7 +64,7 @@ final class HourSummaries {
     /** A summary is made again after a day and whenever its age has doubled, in case entries were changed by hand. */
     private static final String SAVE = """
         UPDATE ledger_hour
-           SET orders = ?, amounts = ?, sums = ?, has_live = ?, has_test = ?,
+           SET orders = ?, amounts = ?, sums = NULL, has_live = ?, has_test = ?,
                refresh_at = UTC_TIMESTAMP(3) + INTERVAL GREATEST(24, TIMESTAMPDIFF(HOUR, ?, UTC_TIMESTAMP())) HOUR
          WHERE hour_number = ? AND changes = ?
         """;
@@ -143,11 +142,9 @@ final class HourSummaries {
         Instant start = LedgerHours.startOf(hour);
         session.prepare(ENTRIES, start, LedgerHours.startOf(hour + 1), ENTRIES_MAX + 1)
                 .forEach(terms::add);
-        byte[] sums = LedgerSums.summarise(session, hour);
         session.prepare(SAVE)
                 .addBlob(terms.orders())
                 .addBlob(lines(terms.amounts))
-                .addBlob(sums)
                 .addAll(terms.hasLive, terms.hasTest, start, hour, changes)
                 .update();
     }

@@ -30,6 +30,9 @@ import tallygate.gateway.task.TaskId;
 
 /** One payment under its row lock, which keeps bookings away: checks it for certain, and rebuilds it. */
 final class LockedLedger {
+    private static final String TASKS_OF_ORDER =
+            "SELECT id FROM async_task FORCE INDEX (k_biz) WHERE biz_id = ? ORDER BY id DESC LIMIT 5000";
+
     private static final String PROVIDER =
             "SELECT provider FROM ledger_entry WHERE account = ? ORDER BY occurred_at DESC LIMIT 1";
     private static final MultiRowSql BOOK_AGAIN =
@@ -66,21 +69,46 @@ final class LockedLedger {
 
     private Optional<Difference> check(Payment payment) throws SQLException {
         List<StoredEntry> rows = rows(payment);
-        List<Sentence> details = PaymentCheck.differences(payment, rows, taskRows.read(payment.taskIds()));
+        List<Sentence> details = PaymentCheck.differences(
+                payment, rows, PaymentTaskRows.forCheck(session, payment.taskIds()), unlisted(payment));
         String named = !order.isEmpty() || payment.entries().isEmpty()
                 ? order
                 : payment.entries().getLast().order();
         return details.isEmpty() ? Optional.empty() : Optional.of(new Difference(key, named, details));
     }
 
+    /** The orders lead to tasks that no indexed id does, such as those of an account that was renamed since. */
+    private List<PaymentTask> unlisted(Payment payment) throws SQLException {
+        Set<String> ids = new HashSet<>(List.of(id()));
+        payment.facts().forEach(fact -> ids.addAll(fact.ids()));
+        Set<TaskId> candidates = new HashSet<>();
+        for (String id : ids) {
+            candidates.addAll(LedgerHistory.allNaming(session, account(), id));
+        }
+        for (String named : orders(payment)) {
+            if (!named.isEmpty()) {
+                session.prepare(TASKS_OF_ORDER, IdColumns.column(named))
+                        .forEach(row -> candidates.add(row.taskId("id")));
+            }
+        }
+        payment.taskIds().forEach(candidates::remove);
+        return UnlistedTask.among(session, candidates).stream()
+                .filter(found -> found.payments().contains(key))
+                .map(UnlistedTask::task)
+                .toList();
+    }
+
+    private Set<String> orders(Payment payment) {
+        Set<String> orders = new HashSet<>(List.of(order));
+        payment.entries().forEach(entry -> orders.add(entry.order()));
+        return orders;
+    }
+
     /** The table has no index on the payment, so its rows are found by their keys and under its orders. */
     private List<StoredEntry> rows(Payment payment) throws SQLException {
         Set<String> ids = ids(payment.facts());
-        Set<String> orders = new HashSet<>();
-        payment.entries().forEach(entry -> orders.add(entry.order()));
-        orders.add(order);
         Set<StoredEntry> rows = EntryRows.byKey(session, StoredEntry.of(payment));
-        for (String named : orders) {
+        for (String named : orders(payment)) {
             rows.addAll(own(EntryRows.ofOrder(session, named, ids), payment.facts()));
         }
         return List.copyOf(rows);

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.EffectKey;
@@ -30,7 +30,6 @@ import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentCheck;
-import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.Period;
 import tallygate.gateway.payment.StoredEntry;
 import tallygate.gateway.task.PaymentInfo;
@@ -41,15 +40,22 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
     private static final int PAGE_SIZE = 128;
     private static final int AUDIT_TEXT_MAX = 8_000;
 
-    /** Leaves a payment ten seconds for its other events, so that it is checked once. */
-    private static final String NEW_TASKS = """
-        SELECT id, source, payment_flags, payment_facts
+    private static final String TASKS = """
+        SELECT id, source, payment_flags, payment_facts,
+               (payment_flags & {flag.ledger} <> 0 OR effect_key IS NOT NULL)
+                   AND COALESCE(occurred_at, created_at) >= ? AND COALESCE(occurred_at, created_at) < ? AS is_wanted
           FROM async_task FORCE INDEX (PRIMARY)
-         WHERE id > ?
-           AND id <= (TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3) - INTERVAL 10 SECOND) DIV 1000) << 22
+         WHERE id > ? %s
          ORDER BY id
          LIMIT ?
         """;
+
+    private static final String ALL_TASKS = TASKS.formatted("");
+
+    /** Leaves a payment ten seconds for its other events, so that it is checked once. */
+    private static final String NEW_TASKS = TASKS.formatted("""
+        AND id <= (TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3) - INTERVAL 10 SECOND) DIV 1000) << 22
+        """);
 
     private static final String PAYMENTS =
             "SELECT id, payment_key, part_of IS NULL AS is_root FROM payment WHERE id > ? ORDER BY id LIMIT ?";
@@ -80,12 +86,17 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
     }
 
     /** @param suspects by payment key, an order under which to look for its rows */
-    private record Screened(int checked, Map<String, String> suspects, String cursor, boolean isLast) {}
+    private record Screened(int checked, Map<String, String> suspects, String cursor, boolean isLast) {
+        /** @param ids of the rows that the page has read */
+        Screened(int checked, Map<String, String> suspects, List<Long> ids, long after) {
+            this(checked, suspects, Long.toString(ids.isEmpty() ? after : ids.getLast()), ids.size() < PAGE_SIZE);
+        }
+    }
 
     @Override
     public Page check(Scan scan, String cursor, Period period) {
         Screened page = database.read("check ledger", session -> switch (scan) {
-            case CHANGED -> changed(session, number(cursor));
+            case CHANGED, TASKS -> tasks(session, scan, number(cursor), period);
             case PAYMENTS -> payments(session, number(cursor), period);
             case ROWS -> rows(session, cursor, period);
         });
@@ -98,14 +109,32 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
         return cursor.isEmpty() ? 0 : Long.parseLong(cursor);
     }
 
-    private static Screened changed(JdbcSession session, long after) throws SQLException {
+    private static Screened tasks(JdbcSession session, Scan scan, long after, Period period) throws SQLException {
         List<Long> ids = new ArrayList<>();
-        Set<String> keys = new HashSet<>();
-        session.prepare(NEW_TASKS, after, PAGE_SIZE).forEach(row -> {
-            ids.add(row.getLong("id"));
-            paymentKey(row).ifPresent(keys::add);
-        });
-        return screen(session, keys, Period.ALWAYS, ids, after);
+        Set<TaskId> doubtful = new HashSet<>();
+        Map<TaskId, String> keys = new HashMap<>();
+        session.prepare(scan == Scan.CHANGED ? NEW_TASKS : ALL_TASKS, period.from(), period.until(), after, PAGE_SIZE)
+                .forEach(row -> {
+                    ids.add(row.getLong("id"));
+                    if (row.getBoolean("is_wanted")) {
+                        TaskId task = row.taskId("id");
+                        doubtful.add(task);
+                        paymentKey(row).ifPresent(key -> keys.put(task, key));
+                    }
+                });
+        var stored = new PaymentRows(session, false);
+        stored.load(keys.values());
+        doubtful.removeIf(task -> keys.containsKey(task) && stored.lists(keys.get(task), task));
+
+        Map<String, String> suspects = new LinkedHashMap<>();
+        int checked = scan == Scan.CHANGED ? screen(session, stored, keys.values(), period, suspects) : 0;
+        for (UnlistedTask found : UnlistedTask.among(session, doubtful)) {
+            suspects.merge(
+                    found.payments().getFirst(),
+                    found.task().booking().order(),
+                    (one, other) -> one.isEmpty() ? other : one);
+        }
+        return new Screened(checked, suspects, ids, after);
     }
 
     /** Empty also for a damaged task, which booking reports. */
@@ -133,22 +162,27 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
                 keys.add(row.text("payment_key"));
             }
         });
-        return screen(session, keys, period, ids, after);
-    }
-
-    /** @param ids of the rows that the page has read */
-    private static Screened screen(JdbcSession session, Set<String> keys, Period period, List<Long> ids, long after)
-            throws SQLException {
         var stored = new PaymentRows(session, false);
         stored.load(keys);
-        Map<String, Payment> payments = new LinkedHashMap<>();
         Map<String, String> suspects = new LinkedHashMap<>();
+        return new Screened(screen(session, stored, keys, period, suspects), suspects, ids, after);
+    }
+
+    /** Adds the payments that seem to differ to the suspects, and returns how many it has checked. */
+    private static int screen(
+            JdbcSession session,
+            PaymentRows stored,
+            Collection<String> keys,
+            Period period,
+            Map<String, String> suspects)
+            throws SQLException {
+        Map<String, Payment> payments = new LinkedHashMap<>();
         for (String root : keys.stream()
                 .map(stored::root)
                 .filter(stored::exists)
                 .distinct()
                 .toList()) {
-            Optional<Payment> payment = decode(stored, root);
+            Optional<Payment> payment = stored.intact(root);
             if (payment.isEmpty()) {
                 suspects.put(root, "");
             } else if (payment.get().facts().stream().anyMatch(fact -> period.contains(fact.time()))) {
@@ -161,42 +195,26 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
                 payments.values().stream()
                         .flatMap(payment -> StoredEntry.of(payment).stream())
                         .toList());
-        Map<TaskId, PaymentTask> tasks = new HashMap<>();
-        PaymentTaskRows.withoutPayloads(session)
-                .read(payments.values().stream()
+        PaymentCheck.Tasks tasks = PaymentTaskRows.forCheck(
+                session,
+                payments.values().stream()
                         .flatMap(payment -> payment.taskIds().stream())
-                        .toList())
-                .forEach(task -> tasks.put(task.id(), task));
+                        .toList());
         payments.forEach((key, payment) -> {
             if (!addsUp(payment, rows, tasks)) {
                 suspects.put(key, "");
             }
         });
-        return new Screened(
-                checked, suspects, Long.toString(ids.isEmpty() ? after : ids.getLast()), ids.size() < PAGE_SIZE);
+        return checked;
     }
 
-    private static boolean addsUp(Payment payment, Set<StoredEntry> rows, Map<TaskId, PaymentTask> tasks) {
+    private static boolean addsUp(Payment payment, Set<StoredEntry> rows, PaymentCheck.Tasks tasks) {
         try {
-            return PaymentCheck.differences(
-                            payment,
-                            StoredEntry.of(payment).stream()
-                                    .filter(rows::contains)
-                                    .toList(),
-                            payment.taskIds().stream()
-                                    .flatMap(id -> Stream.ofNullable(tasks.get(id)))
-                                    .toList())
-                    .isEmpty();
+            List<StoredEntry> own =
+                    StoredEntry.of(payment).stream().filter(rows::contains).toList();
+            return PaymentCheck.differences(payment, own, tasks, List.of()).isEmpty();
         } catch (RuntimeException _) {
             return false;
-        }
-    }
-
-    private static Optional<Payment> decode(PaymentRows stored, String root) {
-        try {
-            return Optional.of(stored.payment(root));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
         }
     }
 
@@ -211,7 +229,7 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
         for (StoredEntry row : rows) {
             String root = stored.root(paymentKey(row));
             if (!expected.computeIfAbsent(
-                            root, _ -> StoredEntry.of(decode(stored, root).orElse(Payment.EMPTY)))
+                            root, _ -> StoredEntry.of(stored.intact(root).orElse(Payment.EMPTY)))
                     .contains(row)) {
                 suspects.put(root, row.order());
             }

@@ -48,6 +48,13 @@ public final class MySqlLedgerStore implements LedgerStore {
          LIMIT ?
         """;
 
+    private static final String SUMS = """
+        SELECT account, currency, kind, SUM(delta_minor) AS total, COUNT(*) AS entries
+          FROM ledger_entry FORCE INDEX (PRIMARY)
+         WHERE occurred_at >= ? AND occurred_at < ? AND is_test = ?
+         GROUP BY account, currency, kind
+        """;
+
     private static final String WITHOUT_AMOUNT = """
         SELECT effect_key, currency, payment_flags, payment_facts
           FROM async_task FORCE INDEX (k_biz)
@@ -103,12 +110,15 @@ public final class MySqlLedgerStore implements LedgerStore {
 
     @Override
     public List<Sum> sums(Instant from, Instant until, boolean isTest) {
-        return database.read("sum ledger", session -> LedgerSums.ofEntries(session, from, until, isTest));
+        return database.list("sum ledger", MySqlLedgerStore::sum, SUMS, from, until, isTest);
     }
 
-    @Override
-    public List<Sum> summarisedSums(Instant from, Instant until, boolean isTest) {
-        return database.read("sum ledger", session -> LedgerSums.of(session, from, until, isTest));
+    private static Sum sum(Row row) throws SQLException {
+        return new Sum(
+                row.text("account"),
+                kind(row),
+                new Money(row.getLong("total"), row.getString("currency")),
+                row.getLong("entries"));
     }
 
     @Override
@@ -175,16 +185,12 @@ public final class MySqlLedgerStore implements LedgerStore {
     static List<Payment> intactPayments(JdbcSession session, List<String> keys) throws SQLException {
         var rows = new PaymentRows(session, false);
         rows.load(keys);
-        List<Payment> payments = new ArrayList<>();
-        for (String root :
-                keys.stream().map(rows::root).distinct().filter(rows::exists).toList()) {
-            try {
-                payments.add(rows.payment(root));
-            } catch (IllegalArgumentException _) {
-                // The ledger's check reports it.
-            }
-        }
-        return payments;
+        return keys.stream()
+                .map(rows::root)
+                .distinct()
+                .filter(rows::exists)
+                .flatMap(root -> rows.intact(root).stream())
+                .toList();
     }
 
     private static LedgerRow entry(Row row) throws SQLException {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,9 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.StoreException;
+import tallygate.gateway.task.TaskId;
 
 /**
  * The rows of table {@code payment} that one transaction reads and writes. Their locks serialise the bookings of a payment
@@ -44,6 +47,7 @@ final class PaymentRows {
     private final JdbcSession session;
     private final MultiRowSql select;
     private final Map<String, Row> stored = new HashMap<>();
+    private final Map<String, Optional<Payment>> decoded = new HashMap<>();
     private final Set<String> asked = new HashSet<>();
     private final List<Row> inserts = new ArrayList<>();
     private final List<Row> updates = new ArrayList<>();
@@ -55,6 +59,15 @@ final class PaymentRows {
 
     static String key(String account, String id) {
         return IdColumns.text(account + ":" + id);
+    }
+
+    /** Every key that the task's event names, also under the account's earlier names. */
+    static List<String> keys(PaymentTask task) {
+        List<String> keys = new ArrayList<>();
+        for (String account : task.accounts()) {
+            task.fact().keys().forEach(id -> keys.add(key(account, id)));
+        }
+        return keys;
     }
 
     /** Reads these keys and the rows that they point to. */
@@ -113,6 +126,21 @@ final class PaymentRows {
             throw new IllegalArgumentException("the stored payment is missing");
         }
         return PaymentCodec.decode(row.state());
+    }
+
+    /** The payment of any of its keys; empty if its row is damaged. */
+    Optional<Payment> intact(String key) {
+        return decoded.computeIfAbsent(root(key), root -> {
+            try {
+                return Optional.of(payment(root));
+            } catch (IllegalArgumentException _) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    boolean lists(String key, TaskId task) {
+        return intact(key).filter(payment -> payment.taskIds().contains(task)).isPresent();
     }
 
     void put(String root, Payment payment) {

@@ -19,8 +19,10 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.mysql.task.LongIds;
+import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.task.EffectKeys;
@@ -32,7 +34,10 @@ import tallygate.gateway.task.WaitReason;
 
 /** Locks tasks and reads them as the ledger sees them. */
 final class PaymentTaskRows {
-    /** An attempt is certainly not applied only if it is recorded as refused or as too early. */
+    /**
+     * An attempt is certainly not applied only if it is recorded as refused or as too early. A first attempt that succeeds is
+     * not recorded, but every success needs a lease, ends it and clears the last outcome.
+     */
     private static final String SELECT = """
         SELECT t.id, t.source, t.endpoint, t.provider, t.route, t.lane, t.biz_type, t.biz_id, t.event_id, t.event_type,
                t.provider_txn_id, t.amount_minor, t.currency, COALESCE(t.occurred_at, t.created_at) AS event_time,
@@ -42,6 +47,10 @@ final class PaymentTaskRows {
                TIMESTAMPDIFF(MICROSECOND, t.created_at, UTC_TIMESTAMP(3)) AS age,
                (SELECT c.effect_key FROM async_task c WHERE c.id = t.effect_of) AS carrier_key,
                (SELECT c.overlong FROM async_task c WHERE c.id = t.effect_of) AS carrier_overlong,
+               t.status = {task.success} AND (
+                   t.lease_epoch = 0 AND t.payment_flags & {flag.ledger} <> 0 OR t.lease_owner <> 0 OR t.last_outcome <> {outcome.none}
+                   OR EXISTS (SELECT 1 FROM task_attempt a
+                               WHERE a.task_id = t.id AND a.lease_epoch = t.lease_epoch AND a.outcome <> 'done')) AS lacks_success,
                t.last_outcome = {outcome.unknown} OR t.status_url IS NOT NULL OR t.attempts > (
                    SELECT COUNT(*) FROM task_attempt a
                     WHERE a.task_id = t.id
@@ -53,6 +62,9 @@ final class PaymentTaskRows {
 
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " FOR UPDATE", "?");
+
+    private static final String EXPIRED_THROUGH =
+            "SELECT " + AdminSql.RETENTION_REACHED + " FROM retention_mark WHERE name = 'rows'";
 
     /** A locked row, before its fact is read. */
     record Locked(
@@ -70,6 +82,7 @@ final class PaymentTaskRows {
     private final PayloadReader payloads;
     private final Map<TaskId, Damage> damaged;
     private final Set<TaskId> deferred = new HashSet<>();
+    private final Set<TaskId> doneWithoutSuccess = new HashSet<>();
     private final Map<TaskId, Digests> customers = new HashMap<>();
 
     /** Why a task cannot be booked. */
@@ -111,6 +124,17 @@ final class PaymentTaskRows {
                 .toList();
     }
 
+    /** Reads how far retention has come after the tasks, so that it covers one that has just expired. */
+    static PaymentCheck.Tasks forCheck(JdbcSession session, Collection<TaskId> ids) throws SQLException {
+        PaymentTaskRows rows = withoutPayloads(session);
+        Map<TaskId, PaymentTask> found = new HashMap<>();
+        rows.read(ids).forEach(task -> found.put(task.id(), task));
+        long expiredThrough = found.size() == ids.size()
+                ? 0
+                : session.prepare(EXPIRED_THROUGH).number();
+        return new PaymentCheck.Tasks(found, rows.doneWithoutSuccess, expiredThrough);
+    }
+
     List<Locked> lockRows(Collection<TaskId> ids) throws SQLException {
         return rows(LOCK, ids);
     }
@@ -124,6 +148,9 @@ final class PaymentTaskRows {
                 rows.add(parse(found));
                 if (found.has("customer")) {
                     customers.put(rows.getLast().id(), Digests.of(found.getBytes("customer")));
+                }
+                if (found.getBoolean("lacks_success")) {
+                    doneWithoutSuccess.add(rows.getLast().id());
                 }
                 if (found.getBoolean("was_deferred")) {
                     deferred.add(rows.getLast().id());

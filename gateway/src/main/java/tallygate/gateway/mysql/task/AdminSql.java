@@ -41,6 +41,15 @@ public final class AdminSql {
          WHERE id = ? AND status = ?
         """.formatted(WorkSql.RECHECK);
 
+    /**
+     * For a row of {@code retention_mark}: the highest task id that its passes may have reached. Versions before 0.5.0 do not
+     * record it, but none deletes a task within two days.
+     */
+    public static final String RETENTION_REACHED = """
+        GREATEST(reached_id, IF(reached_step_time <=> next_step_time, 0,
+            (TIMESTAMPDIFF(MICROSECOND, '2020-01-01 00:00:00', UTC_TIMESTAMP(3) - INTERVAL 2 DAY) DIV 1000) << 22))
+        """;
+
     public static final String RELEASE = """
         UPDATE async_task
            SET wait_reason = {wait.none}, next_retry_time = UTC_TIMESTAMP(3), updated_at = UTC_TIMESTAMP(3), %s

@@ -11,6 +11,11 @@ import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 
 /** Runs the ledger check on a test's own connection, so that it works without a gateway too. */
 public final class LedgerDifferences {
+    /** For a test that deletes tasks in place of retention: run it first, and the check takes them as expired. */
+    public static final String ALLOW_EXPIRY = """
+        UPDATE retention_mark SET reached_id = GREATEST(reached_id, (SELECT COALESCE(MAX(id), 0) FROM async_task)) WHERE name = 'rows'
+        """;
+
     private LedgerDifferences() {}
 
     /** One line per payment that does not add up. Closes the connection. */

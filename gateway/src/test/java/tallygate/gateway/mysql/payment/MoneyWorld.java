@@ -267,6 +267,7 @@ final class MoneyWorld {
         bookResolved();
         String ended = " WHERE status IN (2, 4) AND event_id <> 'forged' AND (biz_id <> '' OR effect_key IS NULL)";
         execute("DELETE FROM task_attempt WHERE task_id IN (SELECT id FROM async_task" + ended + ")");
+        execute(LedgerDifferences.ALLOW_EXPIRY);
         execute("DELETE FROM async_task" + ended);
         hasExpired = true;
     }
