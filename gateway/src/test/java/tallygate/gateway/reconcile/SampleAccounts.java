@@ -10,7 +10,7 @@ import tallygate.gateway.reconcile.statement.Notation;
 import tallygate.gateway.reconcile.statement.ReadOptions;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementLimits;
-import tallygate.gateway.reconcile.statement.StatementReader;
+import tallygate.gateway.reconcile.statement.reader.StatementReader;
 import tallygate.gateway.task.EventRouting;
 
 /** Reconciled accounts and a reader of their statements, with default settings. */

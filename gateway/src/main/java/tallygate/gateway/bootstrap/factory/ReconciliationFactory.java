@@ -22,7 +22,7 @@ import tallygate.gateway.reconcile.recovery.Recovery;
 import tallygate.gateway.reconcile.run.Reconciliation;
 import tallygate.gateway.reconcile.run.ReconciliationNotifier;
 import tallygate.gateway.reconcile.statement.StatementLimits;
-import tallygate.gateway.reconcile.statement.StatementReader;
+import tallygate.gateway.reconcile.statement.reader.StatementReader;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.selection.StuckEntries;
 import tallygate.gateway.selection.StuckEntriesJob;

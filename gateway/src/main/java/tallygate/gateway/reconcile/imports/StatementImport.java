@@ -40,8 +40,8 @@ import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
 import tallygate.gateway.reconcile.statement.RowSink;
 import tallygate.gateway.reconcile.statement.StatedBalance;
-import tallygate.gateway.reconcile.statement.StatementReader;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.reconcile.statement.reader.StatementReader;
 import tallygate.signature.HashAlgorithm;
 
 /**

@@ -22,7 +22,7 @@ import java.util.zip.ZipFile;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Unpacks one upload within the size limits. Gzip, zip and xlsx are recognised by content, never by name. */
-final class Archives {
+public final class Archives {
     private static final int BUFFER = 1 << 16;
     private static final int MAX_DEPTH = 3;
     private static final int MAX_ZIP_ENTRIES = 1000;
@@ -35,7 +35,7 @@ final class Archives {
             Pattern.compile("__MACOSX/.*|(.*/)?(\\.DS_Store|Thumbs\\.db|desktop\\.ini)");
 
     /** Receives each file. The name is empty for an upload that is not an archive. */
-    interface Visitor {
+    public interface Visitor {
         void text(String name, BufferedInputStream content) throws IOException;
 
         void sheet(String name, TableReader table) throws IOException;
@@ -58,7 +58,8 @@ final class Archives {
         this.visitor = visitor;
     }
 
-    static void unpack(InputStream upload, StatementLimits limits, Path scratch, Visitor visitor) throws IOException {
+    public static void unpack(InputStream upload, StatementLimits limits, Path scratch, Visitor visitor)
+            throws IOException {
         Archives archives = new Archives(limits, scratch, upload, visitor);
         try {
             archives.visit("", archives.upload, 0);

@@ -14,32 +14,32 @@ import java.util.regex.Pattern;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** The typed values of one row. Every error names the column and the value. */
-record Cells(Columns columns, TableReader.Row row, ReadContext context) {
+public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     /** A spreadsheet writes a sign or a decimal separator. 4E123456789012345 is a valid PayPal id. */
     private static final Pattern DAMAGED_ID = Pattern.compile(
             "\\d+([.,]\\d+[eE][+-]?|[eE]\\+)\\d+|\\d{1,3}(,\\d{3}){3,8}|\\d{10,}[.,]0+|#(N/A|[A-Z/0]+[!?]|#+)");
 
     private static final int MAX_ID_BYTES = 600;
 
-    long line() {
+    public long line() {
         return context.position(row.line());
     }
 
     /** Empty if there is no such column. */
-    String text(String column) throws BadRowException {
+    public String text(String column) throws BadRowException {
         return row.field(columns.index(column));
     }
 
-    boolean has(String column) throws BadRowException {
+    public boolean has(String column) throws BadRowException {
         return !text(column).isEmpty();
     }
 
     /** A type or status in lower case without spaces. */
-    String keyword(String column) throws BadRowException {
+    public String keyword(String column) throws BadRowException {
         return Columns.keyword(text(column));
     }
 
-    String id(String column) throws BadRowException {
+    public String id(String column) throws BadRowException {
         String id = text(column);
         if (DAMAGED_ID.matcher(id).matches()) {
             throw invalid(column, Sentence.of("file.id-rewritten"));
@@ -48,7 +48,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     }
 
     /** An id that becomes part of an effect key. */
-    String key(String column) throws BadRowException {
+    public String key(String column) throws BadRowException {
         String id = id(column);
         if (id.indexOf('\n') >= 0 || id.getBytes(StandardCharsets.UTF_8).length > MAX_ID_BYTES) {
             throw invalid(column, Sentence.of("file.id-too-long", MAX_ID_BYTES));
@@ -56,7 +56,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         return id;
     }
 
-    String requiredKey(String column) throws BadRowException {
+    public String requiredKey(String column) throws BadRowException {
         if (!has(column)) {
             throw new BadRowException(Sentence.of("file.empty", column));
         }
@@ -64,7 +64,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     }
 
     /** The first of these ids that is not empty. */
-    String firstId(List<String> candidates) throws BadRowException {
+    public String firstId(List<String> candidates) throws BadRowException {
         for (String column : candidates) {
             if (has(column)) {
                 return id(column);
@@ -73,7 +73,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         return "";
     }
 
-    String currency(String column) throws BadRowException {
+    public String currency(String column) throws BadRowException {
         return parse(column, text -> {
             String code = Columns.keyword(text).toUpperCase(Locale.ROOT);
             NumberParser.decimals(code);
@@ -81,25 +81,25 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         });
     }
 
-    BigDecimal decimal(String column, String currency) throws BadRowException {
+    public BigDecimal decimal(String column, String currency) throws BadRowException {
         return parse(column, text -> context.numbers().parse(text, currency));
     }
 
-    BigDecimal decimalOrZero(String column, String currency) throws BadRowException {
+    public BigDecimal decimalOrZero(String column, String currency) throws BadRowException {
         return has(column) ? decimal(column, currency) : BigDecimal.ZERO;
     }
 
     /** Reads major units and returns signed minor units. */
-    long minor(String column, String currency) throws BadRowException {
+    public long minor(String column, String currency) throws BadRowException {
         return toMinor(column, decimal(column, currency), currency);
     }
 
-    long minorOrZero(String column, String currency) throws BadRowException {
+    public long minorOrZero(String column, String currency) throws BadRowException {
         return has(column) ? minor(column, currency) : 0;
     }
 
     /** Never rounds. */
-    long toMinor(String column, BigDecimal major, String currency) throws BadRowException {
+    public long toMinor(String column, BigDecimal major, String currency) throws BadRowException {
         try {
             return major.movePointRight(NumberParser.decimals(currency)).longValueExact();
         } catch (ArithmeticException _) {
@@ -108,12 +108,12 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     }
 
     /** @param zone applies unless the value names its own */
-    Instant time(String column, ZoneId zone) throws BadRowException {
+    public Instant time(String column, ZoneId zone) throws BadRowException {
         return parse(column, text -> context.observe(context.times().parse(text, zone)));
     }
 
     /** A date and a time of day in separate columns. */
-    Instant time(String dateColumn, String clockColumn, ZoneId zone) throws BadRowException {
+    public Instant time(String dateColumn, String clockColumn, ZoneId zone) throws BadRowException {
         LocalTime clock = parse(clockColumn, TimeParser::clock);
         return parse(
                 dateColumn,
@@ -121,7 +121,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     }
 
     /** A Beijing time that must lie in the expected period. */
-    Instant timeOnDay(String column) throws BadRowException {
+    public Instant timeOnDay(String column) throws BadRowException {
         Instant time = time(column, TimeZones.BEIJING);
         LocalDate day = LocalDate.ofInstant(time, TimeZones.BEIJING);
         Optional<Period> period = context.expected().period();
@@ -131,18 +131,18 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         return time;
     }
 
-    ZoneId zone(String column) throws BadRowException {
+    public ZoneId zone(String column) throws BadRowException {
         return parse(column, text -> TimeZones.parse(text, context.zone()));
     }
 
     /** Checks a control total, if the row has it. */
-    void requireTotal(String column, BigDecimal actual) throws BadRowException {
+    public void requireTotal(String column, BigDecimal actual) throws BadRowException {
         if (columns.has(column) && decimal(column, "").compareTo(actual) != 0) {
             throw invalid(column, Sentence.of("file.control-total", actual.toPlainString()));
         }
     }
 
-    void requireWidth() throws BadRowException {
+    public void requireWidth() throws BadRowException {
         List<String> fields = row.fields();
         if (fields.size() < columns.count()
                 || !fields.subList(columns.count(), fields.size()).stream().allMatch(String::isEmpty)) {
@@ -150,11 +150,11 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         }
     }
 
-    interface ValueParser<T> {
+    public interface ValueParser<T> {
         T parse(String text) throws BadRowException;
     }
 
-    <T> T parse(String column, ValueParser<T> parser) throws BadRowException {
+    public <T> T parse(String column, ValueParser<T> parser) throws BadRowException {
         String text = text(column);
         try {
             return parser.parse(text);
@@ -163,7 +163,7 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
         }
     }
 
-    BadRowException invalid(String column, Sentence reason) throws BadRowException {
+    public BadRowException invalid(String column, Sentence reason) throws BadRowException {
         return new BadRowException(describe(column, reason));
     }
 
@@ -173,7 +173,8 @@ record Cells(Columns columns, TableReader.Row row, ReadContext context) {
     }
 
     /** Records the day and bank reference of the row's payout, as far as these columns have them. */
-    void notePayout(String payout, String currency, String dayColumn, String referenceColumn) throws BadRowException {
+    public void notePayout(String payout, String currency, String dayColumn, String referenceColumn)
+            throws BadRowException {
         if (payout.isEmpty()) {
             return;
         }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** A header. Providers reorder their columns, so they are found by name, ignoring case, spacing and character width. */
-final class Columns {
+public final class Columns {
     private static final int ABSENT = -1;
     private static final int DUPLICATE = -2;
     private static final Pattern IGNORED = Pattern.compile("[\\s\"`]");
@@ -19,7 +19,7 @@ final class Columns {
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Map<String, Integer> cache = new HashMap<>();
 
-    Columns(List<String> names) {
+    public Columns(List<String> names) {
         int width = names.size();
         while (width > 0 && names.get(width - 1).isEmpty()) {
             width--;
@@ -32,17 +32,17 @@ final class Columns {
     }
 
     /** For comparing types and statuses, in which underscores are kept. */
-    static String keyword(String text) {
+    public static String keyword(String text) {
         return IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
     }
 
-    static String normalize(String text) {
+    public static String normalize(String text) {
         return keyword(text).replace("_", "");
     }
 
-    int count() {
+    public int count() {
         return names.size();
     }
 
@@ -59,12 +59,12 @@ final class Columns {
         return cache.computeIfAbsent(name, _ -> indexes.getOrDefault(normalize(name), ABSENT));
     }
 
-    boolean has(String... all) {
+    public boolean has(String... all) {
         return Stream.of(all).allMatch(name -> find(name) != ABSENT);
     }
 
     /** The first of a column's alternative names that this header uses, or the first name if it uses none. */
-    String oneOf(String... alternatives) {
+    public String oneOf(String... alternatives) {
         for (String name : alternatives) {
             if (find(name) != ABSENT) {
                 return name;
@@ -73,7 +73,7 @@ final class Columns {
         return alternatives[0];
     }
 
-    void require(String... all) throws BadStatementException {
+    public void require(String... all) throws BadStatementException {
         List<String> missing = Stream.of(all).filter(name -> !has(name)).toList();
         if (!missing.isEmpty()) {
             throw new BadStatementException(Sentence.of("file.columns-missing", missing));
@@ -81,22 +81,22 @@ final class Columns {
     }
 
     /** Files that were joined end to end repeat their header. */
-    boolean isRepeatedBy(TableReader.Row row) {
+    public boolean isRepeatedBy(TableReader.Row row) {
         return row.fields().size() >= count()
                 && row.fields().subList(0, count()).equals(names);
     }
 
     /** False for a row that starts with a date. */
-    boolean startsWithWord() {
+    public boolean startsWithWord() {
         return !names.isEmpty() && names.getFirst().chars().noneMatch(Character::isDigit);
     }
 
-    boolean startsWith(String name) {
+    public boolean startsWith(String name) {
         return find(name) == 0;
     }
 
     /** For a report that uses one name for two columns. */
-    Columns withFirstOfEachName() {
+    public Columns withFirstOfEachName() {
         Columns first = new Columns(names);
         for (int i = names.size() - 1; i >= 0; i--) {
             first.indexes.replace(normalize(names.get(i)), i);
@@ -105,7 +105,7 @@ final class Columns {
     }
 
     /** For a header in an unknown language. The names are those of the columns in their order; some may be empty. */
-    Columns readAs(List<String> known) {
+    public Columns readAs(List<String> known) {
         Columns renamed = new Columns(names);
         renamed.indexes.clear();
         renamed.indexes.putAll(new Columns(known).indexes);

@@ -45,7 +45,7 @@ public record CsvMapping(
     }
 
     /** Empty if the role is not mapped. */
-    String column(String role) {
+    public String column(String role) {
         return columns.getOrDefault(role, "");
     }
 }

@@ -17,7 +17,7 @@ import tallygate.gateway.discrepancy.Sentence;
  * Reads delimited text. Jackson parses one record at a time, because the separator is unknown until the header is found and
  * because WeChat Pay and Alipay do not follow RFC 4180 unless a spreadsheet has saved their files.
  */
-final class DelimitedTableReader implements TableReader {
+public final class DelimitedTableReader implements TableReader {
     private static final CsvFactory CSV =
             CsvFactory.builder().enable(CsvParser.Feature.TRIM_SPACES).build();
     private static final Pattern BACKTICK_SEPARATOR = Pattern.compile(", ?`");
@@ -30,7 +30,7 @@ final class DelimitedTableReader implements TableReader {
     private boolean unquoted;
     private int width;
 
-    DelimitedTableReader(TextLines lines, char configuredSeparator, int maxChars) {
+    public DelimitedTableReader(TextLines lines, char configuredSeparator, int maxChars) {
         this.lines = lines;
         this.configuredSeparator = configuredSeparator;
         this.maxChars = maxChars;

@@ -44,11 +44,11 @@ public record ExpectedStatement(
                 today);
     }
 
-    LocalDate lastDay() {
+    public LocalDate lastDay() {
         return period.map(Period::last).orElse(today);
     }
 
-    void requireMerchant(String merchant) throws BadRowException {
+    public void requireMerchant(String merchant) throws BadRowException {
         if (!merchants.isEmpty() && !merchants.contains(merchant)) {
             throw new BadRowException(Sentence.of("file.merchant", merchant, merchants));
         }

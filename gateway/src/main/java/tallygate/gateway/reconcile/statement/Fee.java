@@ -12,7 +12,7 @@ public record Fee(Optional<BigDecimal> amount, String currency) {
 
     public static final Fee NOT_STATED = new Fee(Optional.empty(), "");
 
-    static Fee charged(BigDecimal amount, String currency) {
+    public static Fee charged(BigDecimal amount, String currency) {
         return new Fee(Optional.of(amount), currency);
     }
 }

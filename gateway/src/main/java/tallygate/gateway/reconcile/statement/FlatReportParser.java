@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** A report with one movement per row and no footer. A totals row added in a spreadsheet serves as a control total. */
-abstract class FlatReportParser implements ReportParser {
+public abstract class FlatReportParser implements ReportParser {
     private static final Pattern TOTAL = Pattern.compile("(?i)((grand )?totals?|sum|summe|gesamt|合计|总计)[:：]?");
 
     private static final int COUNTED_MAX = 100_000;
 
-    final String timeColumn;
-    final String amountColumn;
+    protected final String timeColumn;
+    protected final String amountColumn;
     private final Map<String, Integer> occurrences = new HashMap<>();
     private BigDecimal sum = BigDecimal.ZERO;
 
-    FlatReportParser(String timeColumn, String amountColumn) {
+    protected FlatReportParser(String timeColumn, String amountColumn) {
         this.timeColumn = timeColumn;
         this.amountColumn = amountColumn;
     }
 
-    abstract StatementRow parse(Cells cells) throws BadRowException;
+    protected abstract StatementRow parse(Cells cells) throws BadRowException;
 
     @Override
     public final void row(Cells cells) throws BadRowException, IOException {
@@ -44,7 +44,7 @@ abstract class FlatReportParser implements ReportParser {
     }
 
     /** An id for a row that has none of its own. Equal rows are numbered, so each counts and another export gives the same ids. */
-    final String derivedId(Cells cells, String description) {
+    protected final String derivedId(Cells cells, String description) {
         String text = description.length() > 150 ? description.substring(0, 150) : description;
         return text + ":"
                 + (occurrences.size() < COUNTED_MAX

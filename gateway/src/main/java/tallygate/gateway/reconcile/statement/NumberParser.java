@@ -10,7 +10,7 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Notation.Decimal;
 
 /** Reads amounts with either decimal separator, and learns the file's separator from values that have only one reading. */
-final class NumberParser {
+public final class NumberParser {
     private static final Pattern POINT = Pattern.compile("(\\d{1,15}|[1-9]\\d{0,2}([,"
             + " '’]\\d{3}){1,4}|[1-9]\\d?(,\\d\\d){1,5},\\d{3}|(?=\\.))(\\.\\d{1,20})?([eE][+-]?\\d\\d?)?");
     private static final Pattern COMMA =
@@ -27,25 +27,25 @@ final class NumberParser {
     private boolean mixed;
     private boolean impliesPoint;
 
-    NumberParser(Decimal separator) {
+    public NumberParser(Decimal separator) {
         this.separator = separator;
         this.configured = separator != Decimal.AUTO;
     }
 
-    Decimal separator() {
+    public Decimal separator() {
         return mixed ? Decimal.AUTO : separator;
     }
 
-    void startTable(TableReader table) {
+    public void startTable(TableReader table) {
         impliesPoint = table.impliesDecimalPoint();
     }
 
-    static int decimals(String currency) throws BadRowException {
+    public static int decimals(String currency) throws BadRowException {
         return Amounts.isoDecimals(currency).orElseThrow(() -> new BadRowException(Sentence.of("file.currency")));
     }
 
     /** @param currency its code or symbol may accompany the number; empty if unknown */
-    BigDecimal parse(String value, String currency) throws BadRowException {
+    public BigDecimal parse(String value, String currency) throws BadRowException {
         String text = Normalizer.normalize(value, Normalizer.Form.NFKC).replace('\u2212', '-');
         for (String unit : List.of(currency, SYMBOLS.getOrDefault(currency, currency))) {
             if (text.endsWith(unit)) {

@@ -15,7 +15,7 @@ import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** The state of reading one upload: its notation, the days it covers and the problems found so far. */
-final class ReadContext {
+public final class ReadContext {
     /** A payout settles movements of up to this many days before it. */
     private static final int PAYOUT_REACH_DAYS = 90;
 
@@ -37,7 +37,7 @@ final class ReadContext {
     private Optional<Period> stated = Optional.empty();
     private Optional<Instant> latest = Optional.empty();
 
-    ReadContext(ExpectedStatement expected, ZoneId defaultZone, int maxProblems, RowSink sink) {
+    public ReadContext(ExpectedStatement expected, ZoneId defaultZone, int maxProblems, RowSink sink) {
         this.expected = expected;
         this.zone = expected.options().zone().orElse(defaultZone);
         this.maxProblems = maxProblems;
@@ -46,37 +46,37 @@ final class ReadContext {
         this.times = new TimeParser(expected.options().notation().dateOrder());
     }
 
-    ExpectedStatement expected() {
+    public ExpectedStatement expected() {
         return expected;
     }
 
-    ZoneId zone() {
+    public ZoneId zone() {
         return zone;
     }
 
-    NumberParser numbers() {
+    public NumberParser numbers() {
         return numbers;
     }
 
-    TimeParser times() {
+    public TimeParser times() {
         return times;
     }
 
-    long rows() {
+    public long rows() {
         return rows;
     }
 
-    void startFile(String name, String report) {
+    public void startFile(String name, String report) {
         fileIndex++;
         location = name.isEmpty() ? report : name;
         sink.startFile(name, report);
     }
 
-    long position(long line) {
+    public long position(long line) {
         return fileIndex * StatementRow.LINES_PER_FILE + line;
     }
 
-    void emit(StatementRow row) throws IOException {
+    public void emit(StatementRow row) throws IOException {
         rows++;
         if (row.kind() == RowKind.PAYOUT) {
             contents.add(Contents.PAYOUTS);
@@ -89,30 +89,30 @@ final class ReadContext {
         }
     }
 
-    void emit(PayoutRecord payout) {
+    public void emit(PayoutRecord payout) {
         sink.payout(payout);
     }
 
-    void emit(StatedBalance balance) {
+    public void emit(StatedBalance balance) {
         sink.balance(balance);
     }
 
-    void emit(OrderRow order) {
+    public void emit(OrderRow order) {
         rows++;
         sink.order(order);
     }
 
-    void declare(Set<Contents> ofReport) {
+    public void declare(Set<Contents> ofReport) {
         contents.addAll(ofReport);
     }
 
     /** The zone of a column's times. */
-    ZoneId zoneOf(String column) {
+    public ZoneId zoneOf(String column) {
         return column.toLowerCase(Locale.ROOT).contains("utc") ? ZoneOffset.UTC : zone;
     }
 
     /** Records that the file covers this time's day, both as written and in the account's zone. */
-    Instant observe(ZonedDateTime time) throws BadRowException {
+    public Instant observe(ZonedDateTime time) throws BadRowException {
         if (time.getYear() < 1970 || time.getYear() > 2999) {
             throw new BadRowException(Sentence.of("file.year"));
         }
@@ -124,16 +124,16 @@ final class ReadContext {
     }
 
     /** Requires the statement day to lie between the upload's first row and this many days after its last. */
-    void requireDayCovered(int daysLate) {
+    public void requireDayCovered(int daysLate) {
         maxDaysLate = Math.max(maxDaysLate, daysLate);
     }
 
-    interface RowAction {
+    public interface RowAction {
         void run() throws BadRowException, IOException;
     }
 
     /** Collects a bad row's problem and continues. Only the first ambiguous value is reported. */
-    void attempt(long line, RowAction action) throws IOException {
+    public void attempt(long line, RowAction action) throws IOException {
         try {
             action.run();
         } catch (BadRowException e) {
@@ -147,7 +147,7 @@ final class ReadContext {
         }
     }
 
-    void finish() throws BadStatementException {
+    public void finish() throws BadStatementException {
         if (!problems.isEmpty()) {
             Sentence message = Sentence.clauses(problems);
             Notation learned = new Notation(times.order(), numbers.separator());
@@ -171,11 +171,11 @@ final class ReadContext {
     }
 
     /** Records a period that the file names. */
-    void state(Period period) {
+    public void state(Period period) {
         stated = Optional.of(stated.map(period::span).orElse(period));
     }
 
-    FileDays days() {
+    public FileDays days() {
         return new FileDays(
                 stated,
                 firstDay.isAfter(lastDay) ? Optional.empty() : Optional.of(new Period(firstDay, lastDay)),
@@ -183,7 +183,7 @@ final class ReadContext {
     }
 
     /** The time of a row that has none: that of the latest row so far, or the start of the period's last day. */
-    Instant undated() {
+    public Instant undated() {
         return latest.orElseGet(() -> expected.lastDay().atStartOfDay(zone).toInstant());
     }
 }

@@ -30,7 +30,7 @@ public record ReadOptions(
     }
 
     /** The last segment of each order field, which is what reports name their columns after. */
-    List<String> orderKeys(String... defaults) {
+    public List<String> orderKeys(String... defaults) {
         return orderFields.isEmpty()
                 ? List.of(defaults)
                 : orderFields.stream()

@@ -5,7 +5,7 @@ import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Turns the rows of one table into statement rows and checks its control totals. */
-interface ReportParser {
+public interface ReportParser {
     /** A row above the header. */
     default void preamble(Cells cells) throws BadRowException, IOException {
         // Sorting a sheet can move the header below data rows, which must not pass for titles.

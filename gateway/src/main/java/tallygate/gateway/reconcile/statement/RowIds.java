@@ -18,7 +18,7 @@ public record RowIds(String transaction, String original, String order, String r
         }
     }
 
-    static RowIds of(String transaction, String original, String order, String... effects) {
+    public static RowIds of(String transaction, String original, String order, String... effects) {
         return new RowIds(transaction, original, order, "", List.of(effects));
     }
 

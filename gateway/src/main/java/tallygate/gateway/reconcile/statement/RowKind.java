@@ -76,7 +76,7 @@ public enum RowKind {
     }
 
     /** Money that goes out is not a payment, and money that comes in is not a refund. */
-    RowKind withSign(int sign) {
+    public RowKind withSign(int sign) {
         return (this == PAY && sign < 0) || (this == REFUND && sign > 0) ? UNKNOWN : this;
     }
 }

@@ -22,7 +22,7 @@ public record Settlement(Optional<BigDecimal> net, String currency, String payou
         this(net, currency, payout, OptionalLong.empty());
     }
 
-    static Settlement of(BigDecimal net, String currency) {
+    public static Settlement of(BigDecimal net, String currency) {
         return new Settlement(Optional.of(net), currency, "");
     }
 }

@@ -33,7 +33,7 @@ public record StatementRow(
     public record Details(String movement, long refundedMinor, long disputedMinor, boolean isRecurring) {
         public static final Details NONE = new Details("", 0, 0, false);
 
-        static Details of(String movement, boolean isRecurring) {
+        public static Details of(String movement, boolean isRecurring) {
             return new Details(movement, 0, 0, isRecurring);
         }
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Streams the rows of a delimited text or a worksheet. */
-interface TableReader {
+public interface TableReader {
     /** @param line where the row starts, from 1 */
     record Row(long line, List<String> fields) {
         public Row {
@@ -22,12 +22,12 @@ interface TableReader {
         }
 
         /** Empty beyond the end of the row. */
-        String field(int index) {
+        public String field(int index) {
             return index >= 0 && index < fields.size() ? fields.get(index) : "";
         }
 
         /** The first field that is not empty. */
-        String label() {
+        public String label() {
             for (String field : fields) {
                 if (!field.isEmpty()) {
                     return field;

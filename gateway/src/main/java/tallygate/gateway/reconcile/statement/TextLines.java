@@ -17,9 +17,9 @@ import tallygate.gateway.discrepancy.Sentence;
  * Reads lines of bounded length. A byte order mark or a configured charset decides the encoding. Otherwise it is detected at
  * the first line that is not ASCII, which may be far down the file.
  */
-final class TextLines {
+public final class TextLines {
     /** A superset of GBK. */
-    static final Charset GB18030 = Charset.forName("GB18030");
+    public static final Charset GB18030 = Charset.forName("GB18030");
 
     private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
     /** Two Chinese characters in a row. Western text does not have four accented letters in a row. */
@@ -36,7 +36,7 @@ final class TextLines {
     private @Nullable Charset charset;
 
     /** @param configured UTF-8, the default, turns detection on */
-    TextLines(BufferedInputStream in, Charset configured, int maxChars) throws IOException {
+    public TextLines(BufferedInputStream in, Charset configured, int maxChars) throws IOException {
         this.charset = byteOrderMark(in).orElse(configured.equals(StandardCharsets.UTF_8) ? null : configured);
         this.detectsCharset = charset == null;
         this.reader = new InputStreamReader(in, (charset == null ? StandardCharsets.ISO_8859_1 : charset).newDecoder());
@@ -54,13 +54,13 @@ final class TextLines {
     }
 
     /** The number of the last line read, from 1. */
-    long number() {
+    public long number() {
         return number;
     }
 
     /** The next line without its terminator, or null at the end. */
     @Nullable
-    String next() throws IOException {
+    public String next() throws IOException {
         number++;
         try {
             StringBuilder line = new StringBuilder();
@@ -106,7 +106,7 @@ final class TextLines {
     }
 
     /** @param raw bytes, one per character */
-    static Charset detect(String raw) {
+    public static Charset detect(String raw) {
         byte[] bytes = raw.getBytes(StandardCharsets.ISO_8859_1);
         if (isValid(bytes, StandardCharsets.UTF_8)) {
             return StandardCharsets.UTF_8;

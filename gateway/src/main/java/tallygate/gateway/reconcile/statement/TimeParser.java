@@ -16,7 +16,7 @@ import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Notation.DateOrder;
 
 /** Reads the date and time spellings of providers and spreadsheets. It never guesses the order of day and month. */
-final class TimeParser {
+public final class TimeParser {
     private static final Pattern DATE_TIME = Pattern.compile(
             "(?<date>.{6,20}?)(?:T|,? +)(?<clock>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?(?: ?[AaPp][Mm]\\b)?)"
                     + " *(?<zone>.*)");
@@ -44,16 +44,16 @@ final class TimeParser {
         this.order = order;
     }
 
-    DateOrder order() {
+    public DateOrder order() {
         return order;
     }
 
-    void startTable(TableReader table) {
+    public void startTable(TableReader table) {
         serialOffsetDays = table.uses1904Dates() ? 1462 : 0;
     }
 
     /** A date without a time means the start of that day. */
-    ZonedDateTime parse(String value, ZoneId zone) throws BadRowException {
+    public ZonedDateTime parse(String value, ZoneId zone) throws BadRowException {
         String text = Normalizer.normalize(value, Normalizer.Form.NFKC);
         try {
             Matcher parts = DATE_TIME.matcher(text);

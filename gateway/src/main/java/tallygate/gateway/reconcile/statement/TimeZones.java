@@ -10,8 +10,8 @@ import java.util.TimeZone;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Resolves zone ids, offsets and abbreviations. Java's own short ids are unsuitable: its BST is Bangladesh. */
-final class TimeZones {
-    static final ZoneId BEIJING = ZoneOffset.ofHours(8);
+public final class TimeZones {
+    public static final ZoneId BEIJING = ZoneOffset.ofHours(8);
 
     /** Offsets, each followed by its abbreviations. */
     private static final Map<String, ZoneId> ABBREVIATIONS = table("""

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Streams one sheet of an xlsx workbook. Dates come out as serial numbers, which {@link TimeParser} reads. */
-final class WorksheetReader implements TableReader {
+public final class WorksheetReader implements TableReader {
     /** Spreadsheets keep 15 significant digits. Anything beyond is binary noise, or the lost end of an id. */
     private static final MathContext PRECISION = new MathContext(15);
 

@@ -1,7 +1,4 @@
-/**
- * Streams statement files into provider-independent rows. Archives unpacks an upload, a TableReader yields its cells,
- * Reports recognises the header, and a ReportParser interprets the rows.
- */
+/** Provider-independent statement rows, and the table readers that the providers' parsers share. */
 @NullMarked
 package tallygate.gateway.reconcile.statement;
 

@@ -14,14 +14,14 @@ import org.assertj.core.api.AbstractThrowableAssert;
 import tallygate.gateway.reconcile.SampleAccounts;
 
 /** Reads whole files in tests. */
-final class Read {
+public final class Read {
     private Read() {}
 
-    static ExpectedStatement expected(String day, String... merchants) {
+    public static ExpectedStatement expected(String day, String... merchants) {
         return new ExpectedStatement(LocalDate.parse(day), Set.of(merchants), "");
     }
 
-    static List<StatementRow> rows(StatementFormat format, byte[] file, ExpectedStatement expected) {
+    public static List<StatementRow> rows(StatementFormat format, byte[] file, ExpectedStatement expected) {
         List<StatementRow> rows = new ArrayList<>();
         try {
             SampleAccounts.statementReader().read(format, new ByteArrayInputStream(file), expected, rows::add);
@@ -31,18 +31,18 @@ final class Read {
         return rows;
     }
 
-    static List<StatementRow> rows(StatementFormat format, String file, ExpectedStatement expected) {
+    public static List<StatementRow> rows(StatementFormat format, String file, ExpectedStatement expected) {
         return rows(format, file.getBytes(StandardCharsets.UTF_8), expected);
     }
 
-    static AbstractThrowableAssert<?, ? extends Throwable> refusal(
+    public static AbstractThrowableAssert<?, ? extends Throwable> refusal(
             StatementFormat format, byte[] file, ExpectedStatement expected) {
         return assertThatThrownBy(() -> SampleAccounts.statementReader()
                         .read(format, new ByteArrayInputStream(file), expected, _ -> {}))
                 .isInstanceOf(BadStatementException.class);
     }
 
-    static AbstractThrowableAssert<?, ? extends Throwable> refusal(
+    public static AbstractThrowableAssert<?, ? extends Throwable> refusal(
             StatementFormat format, String file, ExpectedStatement expected) {
         return refusal(format, file.getBytes(StandardCharsets.UTF_8), expected);
     }

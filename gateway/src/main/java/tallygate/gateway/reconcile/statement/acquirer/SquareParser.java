@@ -1,0 +1,141 @@
+package tallygate.gateway.reconcile.statement.acquirer;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.statement.BadRowException;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Cells;
+import tallygate.gateway.reconcile.statement.Columns;
+import tallygate.gateway.reconcile.statement.Fee;
+import tallygate.gateway.reconcile.statement.FlatReportParser;
+import tallygate.gateway.reconcile.statement.ReadContext;
+import tallygate.gateway.reconcile.statement.RefundState;
+import tallygate.gateway.reconcile.statement.RowIds;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.Settlement;
+import tallygate.gateway.reconcile.statement.StatementRow;
+
+/** Square's transactions export. Amounts have only a currency symbol, and a refund has only the id of its payment. */
+public final class SquareParser extends FlatReportParser {
+    private static final Map<String, String> SYMBOLS =
+            Map.of("$", "USD", "£", "GBP", "€", "EUR", "¥", "JPY", "￥", "JPY");
+
+    /** The export names zones as Ruby on Rails does. */
+    private static final Map<String, String> ZONES = Map.of(
+            "easterntime(us&canada)",
+            "America/New_York",
+            "centraltime(us&canada)",
+            "America/Chicago",
+            "mountaintime(us&canada)",
+            "America/Denver",
+            "pacifictime(us&canada)",
+            "America/Los_Angeles",
+            "atlantictime(canada)",
+            "America/Halifax",
+            "arizona",
+            "America/Phoenix",
+            "alaska",
+            "America/Juneau",
+            "hawaii",
+            "Pacific/Honolulu",
+            "edinburgh",
+            "Europe/London",
+            "osaka",
+            "Asia/Tokyo");
+
+    private final Map<String, ZoneId> zones = new HashMap<>();
+
+    public SquareParser(Columns header, ReadContext context) throws BadStatementException {
+        super("Date", "Total Collected");
+        header.require(timeColumn, "Time", "Event Type", "Fees");
+        context.requireDayCovered(0);
+    }
+
+    @Override
+    protected StatementRow parse(Cells cells) throws BadRowException {
+        String currency = currency(cells);
+        long amount = cells.minor(amountColumn, currency);
+        String payment = cells.key("Payment ID");
+        RowKind kind = kind(cells, amount, payment);
+        Instant time = cells.time(timeColumn, "Time", zone(cells));
+        String order = cells.id("Order Reference ID");
+        RowIds ids = kind == RowKind.PAY
+                ? RowIds.of(payment, "", order, "paid:" + payment)
+                : RowIds.of(
+                        derivedId(cells, cells.key("Transaction ID") + ":" + time + ":" + amount),
+                        kind.isNonPayment() ? "" : payment,
+                        order);
+        cells.notePayout(cells.id("Deposit ID"), currency, "Deposit Date", "");
+        // Cash and other tenders never reach the balance.
+        BigDecimal net = cells.decimal("Net Total", currency);
+        for (String tender : List.of("Cash", "Square Gift Card", "Other Tender")) {
+            net = net.subtract(cells.decimalOrZero(tender, currency));
+        }
+        return new StatementRow(
+                cells.line(),
+                kind,
+                ids,
+                Math.abs(amount),
+                currency,
+                Fee.charged(cells.decimalOrZero("Fees", currency).negate(), currency),
+                cells.text(kind == RowKind.UNKNOWN ? "Event Type" : "Transaction Status"),
+                time,
+                new Settlement(Optional.of(net), currency, cells.id("Deposit ID")));
+    }
+
+    private static RowKind kind(Cells cells, long amount, String payment) throws BadRowException {
+        if (amount == 0 || RefundState.of(cells.text("Transaction Status")) != RefundState.COMPLETED) {
+            return RowKind.OTHER;
+        }
+        // A sale with several tenders lists all their ids, but only their total.
+        if (payment.isEmpty() || payment.contains(",")) {
+            return RowKind.UNKNOWN;
+        }
+        return switch (cells.keyword("Event Type")) {
+            case "payment" -> RowKind.PAY.withSign(Long.signum(amount));
+            case "refund" -> RowKind.REFUND.withSign(Long.signum(amount));
+            default -> RowKind.UNKNOWN;
+        };
+    }
+
+    private String currency(Cells cells) throws BadRowException {
+        String configured = cells.context().expected().options().currency();
+        if (!configured.isEmpty()) {
+            return configured;
+        }
+        String amount = cells.text(amountColumn);
+        for (var symbol : SYMBOLS.entrySet()) {
+            if (amount.contains(symbol.getKey())) {
+                return symbol.getValue();
+            }
+        }
+        throw cells.invalid(amountColumn, Sentence.of("file.no-currency"));
+    }
+
+    private ZoneId zone(Cells cells) throws BadRowException {
+        String name = cells.keyword("Time Zone");
+        ZoneId zone = zones.get(name);
+        if (zone == null) {
+            Optional<String> id = Optional.ofNullable(ZONES.get(name))
+                    .or(() -> ZoneId.getAvailableZoneIds().stream()
+                            .sorted()
+                            .filter(known -> Columns.normalize(known).endsWith("/" + name))
+                            .findFirst());
+            zone = id.isPresent()
+                    ? ZoneId.of(id.get())
+                    : cells.context().expected().options().zone().isPresent()
+                            ? cells.context().zone()
+                            : cells.zone("Time Zone");
+            if (id.isPresent()) {
+                zones.put(name, zone);
+            }
+        }
+        return zone;
+    }
+}

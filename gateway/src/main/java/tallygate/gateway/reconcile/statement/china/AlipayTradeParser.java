@@ -1,0 +1,58 @@
+package tallygate.gateway.reconcile.statement.china;
+
+import java.math.BigDecimal;
+import java.util.List;
+import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.reconcile.statement.BadRowException;
+import tallygate.gateway.reconcile.statement.BadStatementException;
+import tallygate.gateway.reconcile.statement.Cells;
+import tallygate.gateway.reconcile.statement.Columns;
+import tallygate.gateway.reconcile.statement.Fee;
+import tallygate.gateway.reconcile.statement.RowIds;
+import tallygate.gateway.reconcile.statement.RowKind;
+import tallygate.gateway.reconcile.statement.Settlement;
+import tallygate.gateway.reconcile.statement.StatementRow;
+
+/** Alipay's trade bill (业务明细). Amounts are yuan; refunds and charged fees are negative. */
+public final class AlipayTradeParser extends AlipayParser {
+    public AlipayTradeParser(Columns header) throws BadStatementException {
+        header.require("商户订单号", "完成时间", "订单金额(元)", "商家实收(元)");
+    }
+
+    @Override
+    StatementRow parse(Cells cells) throws BadRowException {
+        String type = cells.text("业务类型");
+        RowKind kind = switch (type) {
+            case "交易" -> RowKind.PAY;
+            case "退款" -> RowKind.REFUND;
+            default -> throw cells.invalid("业务类型", Sentence.of("file.alipay-type"));
+        };
+        long received = cells.minor("商家实收(元)", CNY);
+        add(type, received);
+        long amount = cells.minor("订单金额(元)", CNY);
+        if (kind == RowKind.PAY && amount < 0) {
+            throw cells.invalid("订单金额(元)", Sentence.of("file.negative-payment"));
+        }
+        BigDecimal fee = cells.decimalOrZero("服务费(元)", CNY).negate();
+        return new StatementRow(
+                cells.line(),
+                kind,
+                ids(cells, kind),
+                Math.abs(amount),
+                CNY,
+                cells.has("服务费(元)") ? Fee.charged(fee, CNY) : Fee.NOT_STATED,
+                type,
+                cells.timeOnDay("完成时间"),
+                Settlement.of(BigDecimal.valueOf(received, 2).subtract(fee), CNY));
+    }
+
+    private static RowIds ids(Cells cells, RowKind kind) throws BadRowException {
+        String trade = cells.requiredKey("支付宝交易号");
+        String order = cells.id("商户订单号");
+        if (kind == RowKind.PAY) {
+            return RowIds.of(trade, "", order, "paid:" + trade);
+        }
+        String refund = cells.requiredKey("退款批次号/请求号");
+        return new RowIds(trade + ":" + refund, trade, order, refund, List.of("refunded:" + trade + ":" + refund));
+    }
+}
