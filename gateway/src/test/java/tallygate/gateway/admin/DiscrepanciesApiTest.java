@@ -44,6 +44,10 @@ class DiscrepanciesApiTest {
     }
 
     private long opened() {
+        return opened("they booked less");
+    }
+
+    private long opened(String detail) {
         return rig.stores()
                 .discrepancies()
                 .open(new DiscrepancyFinding(
@@ -56,7 +60,7 @@ class DiscrepanciesApiTest {
                         OptionalLong.of(100),
                         OptionalLong.of(90),
                         "CNY",
-                        "they booked less"))
+                        detail))
                 .id();
     }
 
@@ -86,6 +90,14 @@ class DiscrepanciesApiTest {
         assertThat(audited()).containsExactly("discrepancy-assign", "discrepancy-resolve", "discrepancy-reopen");
         assertThat(rig.get("/api/v1/discrepancies?status=lost").status()).isEqualTo(400);
         assertThat(rig.get("/api/v1/discrepancies/999999").status()).isEqualTo(404);
+    }
+
+    @Test
+    void theConsoleShowsALongDetailToItsEnd() {
+        String detail = "No route takes it. ".repeat(50) + "If you resolve this, it is never sent.";
+
+        assertThat(body(rig.signIn("fay", Role.FINANCE).get("/discrepancies/" + opened(detail))))
+                .contains(detail);
     }
 
     @Test
