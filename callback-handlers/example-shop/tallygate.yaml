@@ -2,7 +2,7 @@ endpoints:
   - { name: stripe, provider: stripe, secrets: ["${env:STRIPE_WEBHOOK_SECRET}"], route: payments }
 routes:
   payments:
-    handler: { kind: http, url: "http://127.0.0.1:9000/payments", secret: "${env:TALLYGATE_SECRET}" }
+    handler: { kind: http, url: "http://127.0.0.1:9000/payments", secret: "${env:TALLYGATE_SECRET}", success-when: { body: "" } }
     probe: { url: "http://127.0.0.1:9000/payments", secret: "${env:TALLYGATE_SECRET}" }
 sagas:
   participants:

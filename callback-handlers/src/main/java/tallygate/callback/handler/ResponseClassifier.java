@@ -86,8 +86,13 @@ final class ResponseClassifier {
         return HTML_PAGE.matcher(body).lookingAt();
     }
 
+    /** Names what the body is, where that shows the cause: the setting is right to refuse a login wall. */
     private static Outcome notSuccess(Called.Answered answer) {
-        return new Outcome.Unknown(describe(answer) + ", which does not match success-when");
+        String page = answer.status() / 100 == 2 && isHtmlPage(trimmedBody(answer))
+                ? ": an HTML page, such as a login or maintenance page"
+                : "";
+        return new Outcome.Unknown(
+                ErrorBody.describe(answer).orElse(describe(answer) + ", which does not match success-when" + page));
     }
 
     private Outcome byDefault(Called.Answered answer) {

@@ -6,6 +6,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +68,28 @@ class ErrorBodyTest {
             })
     void anythingElseIsDone(String body) {
         assertThat(outcome(body)).isEqualTo(new Outcome.Done("HTTP 200"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"code":401,"msg":"private"}  | error 401: a login or CSRF check blocks the path
+        <html>private</html>          | an HTML page, such as a login
+        private                       | does not match success-when
+        """)
+    void aBodyThatSuccessWhenRefusesIsNamedByItsCause(String body, String cause) {
+        var classifier = new ResponseClassifier(HttpConfig.Answers.DEFAULT, InstantSource.system());
+        var answer = new Called.Answered(200, List.of(), body.getBytes(StandardCharsets.UTF_8), false);
+        var onlyEmpty = new HttpConfig.SuccessWhen(Set.of(200), Optional.of(""), false, false);
+
+        assertThat(List.of(
+                        classifier.ofEnvelope(answer, onlyEmpty),
+                        classifier.ofOriginal(answer, onlyEmpty, Optional.empty())))
+                .allSatisfy(outcome -> assertThat(outcome)
+                        .isInstanceOfSatisfying(
+                                Outcome.Unknown.class,
+                                unknown -> assertThat(unknown.error())
+                                        .contains(cause)
+                                        .doesNotContain("private")));
     }
 
     @Test
