@@ -35,7 +35,7 @@ public final class DataDirLock implements AutoCloseable {
                 String holder = holder(channel);
                 channel.close();
                 throw new EmbeddedException("data-dir " + dataDir + " is in use by another gateway" + holder
-                        + ": stop it, or give this one a data-dir of its own. Nothing was changed.");
+                        + ": stop it first. A second gateway needs a data-dir of its own. Nothing was changed.");
             }
             channel.truncate(0);
             channel.write(
