@@ -22,6 +22,7 @@
     @for(var file : preview.files())
       <p><bdi>${context.truncate(file.name(), 200)}</bdi>: @if(file.report().isEmpty())${text.get("kind.unread-file")}@else${file.report()}, ${text.get("row-count", context.number(file.rows()))}@endif</p>
     @endfor
+    @if(preview.skippedOrders() > 0)<p class="say wait">${text.get("preview.skipped-orders", preview.skippedOrders())}</p>@endif
     @if(!preview.firstDay().isEmpty())<p>${text.get("preview.days", preview.firstDay(), preview.lastDay())}</p>@endif
   </div>
   <table>

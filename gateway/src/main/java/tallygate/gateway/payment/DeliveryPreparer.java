@@ -10,6 +10,7 @@ import tallygate.callback.Outcome;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.task.AdminStore;
 import tallygate.gateway.task.EffectKeys;
@@ -22,7 +23,6 @@ import tallygate.gateway.task.TaskStatus;
 /** Completes a task just before it is delivered: an amount or order that only the provider knows, and a payload that is stored elsewhere. */
 public final class DeliveryPreparer {
     private static final Logger log = LoggerFactory.getLogger(DeliveryPreparer.class);
-    private static final String AMOUNT_UNKNOWN = "amount-unknown";
     /** How long an event waits for a provider's API before it is delivered without its effect. */
     private static final Duration QUERY_DEADLINE = Duration.ofHours(6);
     /** How long a refund or dispute waits for a provider's API before it is delivered without its order. */
@@ -158,7 +158,7 @@ public final class DeliveryPreparer {
                     + " or book it by hand.";
         log.warn("task={} account={} delivered without an effect: its amount is unknown", id, task.source());
         discrepancies.open(new DiscrepancyFinding(
-                AMOUNT_UNKNOWN,
+                DiscrepancyKind.AMOUNT_UNKNOWN.code(),
                 task.source(),
                 EffectKeys.effect(task.effectKey()),
                 "delivery",

@@ -7,7 +7,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import tallygate.gateway.reconcile.statement.RowKind;
 
 /** Queries movements of the provider balance. */
@@ -34,8 +33,8 @@ public interface FundStore {
     /** A page of the day's movements, ordered by file and line. */
     List<Movement> movements(String source, LocalDate day, long afterFile, long afterLine, int limit);
 
-    /** The day's closing balance, if known. */
-    OptionalLong lastBalance(String source, LocalDate day);
+    /** The day's movements that no trade statement has: withdrawals, transfers and top-ups. */
+    List<Movement> transfers(String source, LocalDate day);
 
     /** The total of one transaction's movements of one kind. */
     record Moved(long sumMinor, long rows) {}

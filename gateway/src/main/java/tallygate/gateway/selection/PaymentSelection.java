@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import tallygate.callback.Outcome;
 import tallygate.config.text.Language;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Entry;
@@ -31,8 +32,6 @@ import tallygate.gateway.task.TaskRow;
  * routes of the endpoint at once, and reports money that none of them gets.
  */
 public final class PaymentSelection {
-    static final String NOT_SELECTED = "not-selected";
-    private static final String CONFLICT = "selection-conflict";
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
 
     private final StoredPayments payments;
@@ -99,11 +98,19 @@ public final class PaymentSelection {
             return Optional.of(waitForFields(task, own.waitMax()));
         }
         if (isUnselected && formerOwner.isPresent()) {
-            report(CONFLICT, task, payment, Sentence.of("selection.route-gone", formerOwner.get(), task.eventId()));
+            report(
+                    DiscrepancyKind.SELECTION_CONFLICT,
+                    task,
+                    payment,
+                    Sentence.of("selection.route-gone", formerOwner.get(), task.eventId()));
         } else if (isLeftOver && movesMoney(payment)) {
-            report(NOT_SELECTED, task, payment, Sentence.of("selection.none"));
+            report(DiscrepancyKind.NOT_SELECTED, task, payment, Sentence.of("selection.none"));
         } else if (verdict instanceof Verdict.TakenBy(String other, boolean wasByDefault) && wasByDefault) {
-            report(CONFLICT, task, payment, Sentence.of("selection.conflict", other, task.route()));
+            report(
+                    DiscrepancyKind.SELECTION_CONFLICT,
+                    task,
+                    payment,
+                    Sentence.of("selection.conflict", other, task.route()));
         }
         return Optional.of(
                 store.ignore(task.lease(), task.route(), payment.taskIds())
@@ -177,7 +184,7 @@ public final class PaymentSelection {
                 Duration.ofMillis(Math.max(PAUSE_MIN.toMillis(), millis)));
     }
 
-    private void report(String kind, LeasedTask task, Payment payment, Sentence detail) {
+    private void report(DiscrepancyKind kind, LeasedTask task, Payment payment, Sentence detail) {
         List<Entry> entries = payment.entries();
         String currency = entries.isEmpty() ? "" : entries.getLast().amount().currency();
         long net = entries.stream()
@@ -185,7 +192,7 @@ public final class PaymentSelection {
                 .mapToLong(entry -> entry.amount().minor())
                 .sum();
         discrepancies.open(new DiscrepancyFinding(
-                kind,
+                kind.code(),
                 task.source(),
                 payment.facts().stream().findFirst().map(Fact::paymentKey).orElse(task.eventId()),
                 "delivery",

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
@@ -34,7 +35,7 @@ public final class UnselectedPaymentsJob {
         List<DiscrepancyRow> page = discrepancies.list(new DiscrepancyQuery(
                 Set.of(DiscrepancyStatus.OPEN),
                 Optional.empty(),
-                Optional.of(PaymentSelection.NOT_SELECTED),
+                Optional.of(DiscrepancyKind.NOT_SELECTED.code()),
                 before,
                 PAGE));
         before = page.size() < PAGE ? Long.MAX_VALUE : page.getLast().id();

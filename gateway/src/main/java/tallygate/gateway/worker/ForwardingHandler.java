@@ -21,6 +21,7 @@ import tallygate.callback.provider.Resigner;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.alert.Alerts;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.task.RecoveredRequests;
 import tallygate.gateway.task.StoreException;
@@ -34,7 +35,6 @@ import tallygate.signature.UnusableKeyException;
  */
 public final class ForwardingHandler extends HandlerDecorator {
     private static final Logger log = LoggerFactory.getLogger(ForwardingHandler.class);
-    private static final String SIGNATURE_STALE = "signature-stale";
 
     /** A younger signature is forwarded as it is. */
     private static final Duration FRESH = Duration.ofMinutes(2);
@@ -104,7 +104,7 @@ public final class ForwardingHandler extends HandlerDecorator {
                 discrepancies.explain(
                         delivery.source(),
                         Long.toString(delivery.taskId()),
-                        SIGNATURE_STALE,
+                        DiscrepancyKind.SIGNATURE_STALE.code(),
                         "delivered again with a current signature");
             }
             return outcome;
@@ -186,7 +186,7 @@ public final class ForwardingHandler extends HandlerDecorator {
         String task = Long.toString(delivery.taskId());
         log.warn("task={} route={} success in response to {}", task, delivery.route(), defect);
         discrepancies.open(new DiscrepancyFinding(
-                SIGNATURE_STALE,
+                DiscrepancyKind.SIGNATURE_STALE.code(),
                 delivery.source(),
                 task,
                 "delivery",

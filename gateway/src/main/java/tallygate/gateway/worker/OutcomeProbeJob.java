@@ -11,6 +11,7 @@ import tallygate.callback.handler.OutcomeProbe;
 import tallygate.gateway.alert.Alert;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.runtime.NextRun;
 import tallygate.gateway.runtime.RuntimeContext;
@@ -30,7 +31,7 @@ import tallygate.gateway.worker.policy.WorkRoute;
  * outcome are checked too, so that an operator knows before compensating.
  */
 final class OutcomeProbeJob {
-    static final String KIND = "effect-missing";
+    static final String KIND = DiscrepancyKind.EFFECT_MISSING.code();
     private static final Logger log = LoggerFactory.getLogger(OutcomeProbeJob.class);
     private static final Actor PROBE = new Actor("probe", "gateway");
     private static final Duration INITIAL_RETRY_DELAY = Duration.ofMinutes(1);

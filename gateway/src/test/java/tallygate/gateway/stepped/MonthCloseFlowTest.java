@@ -381,4 +381,16 @@ class MonthCloseFlowTest {
         assertThat(day.at("/settled/0/status").asText()).isEqualTo("agrees");
         assertThat(day.at("/payouts/0/status").asText()).isEqualTo("explained");
     }
+
+    @Test
+    void ordersOfUnknownStatusAreCountedAndTheOthersChecked() throws Exception {
+        JsonNode imported = json(gateway.post("/api/v1/statements/shop?name=orders.csv", """
+            Order Number,Order Status,Order Date,Order Total
+            A,checkout-draft,%1$s 10:00,45.00
+            B,completed,%1$s 10:00,30.00
+            """.formatted(first)));
+        run();
+        assertThat(imported.findPath("skippedOrders").asInt()).isOne();
+        assertThat(open()).map(one -> one.path("bizId").asText()).containsExactly("B");
+    }
 }

@@ -300,7 +300,7 @@ public final class BooksApi {
     }
 
     private AdminResponse show(AdminRequest call) {
-        PeriodReport report = reports.of(account(call), period(call));
+        PeriodReport report = reports.refresh(account(call), period(call));
         Language language = StatementsApi.language(call);
         return AdminResponse.ok(new PeriodView(
                 report.account().source(),
@@ -358,7 +358,7 @@ public final class BooksApi {
 
     /** Keeps the totals of a complete period. It locks nothing, and may be repeated. */
     public void close(AdminRequest call) {
-        PeriodReport report = reports.of(account(call), period(call));
+        PeriodReport report = reports.refresh(account(call), period(call));
         if (!report.isComplete() || !report.isLedgerComplete()) {
             throw ProblemException.conflict(
                     "error.not-closable", report.completeDays(), report.days().size());
@@ -406,7 +406,7 @@ public final class BooksApi {
     }
 
     public AdminResponse export(AdminRequest call, Language language) {
-        PeriodReport report = reports.of(account(call), period(call));
+        PeriodReport report = reports.refresh(account(call), period(call));
         List<Spreadsheets.Sheet> all = new ReportSheets(reports, language).of(report, clock.instant());
         List<Spreadsheets.Sheet> sheets = all.stream()
                 .filter(sheet -> call.query("sheet").map(sheet.code()::equals).orElse(true))

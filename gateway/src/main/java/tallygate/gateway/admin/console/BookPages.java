@@ -122,7 +122,7 @@ public final class BookPages {
     private AdminResponse month(AdminRequest call) {
         Account account = books.account(call);
         Period period = period(call, account);
-        PeriodReport report = reports.of(account, period);
+        PeriodReport report = reports.refresh(account, period);
         BookListings listings = listings(call);
         Listing differences = listings.differences(take(
                 reports.discrepancies(DiscrepancyQuery.unsettled(1)

@@ -14,6 +14,9 @@ record PreviewPrinter(PrintWriter out, Messages text) {
                         + (file.report().isEmpty()
                                 ? text.get("kind.unread-file")
                                 : file.report() + ", " + text.get("row-count", file.rows()))));
+        if (preview.skippedOrders() > 0) {
+            line(text.get("preview.skipped-orders", preview.skippedOrders()));
+        }
         if (!preview.firstDay().isEmpty()) {
             line(text.get("preview.days", preview.firstDay(), preview.lastDay()));
             line(text.get("preview.totals") + ":");

@@ -23,12 +23,11 @@ final class FundSql {
     static final String SUMS = "SELECT kind, SUM(amount_minor) AS sum_minor FROM fund_row FORCE INDEX (k_day)"
             + " WHERE source = ? AND bill_day = ? GROUP BY kind";
 
-    static final String LAST_BALANCE = """
-        SELECT balance_minor
-          FROM fund_row
-         WHERE source = ? AND bill_day = ?
-         ORDER BY file_id DESC, line DESC
-         LIMIT 1
+    static final String TRANSFERS = """
+        SELECT file_id, line, kind, flow, business, amount_minor, balance_minor, currency, occurred_at
+          FROM fund_row FORCE INDEX (k_day)
+         WHERE source = ? AND bill_day = ? AND kind NOT IN ({row.pay}, {row.refund}, {row.fee})
+         ORDER BY file_id, line
         """;
 
     static final MultiRowSql MOVED = MultiRowSql.of("""

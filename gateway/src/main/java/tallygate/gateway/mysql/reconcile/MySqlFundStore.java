@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -49,28 +48,26 @@ public final class MySqlFundStore implements FundStore {
                 "movements of a day",
                 session -> session.prepare(
                                 FundSql.ROWS, IdColumns.column(source), day, afterFile, afterFile, afterLine, limit)
-                        .list(row -> new Movement(
-                                row.getLong("file_id"),
-                                row.getLong("line"),
-                                RowKind.of(row.getInt("kind")),
-                                row.text("flow"),
-                                row.text("business"),
-                                row.getLong("amount_minor"),
-                                row.getLong("balance_minor"),
-                                row.getString("currency"),
-                                row.instant("occurred_at"))));
+                        .list(MySqlFundStore::movement));
     }
 
     @Override
-    public OptionalLong lastBalance(String source, LocalDate day) {
-        return transactor
-                .first(
-                        "balance of a day",
-                        row -> OptionalLong.of(row.getLong("balance_minor")),
-                        FundSql.LAST_BALANCE,
-                        IdColumns.column(source),
-                        day)
-                .orElse(OptionalLong.empty());
+    public List<Movement> transfers(String source, LocalDate day) {
+        return transactor.list(
+                "transfers of a day", MySqlFundStore::movement, FundSql.TRANSFERS, IdColumns.column(source), day);
+    }
+
+    private static Movement movement(Row row) throws SQLException {
+        return new Movement(
+                row.getLong("file_id"),
+                row.getLong("line"),
+                RowKind.of(row.getInt("kind")),
+                row.text("flow"),
+                row.text("business"),
+                row.getLong("amount_minor"),
+                row.getLong("balance_minor"),
+                row.getString("currency"),
+                row.instant("occurred_at"));
     }
 
     @Override

@@ -55,7 +55,7 @@ final class RelatedMovementQueries {
                 source,
                 rows.stream()
                         .map(StoredStatementRow::row)
-                        .filter(row -> row.kind().isPaymentOrRefund() || row.kind() == RowKind.REVERSED)
+                        .filter(row -> row.kind().isSummed() || row.kind() == RowKind.REVERSED)
                         .toList());
         return rows.stream().map(stored -> queries.related(stored)).toList();
     }
@@ -151,10 +151,18 @@ final class RelatedMovementQueries {
                 new RelatedMovements.Parts(sum(ids.transaction(), RowKind.NOT_CAPTURED), captured, orderTotal, undone));
     }
 
-    /** A payment has one row. Refunds that are listed under the id of their payment are separate movements. */
+    /** A payment has one row. Refunds and disputes that are listed under the id of their payment are separate movements. */
     private OptionalLong otherAmount(StoredStatementRow stored) {
         StatementRow row = stored.row();
-        if (row.kind() == RowKind.REFUND
+        if (row.kind() == RowKind.REFUND_REVERSED) {
+            // Its rows have ids of their own, but a refund cannot come back twice.
+            long refunded = amounts(RowKind.REFUND, row.ids().original()).sum();
+            long returned = sum(row.ids().original(), RowKind.REFUND_REVERSED);
+            return refunded > 0 && returned > Math.max(refunded, row.grossMinor())
+                    ? OptionalLong.of(returned - row.grossMinor())
+                    : OptionalLong.empty();
+        }
+        if (row.kind() != RowKind.PAY
                 && amounts(RowKind.PAY, row.ids().transaction()).findAny().isPresent()) {
             return OptionalLong.empty();
         }

@@ -84,7 +84,7 @@ public final class StatementSql {
 
     public static final MultiRowSql SAME_MOVEMENT = MultiRowSql.of("""
         SELECT txn, kind, gross_minor, refund_no, file_id, line FROM statement_row FORCE INDEX (k_txn)
-         WHERE source = ? AND kind IN ({row.pay}, {row.refund}) AND txn IN ((…))
+         WHERE source = ? AND kind IN ({row.pay}, {row.refund}, {row.chargeback}, {row.chargeback_reversed}) AND txn IN ((…))
         """, "?");
 
     public static final MultiRowSql PAYMENTS = MultiRowSql.of("""

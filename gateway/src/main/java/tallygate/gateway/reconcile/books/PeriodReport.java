@@ -14,6 +14,7 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.run.Balance;
+import tallygate.gateway.reconcile.run.Balances;
 import tallygate.gateway.reconcile.run.Payout;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Period;
@@ -91,7 +92,7 @@ public record PeriodReport(
                         .noneMatch(one -> one.balance().status() == Balance.Status.DIFFERS
                                 && accepted.stream()
                                         .map(DiscrepancyRow::finding)
-                                        .noneMatch(finding -> finding.kind().equals(Balance.GAP)
+                                        .noneMatch(finding -> Balances.isGap(finding.kind())
                                                 && finding.currency().equals(one.currency())));
     }
 

@@ -69,7 +69,8 @@ public final class PeriodReports {
         this.ledger = ledger;
     }
 
-    public PeriodReport of(Account account, Period period) {
+    /** Writes before it reads: it gives new discrepancies their day, and has changed files summed again. */
+    public PeriodReport refresh(Account account, Period period) {
         stores.reports().dateDiscrepancies(account.source(), account::dayOf);
         Map<LocalDate, Long> open = stores.reports().openDiscrepancies(account.source(), period);
         List<StatementStore.StoredFile> files = stores.statements().files(account.source(), period);

@@ -31,6 +31,7 @@ import tallygate.gateway.reconcile.statement.StatementRow;
  * @param periodFrom the first day that the file is imported for
  * @param periodStated the file names its period; otherwise days without sales before the first or after the last row are unknown
  * @param coversDays false for the rows of payouts, lists of payouts or orders, and balances, which show no day in full
+ * @param skippedOrders those with an unknown status
  */
 public record StatementPreview(
         String format,
@@ -43,7 +44,8 @@ public record StatementPreview(
         String periodFrom,
         String periodThrough,
         boolean periodStated,
-        boolean coversDays) {
+        boolean coversDays,
+        long skippedOrders) {
     private static final int SAMPLE_ROWS = 10;
     private static final int RECORDS_MAX = 100_000;
 
@@ -80,6 +82,7 @@ public record StatementPreview(
         private final List<StatedBalance> balances = new ArrayList<>();
         private long unsigned;
         private long rows;
+        private long skippedOrders;
 
         Builder(Account account, String uploadName, Progress progress) {
             this.account = account;
@@ -133,6 +136,11 @@ public record StatementPreview(
         @Override
         public void order(OrderRow order) {
             countRow();
+        }
+
+        @Override
+        public void skipOrder() {
+            skippedOrders++;
         }
 
         @Override
@@ -201,7 +209,8 @@ public record StatementPreview(
                     coverage.period().first().toString(),
                     coverage.period().last().toString(),
                     coverage.fileDays().stated().isPresent(),
-                    coverage.isByTime() || coverage.isSingleDay());
+                    coverage.isByTime() || coverage.isSingleDay(),
+                    skippedOrders);
         }
 
         private String day(Instant time) {

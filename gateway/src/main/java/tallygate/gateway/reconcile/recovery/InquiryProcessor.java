@@ -16,6 +16,7 @@ import tallygate.callback.provider.StateQuery;
 import tallygate.callback.provider.StateQuery.Found;
 import tallygate.callback.provider.StateQuery.Standing;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.LocalPayment;
@@ -34,8 +35,6 @@ public final class InquiryProcessor {
 
     /** The type of Adyen's report notification. Its transaction id is the report's name. */
     public static final String REPORT_TYPE = "REPORT_AVAILABLE";
-
-    public static final String UNKNOWN = "outcome-unknown";
 
     private static final int BATCH = 20;
     /** Longer than a query can take, including token refresh and follow-up requests. */
@@ -116,7 +115,7 @@ public final class InquiryProcessor {
             case Found.NoSuch(String detail) -> retryLater(leased, "no-such", detail);
             case Found.NotAskable(String detail) -> {
                 stores.inquiries().end(leased, Outcome.GIVEN_UP, "not-askable", detail);
-                open(inquiry, UNKNOWN, "The provider cannot be queried: " + detail);
+                open(inquiry, DiscrepancyKind.OUTCOME_UNKNOWN, "The provider cannot be queried: " + detail);
             }
             case Found.Failed(String why, boolean _, Optional<Duration> notBefore) ->
                 retryLater(leased, "no-answer", why, notBefore.orElse(Duration.ZERO));
@@ -243,7 +242,7 @@ public final class InquiryProcessor {
         } else {
             open(
                     inquiry,
-                    UNKNOWN,
+                    DiscrepancyKind.OUTCOME_UNKNOWN,
                     "Asked " + leased.attempts() + " times; the last response was " + response + ": " + detail);
         }
     }
@@ -252,11 +251,14 @@ public final class InquiryProcessor {
         Inquiry inquiry = leased.inquiry();
         answered(leased, "other-amount", "the provider says " + theirs);
         String ours = inquiry.amountMinor().orElse(0) + " " + inquiry.currency();
-        open(inquiry, "contradiction", "the provider's API says " + theirs + ", but the task or statement has " + ours);
+        open(
+                inquiry,
+                DiscrepancyKind.CONTRADICTION,
+                "the provider's API says " + theirs + ", but the task or statement has " + ours);
     }
 
     private void reportUnpaid(Inquiry inquiry, String why) {
-        open(inquiry, "status-over", why + "; stop fulfilment and check how the callback was verified");
+        open(inquiry, DiscrepancyKind.STATUS_OVER, why + "; stop fulfilment and check how the callback was verified");
         explain(inquiry, "now status-over: " + why);
     }
 
@@ -264,9 +266,9 @@ public final class InquiryProcessor {
         stores.discrepancies().explain(inquiry.source(), inquiry.reference(), inquiry.kind(), how);
     }
 
-    private void open(Inquiry inquiry, String kind, String detail) {
+    private void open(Inquiry inquiry, DiscrepancyKind kind, String detail) {
         var finding = new DiscrepancyFinding(
-                kind,
+                kind.code(),
                 inquiry.source(),
                 inquiry.reference(),
                 "inquiry: " + inquiry.reason().code(),

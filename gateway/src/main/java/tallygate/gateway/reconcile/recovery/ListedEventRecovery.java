@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
@@ -25,8 +26,6 @@ import tallygate.gateway.task.RelatedEvent;
  */
 record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore discrepancies) {
     private static final Logger log = LoggerFactory.getLogger(ListedEventRecovery.class);
-
-    private static final String KIND = "webhook-missing";
 
     /** @return whether the event is new and counts as a lost webhook */
     boolean recover(String source, Account.Target target, GapCheck.Missing missing) {
@@ -85,7 +84,7 @@ record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore d
 
     private void report(String source, PaymentEvent event, Sentence why) {
         discrepancies.open(new DiscrepancyFinding(
-                KIND,
+                DiscrepancyKind.WEBHOOK_MISSING.code(),
                 source,
                 event.eventId(),
                 "event list",
@@ -109,9 +108,14 @@ record ListedEventRecovery(GapStore store, Recovery recovery, DiscrepancyStore d
                 .toList();
         DiscrepancyQuery open = DiscrepancyQuery.unsettled(1000);
         discrepancies.stream(new DiscrepancyQuery(
-                        open.statuses(), Optional.of(source), Optional.of(KIND), open.before(), open.limit()))
+                        open.statuses(),
+                        Optional.of(source),
+                        Optional.of(DiscrepancyKind.WEBHOOK_MISSING.code()),
+                        open.before(),
+                        open.limit()))
                 .map(row -> row.finding().reference())
                 .filter(event -> scopes.stream().anyMatch(scope -> store.hasWebhook(scope, event)))
-                .forEach(event -> discrepancies.explain(source, event, KIND, "the webhook has arrived"));
+                .forEach(event -> discrepancies.explain(
+                        source, event, DiscrepancyKind.WEBHOOK_MISSING.code(), "the webhook has arrived"));
     }
 }

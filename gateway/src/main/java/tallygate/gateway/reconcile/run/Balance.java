@@ -22,9 +22,6 @@ public record Balance(
         Optional<StatedBalance> closing,
         boolean isCovered) {
 
-    /** The kind of the discrepancy about a balance that differs. */
-    public static final String GAP = "balance-gap";
-
     public enum Status {
         AGREES,
         DIFFERS,

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.Settlement;
@@ -59,9 +60,12 @@ final class BalanceColumn {
                     .forEach((currency, edge) -> edge.values().stream()
                             .flatMap(instant -> instant.entrySet().stream())
                             .filter(balance -> isClosing ? balance.getValue() > 0 : balance.getValue() < 0)
+                            .map(Map.Entry::getKey)
                             .findFirst()
+                            // Money that is converted at once leads from an empty balance back to it.
+                            .or(() -> Optional.of(0L).filter(edge.firstEntry().getValue()::containsKey))
                             .ifPresent(balance -> balances.add(new StatedBalance(
-                                    day, isClosing, StatedBalance.Origin.COLUMN, currency, balance.getKey()))));
+                                    day, isClosing, StatedBalance.Origin.COLUMN, currency, balance))));
         }
         return balances;
     }

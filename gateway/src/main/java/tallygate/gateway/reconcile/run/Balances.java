@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
@@ -27,6 +28,9 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
 public final class Balances {
     /** How long before it leaves the balance a payout's row can be dated. */
     private static final int PAYOUT_LEAD_DAYS = 7;
+
+    private static final List<DiscrepancyKind> GAPS =
+            List.of(DiscrepancyKind.BALANCE_GAP, DiscrepancyKind.FUND_BALANCE);
 
     private static final Comparator<StatedBalance> IN_TIME = Comparator.comparing(StatedBalance::start)
             .thenComparing(StatedBalance::day)
@@ -225,15 +229,19 @@ public final class Balances {
             StatedBalance end = step.closing().orElseThrow();
             String reference = Findings.reference(end);
             checked.add(reference);
-            // The fund check follows the column of a fund statement row by row.
-            boolean isCheckedElsewhere = isOfFunds
-                    && end.origin() == StatedBalance.Origin.COLUMN
-                    && step.opening().orElseThrow().origin() == StatedBalance.Origin.COLUMN;
-            if (step.status() == Balance.Status.DIFFERS && !isCheckedElsewhere) {
+            if (step.status() == Balance.Status.DIFFERS) {
+                boolean isOfFundRows = isOfFunds
+                        && end.origin() == StatedBalance.Origin.COLUMN
+                        && step.opening().orElseThrow().origin() == StatedBalance.Origin.COLUMN;
                 found.add(reference);
-                tracker.open(new Findings(source, end.day()).balanceGap(step));
+                tracker.open(new Findings(source, end.day())
+                        .balanceGap(isOfFundRows ? DiscrepancyKind.FUND_BALANCE : DiscrepancyKind.BALANCE_GAP, step));
             }
         }
-        tracker.settleGone(Balance.GAP, period, checked::contains, found);
+        GAPS.forEach(kind -> tracker.settleGone(kind, period, checked::contains, found));
+    }
+
+    public static boolean isGap(String kind) {
+        return DiscrepancyKind.of(kind).filter(GAPS::contains).isPresent();
     }
 }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -115,7 +116,8 @@ final class DiscrepancyTracker {
     }
 
     /** Resolves those of a kind that were not found again, if they are of the period or were checked. */
-    void settleGone(String kind, Period period, Predicate<String> wasChecked, Set<String> found) {
+    void settleGone(DiscrepancyKind gone, Period period, Predicate<String> wasChecked, Set<String> found) {
+        String kind = gone.code();
         for (String reference : references(kind)) {
             boolean isOfPeriod = Objects.requireNonNull(of(reference).get(kind))
                     .day()

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
@@ -19,9 +20,6 @@ import tallygate.gateway.task.TaskId;
 
 /** Turns match results into discrepancy findings. */
 final class Findings {
-    static final String PAYOUT_GAP = "payout-gap";
-
-    static final String ORDER_UNPAID = "order-unpaid";
 
     /** Starts the origin of every finding about a row. */
     static final String OF_STATEMENT = "statement of ";
@@ -104,7 +102,7 @@ final class Findings {
     DiscrepancyFinding payoutGap(Payout payout) {
         long rowsMinor = Amounts.minor(payout.expected(), payout.currency());
         return finding(
-                PAYOUT_GAP,
+                DiscrepancyKind.PAYOUT_GAP,
                 "payout:" + day + payoutSuffix(payout),
                 "payout of " + day,
                 OptionalLong.empty(),
@@ -128,10 +126,10 @@ final class Findings {
     }
 
     /** A stated balance that does not follow from the one before it. */
-    DiscrepancyFinding balanceGap(Balance step) {
+    DiscrepancyFinding balanceGap(DiscrepancyKind kind, Balance step) {
         StatedBalance end = step.closing().orElseThrow();
         return finding(
-                Balance.GAP,
+                kind,
                 reference(end),
                 "balance of " + day,
                 OptionalLong.empty(),
@@ -151,7 +149,7 @@ final class Findings {
                         Amounts.text(collected, currency)))
                 .orElse(Sentence.of("finding.order-unpaid"));
         return finding(
-                ORDER_UNPAID,
+                DiscrepancyKind.ORDER_UNPAID,
                 "order:" + order.order(),
                 "orders of " + day,
                 OptionalLong.empty(),
@@ -163,7 +161,7 @@ final class Findings {
     }
 
     private DiscrepancyFinding finding(
-            String kind,
+            DiscrepancyKind kind,
             String reference,
             String foundIn,
             OptionalLong task,
@@ -173,7 +171,7 @@ final class Findings {
             String currency,
             Sentence sentence) {
         return new DiscrepancyFinding(
-                kind,
+                kind.code(),
                 source,
                 reference,
                 foundIn,
@@ -197,16 +195,16 @@ final class Findings {
      * A difference found in the fund statement, which lists the changes of its balance.
      *
      * @param name the order or transaction that it concerns
-     * @param booked the expected amount: from the trade statement, or the balance that the previous row leads to
+     * @param booked according to the trade statement
      * @param movedMinor according to the fund statement
      */
     record Fund(String reference, long line, String name, OptionalLong booked, long movedMinor, String currency) {}
 
-    DiscrepancyFinding fund(FundResult result, Fund difference) {
+    DiscrepancyFinding fund(DiscrepancyKind kind, Fund difference) {
         String moved = Amounts.text(difference.movedMinor(), difference.currency());
         String booked = Amounts.text(difference.booked().orElse(0), difference.currency());
         return finding(
-                result.code(),
+                kind,
                 difference.reference(),
                 "statements of " + day + ", " + StatementRow.location(difference.line()),
                 OptionalLong.empty(),
@@ -214,7 +212,7 @@ final class Findings {
                 difference.booked(),
                 OptionalLong.of(difference.movedMinor()),
                 difference.currency(),
-                about("", difference.name(), Sentence.of("finding." + result.code(), moved, booked)));
+                about("", difference.name(), Sentence.of("finding." + kind.code(), moved, booked)));
     }
 
     /** A payment in the ledger that no statement has listed. */
@@ -223,7 +221,7 @@ final class Findings {
         String amount = Amounts.text(local.amountMinor().orElse(0), local.currency());
         Sentence detail = Sentence.of("finding." + miss.code(), amount, payment.statementCount());
         return finding(
-                miss.code(),
+                DiscrepancyKind.of(miss.code()).orElseThrow(),
                 local.effect(),
                 "statements since " + payment.day(),
                 OptionalLong.of(local.id().value()),

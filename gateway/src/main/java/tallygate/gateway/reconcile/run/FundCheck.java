@@ -1,7 +1,6 @@
 package tallygate.gateway.reconcile.run;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.FundStore.Booked;
@@ -18,14 +18,15 @@ import tallygate.gateway.reconcile.FundStore.Movement;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredStatementRow;
+import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RefundState;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
 
 /**
- * Compares a day's fund statement with its trade statement: settled amounts, fees and balance continuity. It changes
- * no task.
+ * Compares a day's fund statement with its trade statement: settled amounts and fees. It stores the day's balances
+ * for {@link Balances} to check, and changes no task.
  */
 final class FundCheck {
     private static final int CHUNK = 256;
@@ -70,7 +71,12 @@ final class FundCheck {
         if (hasStatement(day, false)) {
             checkTradeRows();
         }
-        for (String code : FundResult.CODES) {
+        for (DiscrepancyKind kind : List.of(
+                DiscrepancyKind.FUND_MISSING,
+                DiscrepancyKind.FUND_UNKNOWN,
+                DiscrepancyKind.FUND_DIFFERS,
+                DiscrepancyKind.FUND_FEE)) {
+            String code = kind.code();
             tracker.references(code).stream()
                     .filter(reference -> checked.contains(reference) && !found.contains(code + reference))
                     .forEach(reference -> tracker.settle(reference, code::equals, "agrees", day));
@@ -84,23 +90,12 @@ final class FundCheck {
 
     private void checkMovements() {
         boolean hasTradeStatements = hasStatement(day, false) && hasStatement(day.minusDays(1), false);
-        BalanceChain chain = new BalanceChain(
-                hasStatement(day.minusDays(1), true)
-                        ? funds.lastBalance(account.source(), day.minusDays(1))
-                        : OptionalLong.empty());
         BalanceColumn balances = new BalanceColumn();
         long file = 0;
         long line = 0;
         List<Movement> chunk = funds.movements(account.source(), day, file, line, CHUNK);
         while (!chunk.isEmpty()) {
             for (Movement one : chunk) {
-                if (file != 0 && one.file() != file) {
-                    // The order of movements across files is unknown.
-                    chain.end().ifPresent(this::gap);
-                    chain = new BalanceChain(OptionalLong.empty());
-                }
-                checked.add("fund:" + one.flow());
-                chain.next(one).ifPresent(this::gap);
                 balances.add(one.currency(), one.occurredAt(), one.amountMinor(), one.balanceMinor());
                 file = one.file();
                 line = one.line();
@@ -110,16 +105,8 @@ final class FundCheck {
             }
             chunk = funds.movements(account.source(), day, file, line, CHUNK);
         }
-        chain.end().ifPresent(this::gap);
-        reports.saveColumnBalances(account.source(), day, balances.of(day));
-    }
 
-    private void gap(BalanceChain.Gap gap) {
-        Movement at = gap.at();
-        OptionalLong expected = OptionalLong.of(gap.expectedMinor());
-        var finding = new Findings.Fund(
-                "fund:" + at.flow(), at.line(), at.business(), expected, at.balanceMinor(), at.currency());
-        open(FundResult.BALANCE, finding);
+        reports.saveColumnBalances(account.source(), day, balances.of(day));
     }
 
     /** Finds movements that no trade statement lists. */
@@ -135,7 +122,7 @@ final class FundCheck {
             if (!booked.getOrDefault(one.business(), Map.of()).containsKey(one.kind())) {
                 var finding = new Findings.Fund(
                         reference, one.line(), one.business(), OptionalLong.empty(), one.amountMinor(), one.currency());
-                open(FundResult.UNKNOWN, finding);
+                open(DiscrepancyKind.FUND_UNKNOWN, finding);
             }
         }
     }
@@ -192,7 +179,7 @@ final class FundCheck {
         if (money.rows() == 0) {
             boolean isDue = settled != 0 && RefundState.of(row.status()) == RefundState.COMPLETED;
             if (isDue && hasNextDay) {
-                open(FundResult.MISSING, finding);
+                open(DiscrepancyKind.FUND_MISSING, finding);
             } else if (isDue) {
                 counter.accept("fund-pending");
             }
@@ -202,12 +189,12 @@ final class FundCheck {
         boolean isSame = money.sumMinor() == settled
                 || row.kind() == RowKind.REFUND && Math.abs(money.sumMinor() - minor(net.get())) <= booked.rows();
         if (!isSame) {
-            open(FundResult.DIFFERS, finding);
+            open(DiscrepancyKind.FUND_DIFFERS, finding);
         } else if (row.kind() == RowKind.PAY && booked.fee().isPresent() && !isFeeTaken(fee, moved, booked.rows())) {
             long taken = moved.getOrDefault(RowKind.FEE, NOTHING).sumMinor();
             OptionalLong stated = OptionalLong.of(-minor(fee));
             open(
-                    FundResult.FEE,
+                    DiscrepancyKind.FUND_FEE,
                     new Findings.Fund(reference, row.line(), row.ids().order(), stated, taken, row.currency()));
         } else {
             counter.accept("fund-matched");
@@ -227,10 +214,10 @@ final class FundCheck {
 
     /** Fund statements are always in CNY. */
     private static long minor(BigDecimal major) {
-        return major.movePointRight(2).setScale(0, RoundingMode.HALF_UP).longValueExact();
+        return Amounts.minor(major, "CNY");
     }
 
-    private void open(FundResult result, Findings.Fund finding) {
+    private void open(DiscrepancyKind result, Findings.Fund finding) {
         counter.accept(result.code());
         found.add(result.code() + finding.reference());
         tracker.open(findings.fund(result, finding));

@@ -3,36 +3,19 @@ package tallygate.gateway.reconcile.run;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.MatchResult;
-import tallygate.gateway.reconcile.recovery.InquiryProcessor;
 import tallygate.gateway.task.TaskId;
 
 /** Accessors across the {@link MatchResult} types. */
 final class MatchResults {
     /** The discrepancy kinds that a run opens and may therefore resolve. */
-    static final Set<String> CODES = Set.of(
-            "callback-missing",
-            "task-failed",
-            "amount-short",
-            "amount-over",
-            "currency-or-unit",
-            "paid-twice",
-            "paid-elsewhere",
-            "paid-after-close",
-            "effect-missing",
-            "order-failed",
-            "refund-unknown",
-            "refund-without-payment",
-            "refund-under-way",
-            "refund-failed",
-            "refunded-too-much",
-            "status-over",
-            "dispute-unknown",
-            "contradiction",
-            "not-understood",
-            "bank-miss",
-            "refund-miss",
-            InquiryProcessor.UNKNOWN);
+    static final Set<String> CODES = Stream.of(DiscrepancyKind.values())
+            .filter(DiscrepancyKind::isOfRow)
+            .map(DiscrepancyKind::code)
+            .collect(Collectors.toUnmodifiableSet());
 
     private MatchResults() {}
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.OrderStore;
 import tallygate.gateway.reconcile.ShopOrder;
@@ -60,7 +61,7 @@ record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTrac
             orders.markVerified(verified);
             page = orders.unverified(account.source(), numbers.getLast(), PAGE);
         }
-        tracker.settleGone(Findings.ORDER_UNPAID, period, _ -> true, found);
+        tracker.settleGone(DiscrepancyKind.ORDER_UNPAID, period, _ -> true, found);
     }
 
     /** Another currency, and instalments with a deadline, are judged with the payment's row. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.ReportStore;
@@ -184,7 +185,7 @@ public final class Payouts {
             }
         }
         tracker.settleGone(
-                Findings.PAYOUT_GAP,
+                DiscrepancyKind.PAYOUT_GAP,
                 period,
                 reference -> payouts.stream().anyMatch(payout -> reference.endsWith(Findings.payoutSuffix(payout))),
                 found);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.AgreedFee;
@@ -66,6 +67,11 @@ final class RowMatcher {
     }
 
     MatchResult match(StatementRow row, Context known) {
+        OptionalLong other = known.related().otherAmount();
+        if (row.kind().isSummed() && other.isPresent()) {
+            return new MatchResult.Contradiction(
+                    Sentence.of("contradiction.row", Amounts.text(other.getAsLong(), row.currency())));
+        }
         return switch (row.kind()) {
             case PAY -> payment(row, known);
             case REFUND -> refund(row, known);
@@ -97,9 +103,7 @@ final class RowMatcher {
     }
 
     private MatchResult payment(StatementRow row, Context known) {
-        if (known.related().otherAmount().isPresent()) {
-            return contradiction(row, known.related());
-        }
+
         Optional<LocalPayment> local = task(row, known);
         if (local.isEmpty() && known.related().parts().isUndone()) {
             return new MatchResult.Reversed();
@@ -143,11 +147,6 @@ final class RowMatcher {
                 : compared;
     }
 
-    private static MatchResult contradiction(StatementRow row, RelatedMovements related) {
-        return new MatchResult.Contradiction(Sentence.of(
-                "contradiction.row", Amounts.text(related.otherAmount().orElse(0), row.currency())));
-    }
-
     private MatchResult matched(StatementRow row, Context known, TaskId task) {
         if (fees.isEmpty()) {
             return matched(row, task);
@@ -176,9 +175,7 @@ final class RowMatcher {
 
     private MatchResult refund(StatementRow row, Context known) {
         RelatedMovements related = known.related();
-        if (related.otherAmount().isPresent()) {
-            return contradiction(row, related);
-        }
+
         if (related.paidMinor().isPresent()
                 && related.refundedMinor() > related.paidMinor().getAsLong()) {
             return new MatchResult.RefundedTooMuch(related.paidMinor().getAsLong(), related.refundedMinor());

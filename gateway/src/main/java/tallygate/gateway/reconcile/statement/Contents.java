@@ -10,5 +10,7 @@ public enum Contents {
     PAYOUTS,
     BALANCES,
     /** The shop's own orders. */
-    ORDERS
+    ORDERS,
+    /** The activity is payments only: refunds and disputes have no rows or dates. */
+    PAYMENTS_ONLY
 }

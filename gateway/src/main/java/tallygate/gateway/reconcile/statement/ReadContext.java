@@ -102,6 +102,11 @@ public final class ReadContext {
         sink.order(order);
     }
 
+    public void skipOrder() {
+        rows++;
+        sink.skipOrder();
+    }
+
     public void declare(Set<Contents> ofReport) {
         contents.addAll(ofReport);
     }

@@ -21,6 +21,9 @@ public interface RowSink {
 
     default void order(OrderRow order) {}
 
+    /** An order whose status is unknown, such as a draft. */
+    default void skipOrder() {}
+
     /** Reports the upload's days after its last row. */
     default void finish(FileDays days) {}
 }

@@ -76,7 +76,7 @@ class FundCheckTest extends ReconcileRig {
 
         Settled settled = new PeriodReports(
                         rig().stores().reconciliation(), rig().stores().ledger())
-                .of(account(Account.RecoveryMode.NEVER), Period.of(DAY))
+                .refresh(account(Account.RecoveryMode.NEVER), Period.of(DAY))
                 .settled()
                 .getFirst();
 
@@ -161,11 +161,14 @@ class FundCheckTest extends ReconcileRig {
     void reportsBalanceGapsWithinAndBetweenDays() throws Exception {
         fund(DAY, List.of(PAID, FEE.replace("1087.94", "1080.00")), "2", "1", "88.00", "1", "0.06");
         run();
-        assertThat(discrepancies()).containsExactly("fund-balance fund:F2");
+        assertThat(discrepancies()).containsExactly("fund-balance balance:2026-05-02:closing:column:CNY");
         String next = StatementFixtures.wechatMoved("2026-05-03 10:00:00", "", "F5", "提现", "支出", "1.00 1078.00");
         fund(DAY.plusDays(1), List.of(next), "1", "0", "0.00", "1", "1.00");
         run(DAY.plusDays(1), Account.RecoveryMode.NEVER);
-        assertThat(discrepancies()).containsExactly("fund-balance fund:F2", "fund-balance fund:F5");
+        assertThat(discrepancies())
+                .containsExactly(
+                        "fund-balance balance:2026-05-02:closing:column:CNY",
+                        "fund-balance balance:2026-05-03:opening:column:CNY");
     }
 
     @Test
@@ -200,5 +203,12 @@ class FundCheckTest extends ReconcileRig {
                         .getBytes(StatementFixtures.GBK));
         assertThat(reconciliation().run(alipay, DAY, false).rows()).containsEntry("fund-matched", 2L);
         assertThat(discrepancies()).noneMatch(found -> found.startsWith("fund"));
+    }
+
+    @Test
+    void acceptsAnyOrderWithinOneSecond() throws Exception {
+        fund(DAY, List.of(FEE, PAID), "2", "1", "88.00", "1", "0.06");
+        run();
+        assertThat(discrepancies()).isEmpty();
     }
 }

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
+import tallygate.gateway.discrepancy.DiscrepancyQuery;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.LocalizedText;
@@ -444,7 +447,7 @@ class MonthEndTest extends ReconcileRig {
     }
 
     private PeriodReport report(Account account) {
-        return new PeriodReports(rig().stores().reconciliation(), rig().stores().ledger()).of(account, MONTH);
+        return new PeriodReports(rig().stores().reconciliation(), rig().stores().ledger()).refresh(account, MONTH);
     }
 
     private TaskId carrier(String effect) {
@@ -578,5 +581,36 @@ class MonthEndTest extends ReconcileRig {
         assertThat(rig().number("SELECT COUNT(*) FROM async_task"))
                 .as("nothing is recovered")
                 .isEqualTo(7);
+    }
+
+    @Test
+    void aCurrencyThatIsConvertedAtOnceHasABalanceOfZero() throws Exception {
+        PeriodReport report =
+                close(reconciliation(), account(new StatementFormat.PayPal(), Account.RecoveryMode.NEVER), """
+                    Date,Time,TimeZone,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Balance
+                    2026-05-02,10:00:00,GMT,General Currency Conversion,Completed,USD,-48.00,0.00,-48.00,A2,0.00
+                    2026-05-02,10:00:00,GMT,Express Checkout Payment,Completed,USD,50.00,-2.00,48.00,A1,48.00
+                    """);
+        assertThat(report.settled().getFirst().balance().difference()).contains(new BigDecimal("0.00"));
+        assertThat(report.totals()).containsEntry("USD settled.closing", new BigDecimal("0.00"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4, 5})
+    void aDisputeOrReversalUnderTwoIdsCanBeAccepted(int repeated) throws Exception {
+        bookEveryKind(false);
+        List<String> rows = everyKindOfRow(false).subList(0, 6);
+        close(
+                reconciliation(),
+                STRIPE,
+                HEADER + String.join("", rows) + rows.get(repeated).replace("txn_", "txn_x"));
+        assertThat(discrepancies()).singleElement().asString().startsWith("contradiction");
+
+        DiscrepancyStore store = rig().stores().reconciliation().discrepancies();
+        store.list(DiscrepancyQuery.unsettled(1))
+                .forEach(row ->
+                        store.move(row.id(), row.version(), new DiscrepancyMove.Resolve("listed twice"), OPERATOR));
+        reconciliation().run(STRIPE, MONTH, false, Progress.NONE);
+        assertThat(report(STRIPE).days()).flatMap(PeriodReport.Day::reasons).isEmpty();
     }
 }

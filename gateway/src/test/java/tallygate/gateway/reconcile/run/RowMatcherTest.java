@@ -12,11 +12,11 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import tallygate.config.text.Language;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.RelatedMovements;
-import tallygate.gateway.reconcile.recovery.InquiryProcessor;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
@@ -219,11 +219,11 @@ class RowMatcherTest {
                 new MatchResult.RefundMiss(3),
                 new MatchResult.NotUnderstood("mystery"),
                 new MatchResult.BankMiss(3));
-        assertThat(MatchResults.CODES).contains(InquiryProcessor.UNKNOWN);
+        assertThat(MatchResults.CODES).contains(DiscrepancyKind.OUTCOME_UNKNOWN.code());
         assertThat(held)
                 .extracting(MatchResult::code)
                 .containsExactlyInAnyOrderElementsOf(MatchResults.CODES.stream()
-                        .filter(code -> !code.equals(InquiryProcessor.UNKNOWN))
+                        .filter(code -> !code.equals(DiscrepancyKind.OUTCOME_UNKNOWN.code()))
                         .toList());
         assertThat(held)
                 .extracting(MatchResult::action)

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.Cells;
@@ -56,8 +55,12 @@ public final class OrderListParser implements ReportParser {
                 "open";
             case "closed", "cancelled", "canceled", "voided", "expired", "已关闭", "已取消" -> "closed";
             case "failed", "支付失败" -> "failed";
-            default -> throw cells.invalid(statusColumn, Sentence.of("file.order-status"));
+            default -> "";
         };
+        if (status.isEmpty()) {
+            cells.context().skipOrder();
+            return;
+        }
         String currency = cells.has(totalColumn) && cells.has(currencyColumn) ? cells.currency(currencyColumn) : "";
         long total = currency.isEmpty()
                 ? 0

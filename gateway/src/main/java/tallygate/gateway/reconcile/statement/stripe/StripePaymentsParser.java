@@ -1,10 +1,12 @@
 package tallygate.gateway.reconcile.statement.stripe;
 
+import java.util.Set;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.statement.BadRowException;
 import tallygate.gateway.reconcile.statement.BadStatementException;
 import tallygate.gateway.reconcile.statement.Cells;
 import tallygate.gateway.reconcile.statement.Columns;
+import tallygate.gateway.reconcile.statement.Contents;
 import tallygate.gateway.reconcile.statement.Fee;
 import tallygate.gateway.reconcile.statement.ReadContext;
 import tallygate.gateway.reconcile.statement.RowIds;
@@ -17,6 +19,11 @@ public final class StripePaymentsParser extends StripeParser {
     public StripePaymentsParser(Columns header, ReadContext context) throws BadStatementException {
         super(header, context);
         header.require("Status");
+    }
+
+    @Override
+    public Set<Contents> contents() {
+        return Set.of(Contents.ACTIVITY, Contents.PAYMENTS_ONLY);
     }
 
     @Override

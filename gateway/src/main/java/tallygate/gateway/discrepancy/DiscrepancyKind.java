@@ -1,0 +1,127 @@
+package tallygate.gateway.discrepancy;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What a discrepancy is about. A finding keeps the code as text, because a later version may have stored one that is not here. */
+public enum DiscrepancyKind {
+    CALLBACK_MISSING("callback-missing", Group.PROVIDER_ONLY),
+    REFUND_UNKNOWN("refund-unknown", Group.PROVIDER_ONLY),
+    REFUND_UNDER_WAY("refund-under-way", Group.PROVIDER_ONLY),
+    REFUND_WITHOUT_PAYMENT("refund-without-payment", Group.PROVIDER_ONLY),
+    REFUND_FAILED("refund-failed", Group.PROVIDER_ONLY),
+    DISPUTE_UNKNOWN("dispute-unknown", Group.PROVIDER_ONLY),
+    BANK_MISS("bank-miss", Group.LEDGER_ONLY),
+    REFUND_MISS("refund-miss", Group.LEDGER_ONLY),
+    STATUS_OVER("status-over", Group.LEDGER_ONLY),
+    OUTCOME_UNKNOWN("outcome-unknown", Group.LEDGER_ONLY),
+    AMOUNT_SHORT("amount-short", Group.AMOUNTS_DIFFER),
+    AMOUNT_OVER("amount-over", Group.AMOUNTS_DIFFER),
+    CURRENCY_OR_UNIT("currency-or-unit", Group.AMOUNTS_DIFFER),
+    REFUNDED_TOO_MUCH("refunded-too-much", Group.AMOUNTS_DIFFER),
+    CONTRADICTION("contradiction", Group.AMOUNTS_DIFFER),
+    FUND_DIFFERS("fund-differs", Group.AMOUNTS_DIFFER),
+    FUND_FEE("fund-fee", Group.AMOUNTS_DIFFER),
+    TASK_FAILED("task-failed", Group.ORDER_DISAGREES),
+    PAID_TWICE("paid-twice", Group.ORDER_DISAGREES),
+    PAID_ELSEWHERE("paid-elsewhere", Group.ORDER_DISAGREES),
+    PAID_AFTER_CLOSE("paid-after-close", Group.ORDER_DISAGREES),
+    EFFECT_MISSING("effect-missing", Group.ORDER_DISAGREES),
+    ORDER_FAILED("order-failed", Group.ORDER_DISAGREES),
+    ORDER_UNPAID("order-unpaid", Group.ORDER_DISAGREES),
+    NOT_UNDERSTOOD("not-understood", Group.ROW_NOT_UNDERSTOOD),
+    BALANCE_GAP("balance-gap", Group.BALANCE_DIFFERS),
+    PAYOUT_GAP("payout-gap", Group.BALANCE_DIFFERS),
+    FUND_BALANCE("fund-balance", Group.BALANCE_DIFFERS),
+    FUND_MISSING("fund-missing", Group.BALANCE_DIFFERS),
+    FUND_UNKNOWN("fund-unknown", Group.BALANCE_DIFFERS),
+    AMOUNT_UNKNOWN("amount-unknown", Group.LEDGER),
+    AMOUNT_CONFLICT("amount-conflict", Group.LEDGER),
+    ORDER_CONFLICT("order-conflict", Group.LEDGER),
+    ORDER_LATE("order-late", Group.LEDGER),
+    UNBOOKED_EVENT("unbooked-event", Group.LEDGER),
+    BOOKED_BY_HAND("booked-by-hand", Group.LEDGER),
+    BOOKING_FAILED("booking-failed", Group.LEDGER),
+    CORRECTION_UNDELIVERED("correction-undelivered", Group.LEDGER),
+    LEDGER_DIFFERS("ledger-differs", Group.LEDGER),
+    NOT_ROUTED("not-routed", Group.ROUTES),
+    NO_ORDER("no-order", Group.ROUTES),
+    COPY_HELD("copy-held", Group.ROUTES),
+    NOT_SELECTED("not-selected", Group.ROUTES),
+    SELECTION_CONFLICT("selection-conflict", Group.ROUTES),
+    SIGNATURE_STALE("signature-stale", Group.ROUTES),
+    WEBHOOK_MISSING("webhook-missing", Group.ROUTES);
+
+    /** The six differences between statements and books, and then two groups for operators. */
+    public enum Group {
+        PROVIDER_ONLY,
+        LEDGER_ONLY,
+        AMOUNTS_DIFFER,
+        ORDER_DISAGREES,
+        ROW_NOT_UNDERSTOOD,
+        BALANCE_DIFFERS,
+        LEDGER,
+        ROUTES;
+
+        public String code() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        public boolean isOfStatements() {
+            return this != LEDGER && this != ROUTES;
+        }
+    }
+
+    private final String code;
+    private final Group group;
+
+    DiscrepancyKind(String code, Group group) {
+        this.code = code;
+        this.group = group;
+    }
+
+    public static Optional<DiscrepancyKind> of(String code) {
+        return Stream.of(values()).filter(kind -> kind.code.equals(code)).findFirst();
+    }
+
+    /** The code under which people see it: its group's if it is one of the six, otherwise its own. */
+    public static String shownAs(String code) {
+        return of(code).map(DiscrepancyKind::group)
+                .filter(Group::isOfStatements)
+                .map(Group::code)
+                .orElse(code);
+    }
+
+    /** The stored codes that a filter means, whether it names a group or a kind. */
+    public static List<String> selectedBy(String filter) {
+        List<String> ofGroup = Stream.of(values())
+                .filter(kind -> kind.group.code().equals(filter))
+                .map(DiscrepancyKind::code)
+                .toList();
+        return ofGroup.isEmpty() ? List.of(filter) : ofGroup;
+    }
+
+    /** As stored, and in the API and metrics. */
+    public String code() {
+        return code;
+    }
+
+    public Group group() {
+        return group;
+    }
+
+    /** A path under {@code docs/en/runbooks}. */
+    public String runbook() {
+        return "discrepancies.md#" + (group.isOfStatements() ? "statements" : group.code());
+    }
+
+    /** Whether matching a statement row decides it, and may therefore resolve it. */
+    public boolean isOfRow() {
+        return group.isOfStatements()
+                && group != Group.BALANCE_DIFFERS
+                && !Set.of(FUND_DIFFERS, FUND_FEE, ORDER_UNPAID).contains(this);
+    }
+}
