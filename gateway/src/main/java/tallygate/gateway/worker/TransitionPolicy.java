@@ -63,7 +63,8 @@ public final class TransitionPolicy {
                         random);
             case Outcome.Park park -> park(park, task, rules, random);
             case Outcome.Permanent(String error) ->
-                new TaskTransition.Fail(task.lease(), LastOutcome.REFUSED, ErrorText.of("permanent: " + error));
+                new TaskTransition.Fail(
+                        task.lease(), known(task, LastOutcome.REFUSED), ErrorText.of("permanent: " + error));
         };
     }
 
@@ -109,6 +110,11 @@ public final class TransitionPolicy {
                 "receiver unavailable: the circuit breaker of route " + route.name() + " is open");
     }
 
+    /** A refusal says nothing about an earlier attempt that may have been applied. */
+    private static LastOutcome known(LeasedTask task, LastOutcome latest) {
+        return task.lastOutcome() == LastOutcome.UNKNOWN || task.crashes() > 0 ? LastOutcome.UNKNOWN : latest;
+    }
+
     private static TaskTransition retryOrFail(
             LastOutcome latest,
             String error,
@@ -116,9 +122,7 @@ public final class TransitionPolicy {
             LeasedTask task,
             RetryPolicy rules,
             RandomGenerator random) {
-        // A refusal says nothing about an earlier attempt that may have been applied.
-        LastOutcome known =
-                task.lastOutcome() == LastOutcome.UNKNOWN || task.crashes() > 0 ? LastOutcome.UNKNOWN : latest;
+        LastOutcome known = known(task, latest);
         Optional<Duration> next = rules.delay(task.retryCount(), latest, notBefore, random);
         if (next.isPresent()
                 && rules.deadline()
@@ -143,7 +147,7 @@ public final class TransitionPolicy {
         Duration requested = parked.delay();
         WaitPolicy waits = rules.waits();
         Duration left = waits.deadline().minus(task.age());
-        if (left.isNegative() || left.isZero()) {
+        if (!left.isPositive()) {
             String error = "has waited longer than " + waits.deadline() + ", so this counts as an attempt: " + reason;
             return retryOrFail(LastOutcome.REFUSED, error, Optional.empty(), task, rules, random);
         }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tallygate.callback.PaymentFacts;
 import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.ledger.Fact.Admission.State;
 
@@ -563,5 +564,17 @@ class BalanceTest {
             }
         }
         return all;
+    }
+
+    @Test
+    void aPaymentKeepsItsProvisionalOrderWhenOtherPaymentsDisagree() {
+        Balance balance = Balance.of(List.of(
+                effect("paid:a", 1).ids("a", "cart").order("A").build(),
+                effect("paid:b", 1).ids("b", "cart").order("B").build(),
+                effect("paid:c", 1)
+                        .ids("c", "cart")
+                        .order("C", PAYMENT, PaymentFacts.PROVISIONAL_RANK)
+                        .build()));
+        assertThat(balance.orders()).containsEntry("paid:c", "C");
     }
 }

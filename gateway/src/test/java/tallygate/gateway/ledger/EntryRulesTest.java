@@ -227,4 +227,31 @@ class EntryRulesTest {
         }
         return net - refunded;
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "paid:p, paid:p, 0",
+        "payment-reversed:p:paid-correction-1, paid:p, 1",
+        "charged-back:t:d:charged-back-correction-12, charged-back:t:d, 12"
+    })
+    void aKeyNamesItsEffectAndTheNumberOfItsCorrection(String key, String effect, int number) {
+        assertThat(EntryRules.correctedEffect(EffectKey.parse(key))).hasToString(effect);
+        assertThat(EntryRules.correctionNumber(EffectKey.parse(key))).isEqualTo(number);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, -30", "10, -20"})
+    void anOpeningTotalIsDeductedUnlessItRestatesTheAnnouncedOne(long opening, long entered) {
+        assertThat(enter(effect("refunded:old", opening).basis(RUNNING_TOTAL).source(Fact.Source.OPENING)))
+                .isEmpty();
+        assertThat(enter(effect("refunded:new", 30).basis(RUNNING_TOTAL).at(1)))
+                .containsExactly("refunded:new " + entered);
+    }
+
+    @Test
+    void aRefundOfAHeldLivePaymentIsNoTest() {
+        enter(effect("paid:p", 100).mode(Mode.LIVE).state(State.HELD, ""));
+        enter(effect("refunded:r", 30));
+        assertThat(entries).extracting(Entry::isTest).containsExactly(false);
+    }
 }

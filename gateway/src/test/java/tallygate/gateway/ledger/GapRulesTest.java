@@ -124,4 +124,29 @@ class GapRulesTest {
                 .hasSize(2)
                 .noneMatch(Entry::isTest);
     }
+
+    @Test
+    void aSingleRefundCanExceedItsPaymentUnlessACaptureLacksItsAmount() {
+        FactBuilder refund = effect("refunded:r", 1001);
+        assertThat(gaps(paid(), refund)).containsExactly("refunded:r EXCESS_REFUND");
+        assertThat(gaps(paid(), refund, effect("refunded:s"))).containsExactly("refunded:r EXCESS_REFUND");
+        assertThat(gaps(paid(), refund, effect("captured:c"))).isEmpty();
+    }
+
+    @Test
+    void aMovementThatNeedsItsPaymentIsAGapUntilThatComesOrAnOperatorAssignsIt() {
+        FactBuilder refund =
+                effect("refunded:r", 100).announces(new Announcement(Direction.OUT, Announcement.ANY, false, 0));
+        assertThat(gaps(refund)).containsExactly("refunded:r MONEY_OUT");
+        assertThat(gaps(refund, paid())).isEmpty();
+        assertThat(gaps(refund, notice("assigned").source(Source.OPERATOR))).isEmpty();
+    }
+
+    @Test
+    void anotherMovementDoesNotExplainAReversal() {
+        FactBuilder reversal = effect("refund-reversed:r", 100)
+                .reverses("refunded:r")
+                .announces(new Announcement(Direction.IN, Announcement.ANY, false, 0));
+        assertThat(gaps(reversal, effect("refunded:s", 100))).containsExactly("refund-reversed:r MONEY_IN");
+    }
 }

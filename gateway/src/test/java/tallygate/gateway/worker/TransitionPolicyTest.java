@@ -19,12 +19,23 @@ import tallygate.gateway.task.LastOutcome;
 import tallygate.gateway.task.LeasedTask;
 import tallygate.gateway.task.TaskTransition;
 import tallygate.gateway.task.WaitReason;
+import tallygate.gateway.worker.InFlightTask.SkipReason;
+import tallygate.gateway.worker.policy.ProbeRule;
 import tallygate.gateway.worker.policy.RetryPolicy;
+import tallygate.gateway.worker.policy.RouteRules;
 import tallygate.gateway.worker.policy.WaitPolicy;
+import tallygate.gateway.worker.policy.WorkRoute;
 
 class TransitionPolicyTest {
     private static final RetryPolicy EXACT = RetryPolicy.of(RetryPolicy.DEFAULT.backoff(), new Jitter.Share(0));
     private static final Duration YOUNG = Duration.ofSeconds(2);
+    private static final WorkRoute PROBED = new WorkRoute(
+            "orders",
+            "",
+            new StubHandler(_ -> new Outcome.Done("ok")),
+            EXACT,
+            new WorkRoute.Limits(8, 16, Duration.ofMinutes(1)),
+            WorkerRig.probedBy(RouteRules.DEFAULT, new ProbeRule(_ -> Map.of(), Duration.ofMinutes(5), 100, 3, false)));
     private final RandomGenerator random = new SplittableRandom(1);
 
     private TaskTransition after(Outcome outcome, int retryCount) {
@@ -75,6 +86,7 @@ class TransitionPolicyTest {
         LeasedTask task = SampleTasks.after(new AttemptHistory(0, 2, crashes, earlier));
         assertThat(TransitionPolicy.after(new Outcome.Retry("HTTP 503", Optional.empty()), task, EXACT, random))
                 .isEqualTo(new TaskTransition.Retry(task.lease(), Duration.ofSeconds(1), expected, "HTTP 503"));
+        assertThat(failure(new Outcome.Permanent("HTTP 409"), task).outcome()).isEqualTo(expected);
     }
 
     @Test
@@ -169,5 +181,51 @@ class TransitionPolicyTest {
                                 .startsWith("a b c d")
                                 .hasSize(512)
                                 .endsWith("…"));
+    }
+
+    @Test
+    void probesSuccessesAndFailuresThatMayHaveBeenApplied() {
+        LeasedTask last = task(7, YOUNG);
+        assertThat(TransitionPolicy.after(new Outcome.Done("ok"), last, PROBED, random))
+                .isEqualTo(new TaskTransition.Done(last.lease(), Duration.ofMinutes(5)));
+        assertThat(failure(new Outcome.Unknown("timeout"), last).isProbed()).isTrue();
+        assertThat(failure(new Outcome.Permanent("HTTP 400"), last).isProbed()).isFalse();
+    }
+
+    private TaskTransition.Fail failure(Outcome outcome, LeasedTask task) {
+        return (TaskTransition.Fail) TransitionPolicy.after(outcome, task, PROBED, random);
+    }
+
+    @Test
+    void anOpenBreakerUsesNoAttemptUntilItsDeadline() {
+        Duration deadline = RouteRules.Breaker.DEFAULT.deadline();
+        assertThat(unstarted(SkipReason.BREAKER, deadline))
+                .isInstanceOfSatisfying(
+                        TaskTransition.Park.class,
+                        park -> assertThat(park.delay()).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(20)));
+        assertThat(unstarted(SkipReason.BREAKER, deadline.plusMillis(1))).isInstanceOf(TaskTransition.Retry.class);
+    }
+
+    private TaskTransition unstarted(SkipReason reason, Duration age) {
+        var inFlight = new InFlightTask(task(0, age), new RouteQueue(PROBED, () -> 0), 0, 0);
+        inFlight.skipReason = reason;
+        return TransitionPolicy.unstarted(inFlight, Duration.ofSeconds(10), random);
+    }
+
+    @Test
+    void retriesUpToTheDeadlineAndNoLater() {
+        var policy = new RetryPolicy(
+                EXACT.backoff(),
+                EXACT.jitter(),
+                Map.of(),
+                Map.of(),
+                WaitPolicy.DEFAULT,
+                Optional.of(YOUNG.plusSeconds(1)),
+                Duration.ZERO);
+        var outcome = new Outcome.Unknown("timeout");
+        assertThat(TransitionPolicy.after(outcome, task(0, YOUNG), policy, random))
+                .isInstanceOf(TaskTransition.Retry.class);
+        assertThat(TransitionPolicy.after(outcome, task(0, YOUNG.plusMillis(1)), policy, random))
+                .isInstanceOf(TaskTransition.Fail.class);
     }
 }
