@@ -39,6 +39,7 @@ final class BookingFixture implements BookingContext {
         Duration delay = Duration.ZERO;
         int attempts;
         boolean isUncertain;
+        boolean isBookedAfterAttempt;
         Trigger trigger = Trigger.NONE;
         Optional<PaymentEvent> queried = Optional.empty();
 
@@ -197,9 +198,10 @@ final class BookingFixture implements BookingContext {
         row.route = change.route();
         row.queried = Optional.empty();
         row.trigger = Trigger.NONE;
+        row.isBookedAfterAttempt = false;
         switch (change.action()) {
             case KEEP -> {}
-            case RECHECK -> row.trigger = Trigger.RECHECK;
+            case RECHECK -> row.isBookedAfterAttempt = true;
             case DELIVER, REOPEN -> row.setState(TaskStatus.PENDING, WaitReason.NONE);
             case WAIT -> {
                 row.setState(TaskStatus.PENDING, WaitReason.EARLY);

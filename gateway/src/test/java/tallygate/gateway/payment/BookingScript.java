@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.ledger.Report;
 import tallygate.gateway.payment.BookingFixture.Row;
 import tallygate.gateway.payment.PaymentTask.Trigger;
 import tallygate.gateway.task.EventRouting;
@@ -48,6 +49,9 @@ final class BookingScript {
         if (operations.equals("upgrade")) {
             return String.join("; ", fixture.book());
         }
+        if (operations.startsWith("read ")) {
+            return read(fixture.row(operations.substring("read ".length())));
+        }
         for (String operation : operations.split(", ")) {
             second++;
             List<String> words = List.of(operation.split(" +"));
@@ -62,6 +66,18 @@ final class BookingScript {
         }
         boolean isDue = fixture.rows.values().stream().anyMatch(row -> row.trigger != Trigger.NONE);
         return isDue ? String.join("; ", fixture.book()) : "";
+    }
+
+    /** What a rebuild or a worker would learn from the stored row alone. */
+    private static String read(Row row) {
+        PaymentTask task = row.read();
+        Report report = task.fact().report().orElseThrow();
+        String fact = report.effect() + " " + report.amount().orElseThrow().minor() + " "
+                + task.fact().reference().order();
+        return fact.strip()
+                + (row.info().isKeyedByEffect() ? "" : "; keyed by event")
+                + (task.isRejected() ? "; rejected" : "")
+                + (row.info().isFromEarlierVersion() ? "; old format" : "");
     }
 
     private void configure(String route, List<String> settings) {
@@ -185,6 +201,9 @@ final class BookingScript {
     private void attempt(Row row, TaskStatus after, boolean isApplied) {
         start(row);
         row.status = after;
+        if (row.isBookedAfterAttempt) {
+            row.trigger = Trigger.RECHECK;
+        }
         row.isUncertain |= isApplied;
         if (isApplied) {
             applyAtReceiver(row);
