@@ -44,6 +44,7 @@
     <tests.selected>!ci &amp; !full</tests.selected>
     <packaged.selected>smoke</packaged.selected>
     <mysql.phase>none</mysql.phase>
+    <mutation.phase>none</mutation.phase>
     <aot.phase>none</aot.phase>
     <demo-archive.phase>none</demo-archive.phase>
     <!-- Less inlining cuts the work of the JIT compiler. Only Linux knows the flag for huge pages. -->
@@ -102,6 +103,8 @@
     <playwright.version>1.62.0</playwright.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <picocli.version>4.7.7</picocli.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <smithy-jmespath.version>1.74.1</smithy-jmespath.version>
@@ -565,6 +568,7 @@
       <properties>
         <tests.selected>full | scales</tests.selected>
         <packaged.selected>full | scales</packaged.selected>
+        <mutation.phase>verify</mutation.phase>
         <aot.phase>pre-integration-test</aot.phase>
         <licences.phase>prepare-package</licences.phase>
         <sbom.phase>prepare-package</sbom.phase>
@@ -578,6 +582,7 @@
       <activation><property><name>test</name></property></activation>
       <properties>
         <tests.selected>any() | none()</tests.selected>
+        <mutation.phase>none</mutation.phase>
         <fuzz.hooks>true</fuzz.hooks>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
@@ -588,6 +593,7 @@
       <properties>
         <tests.selected>any() &amp; none()</tests.selected>
         <packaged.selected>any() | none()</packaged.selected>
+        <mutation.phase>none</mutation.phase>
       </properties>
     </profile>
     <!-- Classes and methods in the random order of a seed. -->

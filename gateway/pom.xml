@@ -290,6 +290,54 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>full</id>
+      <properties>
+        <mutation.classes>tallygate.gateway.ledger.*,*.payment.*Planner,*.payment.TaskScheduler,*.payment.FactSet,*.payment.RouteTasks,*.payment.TaskDraft,*.ingest.Submission,*.worker.TransitionPolicy</mutation.classes>
+        <mutation.tests>tallygate.gateway.ledger.*Test,*.BookingPlannerTest,*.ingest.SubmissionTest,*.TransitionPolicyTest</mutation.tests>
+        <mutation.threshold>93</mutation.threshold>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Mutation testing. PIT's own plugin ignores the toolchain, and Maven may run on an older JDK. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <dependencies>
+              <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>${pitest.version}</version></dependency>
+              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>${pitest-junit5.version}</version></dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>mutation</id>
+                <phase>${mutation.phase}</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>false</skip>
+                  <classpathScope>test</classpathScope>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <arguments combine.self="override">
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>org.pitest.mutationtest.commandline.MutationCoverageReport</argument>
+                    <argument>--targetClasses=${mutation.classes}</argument>
+                    <argument>--targetTests=${mutation.tests}</argument>
+                    <argument>--mutationThreshold=${mutation.threshold}</argument>
+                    <argument>--mutableCodePaths=${project.build.outputDirectory}</argument>
+                    <argument>--sourceDirs=${project.build.sourceDirectory}</argument>
+                    <argument>--reportDir=${project.build.directory}/pit-reports</argument>
+                    <argument>--outputFormats=HTML,XML</argument>
+                    <argument>--threads=1</argument>
+                    <argument>--jvmArgs=-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Djunit.jupiter.execution.parallel.enabled=false</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Another archive carries a Java runtime for the platform of the build. -->
     <profile>
       <id>release</id>

@@ -577,4 +577,12 @@ class BalanceTest {
                         .build()));
         assertThat(balance.orders()).containsEntry("paid:c", "C");
     }
+
+    @Test
+    void anUpgradeKeepsWhatWasDeliveredForAPaymentAndItsCapture() {
+        Fact paid = effect("paid:p", 100).delivered("A").build();
+        FactBuilder capture = effect("captured:c", 0).basis(CORRECTS_PAYMENT).delivered("A");
+        Balance balance = Balance.of(List.of(paid, capture.at(1).build()));
+        assertThat(balance.positions()).extracting(Position::minor).containsExactly(100L, 0L);
+    }
 }
