@@ -39,7 +39,9 @@
 @for(var weekday : DayOfWeek.values())<small>${weekday.getDisplayName(TextStyle.SHORT, context.isChinese() ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH)}</small>@endfor
 @for(int i = 1; i < period.first().getDayOfWeek().getValue(); i++)<span></span>@endfor
 @for(var day : report.days())<a class="${day.status().code()}" href="/statements?day=${day.day().toString()}" title="${String.join(" ", day.reasons().stream().map(listings::say).toList())}" aria-label="${day.day().getDayOfMonth()}, ${day.day().toString()}: ${text.get("day." + day.status().code())}"><span class="st ${List.of("good", "warn", "pending").get(day.status().ordinal())}">${day.day().getDayOfMonth()}</span></a>@endfor
-</div></section>
+</div>
+@for(var line : listings.openDays(report))<p class="note">${line}</p>@endfor
+</section>
 @for(var settled : report.settled())
 !{var currency = settled.currency(); var balance = settled.balance(); var rows = BookListings.address(account, "/rows", period) + "&settled=true&currency=" + currency + "&figure=";}
 <section class="card" aria-label="${text.get("settled", currency)}"><header><h2>${text.get("settled", currency)}</h2><p><span class="st ${List.of("good", "failed", "warn").get(balance.status().ordinal())}">${text.get("balance." + balance.status().code())}</span></p></header>

@@ -63,6 +63,7 @@ class MonthCloseFlowTest {
                 ACTIVITY + charge("A", 50, "50.00,eur", 0) + charge("B", 20, "20.00,eur", 2));
         assertThat(gateway.receiver().requests("/orders")).isEmpty();
         assertThat(open()).isEmpty();
+        assertThat(month().path("inTransit").findValuesAsText("amount")).containsExactly("70.00");
 
         gateway.reload(CONFIG.formatted(", opened: " + day(1), "recover: statement"));
         run();
@@ -392,5 +393,58 @@ class MonthCloseFlowTest {
         run();
         assertThat(imported.findPath("skippedOrders").asInt()).isOne();
         assertThat(open()).map(one -> one.path("bizId").asText()).containsExactly("B");
+    }
+
+    @Test
+    void anAgreeingBalanceExplainsAPayoutWithAReleasedReserve() throws Exception {
+        pay("A", 4500, "eur", 0);
+        pay("B", 2000, "eur", 1);
+        upload(
+                "activity",
+                ACTIVITY + charge("A", 45, "45.00,eur", 0).replace("po_1", "po_9") + charge("B", 20, "20.00,eur", 1));
+        upload("payouts", payout(24));
+        assertThat(month().at("/payouts/0/status").asText()).isEqualTo("unchecked");
+        assertThat(sheet("journal")).isNotEmpty().allMatch(line -> line.contains("Provisional"));
+
+        upload("summary", summary(first, 5, day(3), 44));
+        assertThat(openKinds()).isEmpty();
+        assertThat(month().at("/payouts/0/status").asText()).isEqualTo("explained");
+        assertThat(month().at("/payouts/0/parts/carried").asText()).isEqualTo("5.00");
+    }
+
+    @Test
+    void theJournalHasEachPayoutAndAnAcceptedGap() throws Exception {
+        pay("A", 4500, "eur", 0);
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        upload(
+                "payouts",
+                payout(44)
+                        + "po_0,%1$s 00:00:00,eur,6.00,0.00,6.00,payout,txn_p0,,%1$s 00:00:00,paid,TRACE6\n"
+                                .formatted(day(1)));
+        upload("summary", summary(first, 10, day(3), 2));
+        acceptAll();
+
+        assertThat(sheet("journal"))
+                .noneMatch(line -> line.contains("Provisional"))
+                .map(line -> line.replaceFirst(",EUR,\".*\"", ""))
+                .containsExactly(
+                        day(3) + ",Balance at shop,42.00,,,",
+                        day(3) + ",4400,,45.00,,",
+                        day(3) + ",Payment fees,1.00,,,",
+                        day(3) + ",Other movements,2.00,,,",
+                        day(1) + ",Bank,6.00,,po_0,TRACE6",
+                        day(1) + ",Balance at shop,,6.00,po_0,TRACE6",
+                        day(3) + ",Bank,44.00,,po_1,TRACE7",
+                        day(3) + ",Balance at shop,,44.00,po_1,TRACE7");
+    }
+
+    @Test
+    void aPaymentsExportLeavesRefundsUnknown() throws Exception {
+        upload("unified_payments", """
+            id,Created date (UTC),Amount,Amount Refunded,Currency,Fee,Status
+            ch_A,%s 10:00:00,170.00,170.00,eur,2.80,Refunded
+            """.formatted(first));
+        assertThat(month().at("/settled/0/figures").toString())
+                .isEqualTo("{\"collected\":\"170.00\",\"fees\":\"-2.80\"}");
     }
 }

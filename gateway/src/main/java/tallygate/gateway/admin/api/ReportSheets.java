@@ -8,11 +8,14 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,12 +25,15 @@ import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.Spreadsheets.Sheet;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.RowGroup;
+import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.books.Journal;
 import tallygate.gateway.reconcile.books.PeriodReport;
 import tallygate.gateway.reconcile.books.PeriodReports;
@@ -56,23 +62,17 @@ public record ReportSheets(PeriodReports reports, Language language) {
                         row -> row),
                 sheet(
                         "journal",
-                        "day:12 journal-account:28 debit:14 credit:14 currency:10 note:80",
+                        "day:12 journal-account:28 debit:14 credit:14 currency:10 note:80 payout:28 bank-reference:24",
                         () -> report.settled().stream()
-                                .flatMap(settled -> Journal.of(settled).stream())
+                                .flatMap(settled -> journal(report, settled))
                                 .iterator(),
-                        line -> List.of(
-                                period.last(),
-                                account.journal()
-                                        .getOrDefault(
-                                                line.role(), text.get("journal." + line.role(), account.source())),
-                                line.debit().signum() > 0 ? line.debit() : "",
-                                line.debit().signum() < 0 ? line.debit().negate() : "",
-                                line.currency(),
-                                text.get(
-                                                "journal." + line.entry(),
-                                                account.source(),
-                                                period.sentence().in(language))
-                                        + (report.isComplete() ? "" : " " + text.get("journal.provisional")))),
+                        row -> row),
+                sheet(
+                        "payouts",
+                        "payout:28 day:12 currency:10 collected:14 refunded:14 disputed:14 fees:12 other:12 carried:26"
+                                + " expected:14 paid-out:14 difference:12 status:12 note:90 bank-reference:24",
+                        () -> report.payouts().iterator(),
+                        this::payout),
                 sheet(
                         "in-transit",
                         "day:12 order:24 figure:14 difference:14 currency:10 transaction:32 note:80",
@@ -87,7 +87,8 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                 item.reason().in(language))),
                 sheet(
                         "accepted",
-                        "day:12 order:24 ledger:14 statement:14 currency:10 accepted-by:16 time:20 reason:50 note:110",
+                        "day:12 order:24 ledger:14 statement:14 currency:10 accepted-by:16 time:20 reason:50 note:110"
+                                + " group:24",
                         () -> report.accepted().iterator(),
                         row -> List.of(
                                 orEmpty(row.finding().day()),
@@ -98,7 +99,17 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                 row.resolvedBy(),
                                 orEmpty(row.resolvedAt().map(time -> local(time, account))),
                                 row.resolution(),
-                                row.finding().sentence().in(language))),
+                                row.finding().sentence().in(language),
+                                group(row.finding()))),
+                sheet(
+                        "statement",
+                        "day:12 time:20 order:24 figure:14 amount:14 currency:10 fees:12 net:14 settled-currency:12"
+                                + " transaction:32 payout:28 result:32 settled-amount:16 provider-type:28",
+                        () -> Stream.concat(
+                                        reports.rows(account, period, _ -> true).map(row -> statementRow(row, account)),
+                                        reports.transfers(account, period).map(row -> fundRow(row, account)))
+                                .iterator(),
+                        row -> row),
                 sheet(
                         "entries",
                         "time:20 order:24 figure:14 amount:14 currency:10 payment:32 effect:48 delivery:14",
@@ -114,27 +125,23 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                 entry.effectKey(),
                                 text.get("delivery." + entry.delivery().code()))),
                 sheet(
-                        "statement",
-                        "day:12 time:20 order:24 figure:14 amount:14 currency:10 fees:12 net:14 settled-currency:12"
-                                + " transaction:32 payout:28 result:32 settled-amount:16",
-                        () -> reports.rows(account, period, _ -> true, Optional.empty()),
-                        stored -> {
-                            RowGroup row = RowGroup.of(stored);
-                            return List.of(
-                                    stored.day(),
-                                    local(stored.row().occurredAt(), account),
-                                    stored.row().ids().order(),
-                                    text.get("figure." + row.category().code()),
-                                    Amounts.scaled(row.amount(), row.currency()),
-                                    row.currency(),
-                                    settled(row.fees().negate(), row),
-                                    settled(row.net(), row),
-                                    row.settledCurrency(),
-                                    stored.row().ids().transaction(),
-                                    row.settlement().payout(),
-                                    MatchResult.label(stored.result()).in(language),
-                                    settled(row.settled(), row));
-                        }),
+                        "later",
+                        "time:20 order:24 amount:14 currency:10 closed:14 now:14 note:70",
+                        () -> later(report).iterator(),
+                        row -> row),
+                sheet(
+                        "sources",
+                        "file:70 from:12 through:12 imported-by:16 time:20 sha256:68",
+                        () -> reports.store()
+                                .sourceFiles(account.source(), period)
+                                .iterator(),
+                        file -> List.of(
+                                file.name(),
+                                file.days().first(),
+                                file.days().last(),
+                                file.importedBy(),
+                                local(file.importedAt(), account),
+                                file.sha256())),
                 sheet(
                         "fees",
                         "day:12 order:24 figure:14 fees:12 currency:10 transaction:32 payout:28 result:32",
@@ -153,15 +160,6 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                     MatchResult.label(stored.result()).in(language));
                         }),
                 sheet(
-                        "payouts",
-                        "payout:28 day:12 currency:10 collected:14 refunded:14 disputed:14 fees:12 other:12 carried:26"
-                                + " expected:14 paid-out:14 difference:12 status:12 note:90 bank-reference:24",
-                        () -> report.payouts().iterator(),
-                        this::payout),
-                discrepancies(DiscrepancyQuery.unsettled(1)
-                        .ofAccount(account.source())
-                        .ofDays(period.first(), period.last())),
-                sheet(
                         "days",
                         "day:12 status:16 note:100",
                         () -> report.days().iterator(),
@@ -171,24 +169,81 @@ public record ReportSheets(PeriodReports reports, Language language) {
                                 day.reasons().stream()
                                         .map(reason -> reason.in(language))
                                         .collect(Collectors.joining(" ")))),
-                sheet(
-                        "sources",
-                        "file:70 from:12 through:12 imported-by:16 time:20 sha256:68",
-                        () -> reports.store()
-                                .sourceFiles(account.source(), period)
-                                .iterator(),
-                        file -> List.of(
-                                file.name(),
-                                file.days().first(),
-                                file.days().last(),
-                                file.importedBy(),
-                                local(file.importedAt(), account),
-                                file.sha256())),
-                sheet(
-                        "later",
-                        "time:20 order:24 amount:14 currency:10 closed:14 now:14 note:70",
-                        () -> later(report).iterator(),
-                        row -> row));
+                discrepancies(DiscrepancyQuery.unsettled(1)
+                        .ofAccount(account.source())
+                        .ofDays(period.first(), period.last())));
+    }
+
+    private Stream<List<Object>> journal(PeriodReport report, Settled settled) {
+        Account account = report.account();
+        String caveat = !report.isComplete()
+                ? text().get("journal.provisional")
+                : settled.reachesClosingBalance() ? "" : text().get("journal.unchecked");
+        Map<String, String> references = new HashMap<>();
+        report.payouts()
+                .forEach(payout -> references.put(payout.id(), payout.record().bankReference()));
+        return Journal.of(settled, report.period().last()).stream().map(line -> {
+            String entry =
+                    Set.of("payouts", "funds", "unexplained").contains(line.figure()) ? line.figure() : "activity";
+            String note = text().get(
+                            "journal." + entry,
+                            account.source(),
+                            report.period().sentence().in(language));
+            BigDecimal debit = Amounts.scaled(line.debit(), settled.currency());
+            return List.of(
+                    line.day(),
+                    account.journal().getOrDefault(line.role(), text().get("journal." + line.role(), account.source())),
+                    debit.signum() > 0 ? debit : "",
+                    debit.signum() < 0 ? debit.negate() : "",
+                    settled.currency(),
+                    (note + " " + caveat).strip(),
+                    line.payout(),
+                    references.getOrDefault(line.payout(), ""));
+        });
+    }
+
+    private List<Object> statementRow(StoredStatementRow stored, Account account) {
+        RowGroup row = RowGroup.of(stored);
+        return List.of(
+                stored.day(),
+                local(stored.row().occurredAt(), account),
+                stored.row().ids().order(),
+                text().get("figure." + row.category().code()),
+                Amounts.scaled(row.amount(), row.currency()),
+                row.currency(),
+                settled(row.fees().negate(), row),
+                settled(row.net(), row),
+                row.settledCurrency(),
+                stored.row().ids().transaction(),
+                row.settlement().payout(),
+                MatchResult.label(stored.result()).in(language),
+                settled(row.settled(), row),
+                stored.row().status());
+    }
+
+    private List<Object> fundRow(FundStore.Movement row, Account account) {
+        BigDecimal amount = Amounts.major(row.amountMinor(), row.currency());
+        return List.of(
+                account.dayOf(row.occurredAt()),
+                local(row.occurredAt(), account),
+                "",
+                text().get("figure." + Category.of(row.kind()).code()),
+                amount,
+                row.currency(),
+                Amounts.major(0, row.currency()),
+                amount,
+                row.currency(),
+                row.flow(),
+                "",
+                text().get("settled.funds"),
+                amount,
+                "");
+    }
+
+    private String group(DiscrepancyFinding finding) {
+        Messages labels = Messages.of("console", language);
+        String key = "discrepancy-kind." + DiscrepancyKind.shownAs(finding.kind());
+        return labels.has(key) ? labels.get(key) : finding.kind();
     }
 
     /** What has come since the period was closed. */
@@ -229,7 +284,7 @@ public record ReportSheets(PeriodReports reports, Language language) {
         return sheet(
                 "discrepancies",
                 "day:12 account:14 order:24 kind:22 ledger:14 statement:14 currency:10 note:110 reference:32 status:10"
-                        + " owner:14 id:8",
+                        + " owner:14 id:8 group:24",
                 () -> reports.discrepancies(query),
                 row -> {
                     DiscrepancyFinding finding = row.finding();
@@ -245,7 +300,8 @@ public record ReportSheets(PeriodReports reports, Language language) {
                             finding.reference(),
                             text().get("discrepancy." + row.status().name().toLowerCase(Locale.ROOT)),
                             row.owner(),
-                            row.id());
+                            row.id(),
+                            group(finding));
                 });
     }
 
@@ -260,6 +316,23 @@ public record ReportSheets(PeriodReports reports, Language language) {
         Messages text = text();
         List<List<Object>> rows = new ArrayList<>();
         Consumer<String> note = sentence -> rows.add(List.of("", "", "", "", "", sentence));
+        note.accept(text.get(
+                "lead",
+                report.account().source(),
+                report.period().sentence().in(language),
+                report.account().zoneName()));
+        note.accept(text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies()) + " "
+                + text.get("accepted-count", report.accepted().size()));
+        report.closing()
+                .ifPresent(closing -> note.accept(text.get(
+                        report.changes().isEmpty() ? "closed" : "closed-changed",
+                        closing.closedBy(),
+                        minute(closing.closedAt(), report.account()))));
+        if (!report.isLedgerComplete()) {
+            note.accept(text.get("ledger-incomplete"));
+        }
+        note.accept(text.get("made", minute(now, report.account())));
+        note.accept("");
         for (Settled settled : report.settled()) {
             settled.lines()
                     .forEach((code, amount) -> rows.add(List.of(
@@ -285,23 +358,6 @@ public record ReportSheets(PeriodReports reports, Language language) {
                         ""));
             }
         }
-        note.accept("");
-        note.accept(text.get(
-                "lead",
-                report.account().source(),
-                report.period().sentence().in(language),
-                report.account().zoneName()));
-        note.accept(text.get("verdict", report.completeDays(), report.days().size(), report.openDiscrepancies()) + " "
-                + text.get("accepted-count", report.accepted().size()));
-        report.closing()
-                .ifPresent(closing -> note.accept(text.get(
-                        report.changes().isEmpty() ? "closed" : "closed-changed",
-                        closing.closedBy(),
-                        minute(closing.closedAt(), report.account()))));
-        if (!report.isLedgerComplete()) {
-            note.accept(text.get("ledger-incomplete"));
-        }
-        note.accept(text.get("made", minute(now, report.account())));
         return rows;
     }
 

@@ -118,6 +118,24 @@ public record BookListings(PageContext context, Messages text) {
                 "no-rows");
     }
 
+    /** Why days are not complete. Consecutive days with the same reasons share a line. */
+    public List<String> openDays(PeriodReport report) {
+        List<String> lines = new ArrayList<>();
+        List<PeriodReport.Day> days = report.days();
+        int first = 0;
+        for (int i = 0; i < days.size(); i++) {
+            List<Sentence> reasons = days.get(i).reasons();
+            if (i + 1 == days.size() || !reasons.equals(days.get(i + 1).reasons())) {
+                String span = say(new Period(days.get(first).day(), days.get(i).day()).sentence());
+                reasons.stream()
+                        .reduce(Sentence::then)
+                        .ifPresent(why -> lines.add(text.get("day.open", span, say(why))));
+                first = i + 1;
+            }
+        }
+        return lines;
+    }
+
     Listing inTransit(List<PeriodReports.InTransit> items) {
         return listing(
                 text.get("sheet.in-transit"),
@@ -246,7 +264,8 @@ public record BookListings(PageContext context, Messages text) {
                                         payout.isWithdrawal()
                                                 ? "–"
                                                 : money(
-                                                        Optional.of(payout.expected())
+                                                        Optional.of(payout.expected()
+                                                                        .subtract(payout.carried()))
                                                                 .filter(_ -> payout.hasRows()),
                                                         payout.currency())),
                                 Cell.of(money(payout.amount(), payout.currency())),

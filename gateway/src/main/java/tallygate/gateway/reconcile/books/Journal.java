@@ -1,59 +1,72 @@
 package tallygate.gateway.reconcile.books;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import tallygate.gateway.reconcile.Category;
+import tallygate.gateway.reconcile.run.Balance;
 import tallygate.gateway.reconcile.statement.Amounts;
 
-/** A period as balanced double entries: one for its activity and one for its payouts, per settled currency. */
+/** The lines of {@link Settled} as balanced double entries: one for the period's activity, and one for each payout. */
 public final class Journal {
+    /** The account that each line is posted to. The other lines are sums and payouts. */
+    private static final Map<String, String> ROLES = Map.of(
+            "collected",
+            "sales",
+            "refunded",
+            "refunds",
+            "disputed",
+            "disputes",
+            "fees",
+            "fees",
+            "other",
+            "other",
+            "funds",
+            "other",
+            "unexplained",
+            "other");
+
     /**
-     * @param entry activity or payouts
+     * @param figure the code of its line in {@link Settled#lines}
      * @param role of the account, as in the {@code journal} settings
      * @param debit negative for a credit
+     * @param payout its id; empty for activity
      */
-    public record Line(String entry, String role, BigDecimal debit, String currency) {}
+    public record Line(LocalDate day, String figure, String role, BigDecimal debit, String payout) {}
 
     private Journal() {}
 
     /** What is unknown is left out. */
-    public static List<Line> of(Settled settled) {
-        String currency = settled.currency();
+    public static List<Line> of(Settled settled, LocalDate lastDay) {
+        Balance balance = settled.balance();
         List<Line> lines = new ArrayList<>();
-        for (Category category : Settled.PARTS) {
-            settled.figure(category)
-                    .ifPresent(amount -> lines.add(new Line(
-                            "activity",
-                            role(category),
-                            rounded(amount, currency).negate(),
-                            currency)));
+        // Fees can have extra decimals. Rounding the running balance, not each line, ends at the provider's closing
+        // balance.
+        BigDecimal start = balance.opening()
+                .map(opening -> opening.amount().add(balance.payouts()))
+                .orElse(BigDecimal.ZERO);
+        BigDecimal exact = start;
+        BigDecimal posted = start;
+        for (var line : settled.lines().entrySet()) {
+            String role = ROLES.get(line.getKey());
+            if (role != null && line.getValue().isPresent()) {
+                exact = exact.add(line.getValue().get());
+                BigDecimal next = exact.setScale(Amounts.decimals(settled.currency()), RoundingMode.HALF_UP);
+                lines.add(new Line(lastDay, line.getKey(), role, posted.subtract(next), ""));
+                posted = next;
+            }
         }
-        BigDecimal net = lines.stream()
-                .map(Line::debit)
-                .reduce(BigDecimal.ZERO, BigDecimal::add)
-                .negate();
-        lines.addFirst(new Line("activity", "balance", net, currency));
-        settled.figure(Category.PAYOUTS).ifPresent(amount -> {
-            lines.add(new Line(
-                    "payouts", role(Category.PAYOUTS), rounded(amount, currency).negate(), currency));
-            lines.add(new Line("payouts", "balance", rounded(amount, currency), currency));
-        });
+        lines.addFirst(new Line(lastDay, "net", "balance", posted.subtract(start), ""));
+        if (settled.figure(Category.PAYOUTS).isPresent()) {
+            for (Balance.Transfer payout : balance.transfers()) {
+                lines.add(new Line(
+                        payout.day(), "payouts", "bank", payout.amount().negate(), payout.payout()));
+                lines.add(new Line(payout.day(), "payouts", "balance", payout.amount(), payout.payout()));
+            }
+        }
         return lines.stream().filter(line -> line.debit().signum() != 0).toList();
-    }
-
-    private static BigDecimal rounded(BigDecimal amount, String currency) {
-        return Amounts.major(Amounts.minor(amount, currency), currency);
-    }
-
-    private static String role(Category category) {
-        return switch (category) {
-            case COLLECTED -> "sales";
-            case REFUNDED -> "refunds";
-            case DISPUTED -> "disputes";
-            case FEES -> "fees";
-            case OTHER -> "other";
-            case PAYOUTS -> "bank";
-        };
     }
 }

@@ -32,6 +32,7 @@ import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.CompletenessCertificate;
+import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.LocalPayment;
 import tallygate.gateway.reconcile.MatchResult;
 import tallygate.gateway.reconcile.ReportStore;
@@ -80,11 +81,7 @@ public final class PeriodReports {
         List<Payout> payouts = payouts(account).of(period).stream()
                 .filter(payout -> period.contains(payout.day()))
                 .toList();
-        List<Settled> settled = settled(
-                new Balances(stores, account, period),
-                groups,
-                files.stream().anyMatch(StatementStore.StoredFile::hasMovements),
-                arePayoutsKnown(files, payouts));
+        List<Settled> settled = settled(new Balances(stores, account, period), groups, unlistedFigures(files, payouts));
         return new PeriodReport(
                 account,
                 period,
@@ -109,6 +106,24 @@ public final class PeriodReports {
         return stores.reports();
     }
 
+    /** The figures that these files may not list in full. */
+    private static Set<Category> unlistedFigures(List<StatementStore.StoredFile> files, List<Payout> payouts) {
+        Map<LocalDate, Boolean> hasOnlyPayments = files.stream()
+                .filter(file -> file.hasMovements() && !file.isFund())
+                .collect(Collectors.toMap(
+                        StatementStore.StoredFile::day,
+                        file -> file.contents().contains(Contents.PAYMENTS_ONLY),
+                        Boolean::logicalAnd));
+        Set<Category> unlisted = new HashSet<>(hasOnlyPayments.isEmpty() ? Settled.PARTS : List.of());
+        if (hasOnlyPayments.containsValue(true)) {
+            unlisted.addAll(List.of(Category.REFUNDED, Category.DISPUTED, Category.OTHER));
+        }
+        if (!arePayoutsKnown(files, payouts)) {
+            unlisted.add(Category.PAYOUTS);
+        }
+        return unlisted;
+    }
+
     /** A file lists the payouts and lacks none that is dated in the period, or a user has entered every amount. */
     private static boolean arePayoutsKnown(List<StatementStore.StoredFile> files, List<Payout> payouts) {
         boolean areListed = files.stream().anyMatch(file -> file.contents().contains(Contents.PAYOUTS));
@@ -118,8 +133,7 @@ public final class PeriodReports {
                                 || (areListed && payout.record().day().isEmpty()));
     }
 
-    private static List<Settled> settled(
-            Balances balances, List<RowGroup> groups, boolean hasStatement, boolean arePayoutsKnown) {
+    private static List<Settled> settled(Balances balances, List<RowGroup> groups, Set<Category> unlisted) {
         Map<String, Map<Category, BigDecimal>> sums = new TreeMap<>();
         Set<String> withoutFees = new HashSet<>();
         balances.currencies().forEach(currency -> sums.put(currency, new EnumMap<>(Category.class)));
@@ -141,12 +155,17 @@ public final class PeriodReports {
         return sums.entrySet().stream()
                 .map(sum -> {
                     Balance balance = balances.of(sum.getKey());
-                    return new Settled(
-                            sum.getValue(),
-                            hasStatement,
-                            !withoutFees.contains(sum.getKey()),
-                            arePayoutsKnown || balances.isOfFunds() || balance.status() == Balance.Status.AGREES,
-                            balance);
+                    Set<Category> unknown = new HashSet<>(unlisted);
+                    if (balances.isOfFunds()) {
+                        unknown.remove(Category.PAYOUTS);
+                    } else if (balance.status() == Balance.Status.AGREES && !unknown.contains(Category.COLLECTED)) {
+                        // Statements whose rows give the closing balance lack none.
+                        unknown.clear();
+                    }
+                    if (withoutFees.contains(sum.getKey())) {
+                        unknown.add(Category.FEES);
+                    }
+                    return new Settled(sum.getValue(), unknown, balance);
                 })
                 .toList();
     }
@@ -193,30 +212,32 @@ public final class PeriodReports {
         Period period = report.period();
         Predicate<RowGroup> isBooked =
                 group -> group.kind().sign() != 0 && Category.booked().contains(group.category());
-        Stream<InTransit> onlyListed = stream(rows(
+        Predicate<RowGroup> isOlder = group -> group.result().equals("before-opening");
+        Map<String, Map<Category, BigDecimal>> older = new TreeMap<>();
+        stores.reports().groups(account.source(), period).stream()
+                .filter(isBooked.and(isOlder))
+                .forEach(group -> add(older, group.currency(), group.category(), group.amount()));
+        List<InTransit> items = new ArrayList<>();
+        older.forEach((currency, sums) -> sums.forEach((figure, sum) -> items.add(
+                new InTransit(Optional.empty(), "", "", figure, sum, currency, notBooked("before-opening")))));
+        Predicate<Optional<LocalDate>> isOutside = day -> day.isPresent() && !period.contains(day.get());
+        Stream<InTransit> onlyListed = rows(
                         account,
                         period,
-                        isBooked.and(group -> !AGREEING.contains(group.result())
-                                || group.bookedDay()
-                                        .filter(day -> !period.contains(day))
-                                        .isPresent()),
-                        Optional.empty()))
-                .filter(stored -> stored.task().isEmpty()
-                        || stored.bookedDay()
-                                .filter(day -> !period.contains(day))
-                                .isPresent())
+                        isBooked.and(isOlder.negate())
+                                .and(group -> !AGREEING.contains(group.result()) || isOutside.test(group.bookedDay())))
+                .filter(stored -> stored.task().isEmpty() || isOutside.test(stored.bookedDay()))
                 .map(stored -> item(
                         stored,
                         1,
                         stored.bookedDay()
                                 .map(day -> Sentence.of("transit.booked-on", day))
-                                .orElse(Sentence.of("transit.not-booked", MatchResult.label(stored.result())))));
-        Stream<InTransit> listedOutside = stream(rows(
+                                .orElse(notBooked(stored.result()))));
+        Stream<InTransit> listedOutside = rows(
                         account,
                         period.widened(TRANSIT_DAYS, TRANSIT_DAYS),
                         isBooked.and(group -> !period.contains(group.day())
-                                && group.bookedDay().filter(period::contains).isPresent()),
-                        Optional.empty()))
+                                && group.bookedDay().filter(period::contains).isPresent()))
                 .map(stored -> item(stored, -1, Sentence.of("transit.listed-on", stored.day())));
         Stream<InTransit> unlisted = stores.statements().pooled(account.source(), POOL_MAX).stream()
                 .filter(one -> period.contains(one.day()))
@@ -231,10 +252,10 @@ public final class PeriodReports {
                             local.currency(),
                             Sentence.of("transit.not-listed"));
                 });
-        List<InTransit> items = Stream.of(onlyListed, listedOutside, unlisted)
+        Stream.of(onlyListed, listedOutside, unlisted)
                 .flatMap(Function.identity())
                 .limit(limit)
-                .collect(Collectors.toCollection(ArrayList::new));
+                .forEach(items::add);
         for (PeriodReport.Figures figures : report.currencies()) {
             for (Category category : Category.booked()) {
                 BigDecimal rest = items.stream()
@@ -263,8 +284,8 @@ public final class PeriodReports {
                 reason);
     }
 
-    private static <T> Stream<T> stream(Iterator<T> items) {
-        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(items, 0), false);
+    private static Sentence notBooked(String result) {
+        return Sentence.of("transit.not-booked", MatchResult.label(result));
     }
 
     /** A certificate describes its last run, so later imports, entries and discrepancies override it. */
@@ -376,6 +397,16 @@ public final class PeriodReports {
 
     /** A place in the rows of a period. */
     public record Position(LocalDate day, long file, long line) {}
+
+    /** Withdrawals, transfers and top-ups that only a fund statement lists. */
+    public Stream<FundStore.Movement> transfers(Account account, Period period) {
+        return period.days().stream().flatMap(day -> stores.funds().transfers(account.source(), day).stream());
+    }
+
+    public Stream<StoredStatementRow> rows(Account account, Period period, Predicate<RowGroup> selection) {
+        return StreamSupport.stream(
+                Spliterators.spliteratorUnknownSize(rows(account, period, selection, Optional.empty()), 0), false);
+    }
 
     /** The period's statement rows that the selection accepts, read page by page. Days without such rows are not read. */
     public Iterator<StoredStatementRow> rows(

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.run.Balance;
 import tallygate.gateway.reconcile.statement.Amounts;
@@ -14,16 +15,9 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
  * What a period did to the balance in one currency, after conversion. Amounts are signed major units.
  *
  * @param sums by figure, without payouts
- * @param hasStatement false if only balances or payouts are imported
- * @param areFeesKnown false if a payment states neither its fee nor its net amount
- * @param arePayoutsKnown false unless every payout of the period is known, with its amount
+ * @param unknown the figures that the imported files do not give in full
  */
-public record Settled(
-        Map<Category, BigDecimal> sums,
-        boolean hasStatement,
-        boolean areFeesKnown,
-        boolean arePayoutsKnown,
-        Balance balance) {
+public record Settled(Map<Category, BigDecimal> sums, Set<Category> unknown, Balance balance) {
     /** The figures that add up to the net. */
     public static final List<Category> PARTS =
             List.of(Category.COLLECTED, Category.REFUNDED, Category.DISPUTED, Category.FEES, Category.OTHER);
@@ -34,16 +28,21 @@ public record Settled(
 
     /** Empty if it is unknown. */
     public Optional<BigDecimal> figure(Category category) {
-        if (category == Category.PAYOUTS) {
-            return Optional.of(balance.payouts()).filter(_ -> arePayoutsKnown);
-        }
-        return Optional.of(Amounts.scaled(sums.getOrDefault(category, BigDecimal.ZERO), currency()))
-                .filter(_ -> hasStatement && (areFeesKnown || category != Category.FEES));
+        BigDecimal sum =
+                category == Category.PAYOUTS ? balance.payouts() : sums.getOrDefault(category, BigDecimal.ZERO);
+        return unknown.contains(category) ? Optional.empty() : Optional.of(Amounts.scaled(sum, currency()));
     }
 
     public Optional<BigDecimal> net() {
-        return Optional.of(Amounts.scaled(sums.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add), currency()))
-                .filter(_ -> hasStatement && areFeesKnown);
+        BigDecimal sum = sums.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+        return PARTS.stream().anyMatch(unknown::contains)
+                ? Optional.empty()
+                : Optional.of(Amounts.scaled(sum, currency()));
+    }
+
+    /** Whether the lines lead from a known opening balance to a known closing balance. */
+    public boolean reachesClosingBalance() {
+        return unknown.isEmpty() && balance.status() != Balance.Status.UNCHECKED;
     }
 
     /** From the opening to the closing balance, by code. An unknown figure is empty. */

@@ -2,6 +2,8 @@ package tallygate.gateway.reconcile.run;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import tallygate.gateway.discrepancy.Sentence;
@@ -11,16 +13,18 @@ import tallygate.gateway.reconcile.statement.StatedBalance;
 /**
  * Opening balance + net + payouts = closing balance, for one currency and any days. Amounts are signed major units.
  *
- * @param payouts negative if money went to the bank
  * @param isCovered statements show all days between the two balances
  */
 public record Balance(
         String currency,
         Optional<StatedBalance> opening,
         BigDecimal net,
-        BigDecimal payouts,
+        List<Transfer> transfers,
         Optional<StatedBalance> closing,
         boolean isCovered) {
+
+    /** A payout or withdrawal. Its amount is negative if money went to the bank. */
+    public record Transfer(LocalDate day, String payout, BigDecimal amount) {}
 
     public enum Status {
         AGREES,
@@ -32,10 +36,15 @@ public record Balance(
         }
     }
 
+    public BigDecimal payouts() {
+        return Amounts.scaled(
+                transfers.stream().map(Transfer::amount).reduce(BigDecimal.ZERO, BigDecimal::add), currency);
+    }
+
     /** The closing balance that the rows lead to. Providers round the total of fees with extra decimals. */
     public Optional<BigDecimal> expected() {
         return opening.map(start ->
-                start.amount().add(net).add(payouts).setScale(Amounts.decimals(currency), RoundingMode.HALF_UP));
+                start.amount().add(net).add(payouts()).setScale(Amounts.decimals(currency), RoundingMode.HALF_UP));
     }
 
     /** Positive if the provider has more than the rows explain. */

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
 import tallygate.gateway.reconcile.StatementStore;
@@ -37,7 +38,8 @@ public final class Balances {
             .thenComparing(StatedBalance::origin);
 
     /** @param effectiveDay when a balance summary counts it */
-    private record Flow(String currency, LocalDate day, LocalDate effectiveDay, boolean isPayout, BigDecimal amount) {}
+    private record Flow(
+            String currency, LocalDate day, LocalDate effectiveDay, Optional<String> payout, BigDecimal amount) {}
 
     private final Period period;
     private final Map<String, List<StatedBalance>> stated = new TreeMap<>();
@@ -64,10 +66,7 @@ public final class Balances {
                 .map(StatementStore.StoredFile::day)
                 .collect(Collectors.toSet());
         if (isOfFunds) {
-            covered.forEach(day -> stores.funds()
-                    .sums(account.source(), day)
-                    .forEach((kind, minor) ->
-                            add(new Flow("CNY", day, day, kind == RowKind.PAYOUT, Amounts.major(minor, "CNY")))));
+            covered.forEach(day -> addFunds(stores.funds(), account.source(), day));
         } else {
             addRows(stores.reports(), account.source(), reach);
         }
@@ -85,6 +84,19 @@ public final class Balances {
         return all.subList(Math.max(0, before - 1), Math.min(all.size(), through + 1));
     }
 
+    private void addFunds(FundStore funds, String source, LocalDate day) {
+        funds.sums(source, day).forEach((kind, minor) -> {
+            if (kind == RowKind.PAYOUT) {
+                funds.transfers(source, day).stream()
+                        .filter(one -> one.kind() == RowKind.PAYOUT)
+                        .forEach(one ->
+                                add("CNY", day, Optional.of(one.flow()), Amounts.major(one.amountMinor(), "CNY")));
+            } else {
+                add("CNY", day, Optional.empty(), Amounts.major(minor, "CNY"));
+            }
+        });
+    }
+
     private void addRows(ReportStore store, String source, Period reach) {
         List<ReportStore.PayoutFacts> dated =
                 store.payoutFacts(source, reach.widened(PAYOUT_LEAD_DAYS, PAYOUT_LEAD_DAYS));
@@ -98,32 +110,25 @@ public final class Balances {
             if (group.kind() == RowKind.PAYOUT) {
                 String payout = group.settlement().payout();
                 withRow.add(payout);
-                add(new Flow(
-                        currency,
-                        group.day(),
-                        group.net().signum() < 0 ? payoutDays.getOrDefault(payout, group.day()) : group.day(),
-                        true,
-                        group.settled()));
+                LocalDate effective =
+                        group.net().signum() < 0 ? payoutDays.getOrDefault(payout, group.day()) : group.day();
+                add(new Flow(currency, group.day(), effective, Optional.of(payout), group.settled()));
+                add(currency, group.day(), Optional.empty(), group.fees().negate());
+            } else {
+                add(currency, group.day(), Optional.empty(), group.net());
             }
-            add(new Flow(
-                    currency,
-                    group.day(),
-                    group.day(),
-                    false,
-                    group.kind() == RowKind.PAYOUT ? group.fees().negate() : group.net()));
         }
         for (ReportStore.PayoutFacts facts : dated) {
             PayoutRecord payout = facts.record();
             if (facts.bankMinor().isPresent() && !withRow.contains(payout.id())) {
-                LocalDate day = payout.day().orElseThrow();
-                add(new Flow(
-                        payout.currency(),
-                        day,
-                        day,
-                        true,
-                        Amounts.major(-facts.bankMinor().getAsLong(), payout.currency())));
+                BigDecimal amount = Amounts.major(-facts.bankMinor().getAsLong(), payout.currency());
+                add(payout.currency(), payout.day().orElseThrow(), Optional.of(payout.id()), amount);
             }
         }
+    }
+
+    private void add(String currency, LocalDate day, Optional<String> payout, BigDecimal amount) {
+        add(new Flow(currency, day, day, payout, amount));
     }
 
     private void add(Flow flow) {
@@ -195,30 +200,34 @@ public final class Balances {
         boolean isOfSummary = Stream.concat(opening.stream(), closing.stream())
                 .anyMatch(balance -> balance.origin() == StatedBalance.Origin.SUMMARY);
         BigDecimal net = BigDecimal.ZERO;
-        BigDecimal payouts = BigDecimal.ZERO;
+        List<Balance.Transfer> transfers = new ArrayList<>();
         for (Flow flow : flows.getOrDefault(currency, List.of())) {
             LocalDate day = isOfSummary ? flow.effectiveDay() : flow.day();
             if (!day.isBefore(from) && day.isBefore(until)) {
-                net = flow.isPayout() ? net : net.add(flow.amount());
-                payouts = flow.isPayout() ? payouts.add(flow.amount()) : payouts;
+                net = flow.payout().isPresent() ? net : net.add(flow.amount());
+                flow.payout().ifPresent(id -> transfers.add(new Balance.Transfer(day, id, flow.amount())));
             }
         }
+        transfers.sort(Comparator.comparing(Balance.Transfer::day));
         return new Balance(
                 currency,
                 opening,
                 Amounts.scaled(net, currency),
-                Amounts.scaled(payouts, currency),
+                transfers,
                 closing,
                 from.datesUntil(until).allMatch(covered::contains));
     }
 
-    /** Whether the day lies between two balances that agree. */
-    boolean proves(String currency, LocalDate day) {
+    /** Whether each of the days lies between two balances that agree. */
+    boolean proves(String currency, Period days) {
         return steps.stream()
-                .anyMatch(step -> step.currency().equals(currency)
-                        && step.status() == Balance.Status.AGREES
-                        && !day.isBefore(step.opening().orElseThrow().start())
-                        && day.isBefore(step.closing().orElseThrow().start()));
+                .filter(step -> step.currency().equals(currency) && step.status() == Balance.Status.AGREES)
+                .flatMap(step -> step.opening()
+                        .orElseThrow()
+                        .start()
+                        .datesUntil(step.closing().orElseThrow().start()))
+                .collect(Collectors.toSet())
+                .containsAll(days.days());
     }
 
     /** Opens a discrepancy for each step that differs, on the day of its later balance, and resolves those that agree now. */

@@ -31,27 +31,14 @@ record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTrac
             List<String> numbers =
                     page.stream().map(OrderStore.Unverified::order).toList();
             Map<String, ShopOrder> reported = orders.find(numbers);
-            // A payment that only the statement has is reported by its row.
-            Set<String> listed = stores
-                    .statements()
-                    .rowsNaming(
-                            account.source(),
-                            page.stream()
-                                    .filter(order -> order.collected().isEmpty())
-                                    .map(OrderStore.Unverified::order)
-                                    .toList())
-                    .stream()
-                    .map(StoredStatementRow::row)
-                    .filter(row -> row.kind() == RowKind.PAY)
-                    .map(row -> row.ids().order())
-                    .collect(Collectors.toSet());
+            Set<String> listed = paidOnlyInStatements(page);
             List<String> verified = new ArrayList<>();
             for (OrderStore.Unverified order : page) {
                 Optional<ShopOrder.Due> due =
                         Optional.ofNullable(reported.get(order.order())).flatMap(ShopOrder::due);
                 if (isCovered(order, due) || listed.contains(order.order())) {
                     verified.add(order.order());
-                } else if (isOwn(order) && !isBeforeOpening.test(order.paidAt())) {
+                } else if (claim(order) && !isBeforeOpening.test(order.paidAt())) {
                     DiscrepancyFinding finding =
                             new Findings(account.source(), account.dayOf(order.paidAt())).unpaid(order, due);
                     found.add(finding.reference());
@@ -66,14 +53,30 @@ record OrderCheck(Reconciliation.Stores stores, Account account, DiscrepancyTrac
 
     /** Another currency, and instalments with a deadline, are judged with the payment's row. */
     private static boolean isCovered(OrderStore.Unverified order, Optional<ShopOrder.Due> due) {
-        return !order.collected().isEmpty()
-                && due.filter(total -> total.until().isEmpty()
-                                && order.collected().getOrDefault(total.currency(), Long.MAX_VALUE)
-                                        < total.amountMinor())
-                        .isEmpty();
+        if (due.isEmpty()
+                || due.get().until().isPresent()
+                || !order.collected().containsKey(due.get().currency())) {
+            return !order.collected().isEmpty();
+        }
+        return order.collected().getOrDefault(due.get().currency(), 0L)
+                >= due.get().amountMinor();
     }
 
-    private boolean isOwn(OrderStore.Unverified order) {
+    /** A payment that only a statement has is reported by its row. */
+    private Set<String> paidOnlyInStatements(List<OrderStore.Unverified> orders) {
+        List<String> unbooked = orders.stream()
+                .filter(order -> order.collected().isEmpty())
+                .map(OrderStore.Unverified::order)
+                .toList();
+        return stores.statements().rowsNaming(account.source(), unbooked).stream()
+                .map(StoredStatementRow::row)
+                .filter(row -> row.kind() == RowKind.PAY)
+                .map(row -> row.ids().order())
+                .collect(Collectors.toSet());
+    }
+
+    /** Takes an order that names no account for this one, unless another has taken it, so that only one reports it. */
+    private boolean claim(OrderStore.Unverified order) {
         return order.order().startsWith(account.rules().orderPrefix())
                 && (order.namesAccount() || stores.orders().claim(order.order(), account.source()));
     }

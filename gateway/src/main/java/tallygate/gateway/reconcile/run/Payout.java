@@ -21,7 +21,6 @@ import tallygate.gateway.reconcile.statement.Period;
  * @param stated the amount in the provider's statement
  * @param entered the amount that a user read from the bank statement
  * @param isWithdrawal it takes any part of the balance, and has no rows
- * @param isCheckable its rows are known to be all there, or the balances around a withdrawal agree
  */
 public record Payout(
         PayoutRecord record,
@@ -31,7 +30,16 @@ public record Payout(
         Optional<BigDecimal> stated,
         Optional<BigDecimal> entered,
         boolean isWithdrawal,
-        boolean isCheckable) {
+        Evidence evidence) {
+
+    /** What its amount can be checked against. */
+    public enum Evidence {
+        /** The balance agrees on all its days, so no row is missing. What its rows leave open came from the balance. */
+        BALANCE,
+        /** A report has listed it whole. */
+        ALL_ROWS,
+        NONE
+    }
 
     public enum Status {
         EXPLAINED,
@@ -56,11 +64,12 @@ public record Payout(
         return parts.keySet().stream().anyMatch(category -> category != Category.FEES) || total().signum() != 0;
     }
 
-    /** What a withdrawal took from the balance. */
+    /** What it took from the balance beyond its rows, such as a released reserve. */
     public BigDecimal carried() {
         return Amounts.scaled(
-                stated.filter(_ -> isWithdrawal)
-                        .map(amount -> amount.subtract(total()))
+                stated.or(() -> entered)
+                        .filter(_ -> isWithdrawal || evidence == Evidence.BALANCE)
+                        .map(amount -> amount.subtract(roundedTotal()))
                         .orElse(BigDecimal.ZERO),
                 currency());
     }
@@ -73,9 +82,14 @@ public record Payout(
         return parts.values().stream().reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /** What should have reached the bank. Providers round the total of fees with extra decimals. */
+    /** Providers round the total of fees with extra decimals. */
+    private BigDecimal roundedTotal() {
+        return total().setScale(Amounts.decimals(currency()), RoundingMode.HALF_UP);
+    }
+
+    /** What should have reached the bank. */
     public BigDecimal expected() {
-        return total().add(carried()).setScale(Amounts.decimals(currency()), RoundingMode.HALF_UP);
+        return roundedTotal().add(carried());
     }
 
     public Optional<BigDecimal> amount() {
@@ -95,13 +109,13 @@ public record Payout(
         if (bankDiffers()) {
             return Status.DIFFERS;
         }
-        if (isWithdrawal) {
-            return isCheckable ? Status.EXPLAINED : Status.UNCHECKED;
+        if (amount().isEmpty() || (isWithdrawal && evidence != Evidence.BALANCE)) {
+            return Status.UNCHECKED;
         }
-        if (difference().filter(difference -> difference.signum() == 0).isPresent()) {
+        if (difference().orElseThrow().signum() == 0) {
             return Status.EXPLAINED;
         }
-        return amount().isPresent() && isCheckable ? Status.DIFFERS : Status.UNCHECKED;
+        return evidence == Evidence.ALL_ROWS ? Status.DIFFERS : Status.UNCHECKED;
     }
 
     public Sentence sentence() {
@@ -111,10 +125,16 @@ public record Payout(
             return Sentence.of("payout.bank-differs", id(), amount, Amounts.text(stated.orElseThrow(), currency()));
         }
         if (isWithdrawal) {
-            return Sentence.of(isCheckable ? "payout.withdrawn" : "payout.withdrawn-unchecked", id(), amount);
+            return Sentence.of(
+                    evidence == Evidence.BALANCE ? "payout.withdrawn" : "payout.withdrawn-unchecked", id(), amount);
         }
         return switch (status()) {
-            case EXPLAINED -> Sentence.of("payout.explained", id(), amount);
+            case EXPLAINED ->
+                Sentence.of(
+                        carried().signum() == 0 ? "payout.explained" : "payout.from-balance",
+                        id(),
+                        amount,
+                        Amounts.text(carried(), currency()));
             case DIFFERS ->
                 Sentence.of(
                         "payout.differs",

@@ -18,7 +18,6 @@ import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
 import tallygate.gateway.reconcile.ReportStore;
 import tallygate.gateway.reconcile.RowGroup;
-import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.PayoutRecord;
 import tallygate.gateway.reconcile.statement.Period;
@@ -30,10 +29,12 @@ public final class Payouts {
     /** How far from a period the other rows of its payouts are looked for, if their files have not been summed yet. */
     private static final int REACH_DAYS = 92;
 
-    /** So many days without a row of it show that a payout has no earlier rows. */
-    private static final int LEAD_DAYS = 7;
-
-    private record Key(String id, String currency) {}
+    private record Key(String id, String currency) {
+        ReportStore.PayoutFacts withoutFacts() {
+            return new ReportStore.PayoutFacts(
+                    new PayoutRecord(id, currency, Optional.empty(), "", false), OptionalLong.empty());
+        }
+    }
 
     private final Reconciliation.Stores stores;
     private final ReportStore store;
@@ -65,55 +66,62 @@ public final class Payouts {
         Map<Key, ReportStore.PayoutFacts> facts = store.payoutFacts(account.source(), ids).stream()
                 .collect(Collectors.toMap(
                         known -> new Key(known.record().id(), known.record().currency()), known -> known));
-        // PayPal has no payout batches: the merchant withdraws from a balance.
-        boolean isWithdrawal = account.format() instanceof StatementFormat.PayPal;
         List<RowGroup> groups = store.groupsOfPayouts(account.source(), ids).stream()
-                .filter(group -> !isWithdrawal || group.kind() == RowKind.PAYOUT)
+                .filter(group -> !hasWithdrawals() || group.kind() == RowKind.PAYOUT)
                 .toList();
-        Optional<Balances> balances =
-                days(groups).filter(_ -> isWithdrawal).map(days -> new Balances(stores, account, days));
+        if (groups.isEmpty()) {
+            return List.of();
+        }
+        Period days = facts.values().stream()
+                .flatMap(known -> known.record().day().stream())
+                .map(Period::of)
+                .reduce(days(groups), Period::span);
+        var balances = new Balances(stores, account, days);
         return groups.stream()
                 .collect(Collectors.groupingBy(
                         group -> new Key(group.settlement().payout(), group.settledCurrency())))
                 .entrySet()
                 .stream()
                 .map(entry -> payout(
-                        facts.getOrDefault(
-                                entry.getKey(),
-                                new ReportStore.PayoutFacts(
-                                        new PayoutRecord(
-                                                entry.getKey().id(),
-                                                entry.getKey().currency(),
-                                                Optional.empty(),
-                                                "",
-                                                false),
-                                        OptionalLong.empty())),
-                        entry.getValue(),
-                        balances))
+                        facts.getOrDefault(entry.getKey(), entry.getKey().withoutFacts()), entry.getValue(), balances))
                 .sorted(Comparator.comparing(Payout::day)
                         .thenComparing(Payout::id)
                         .thenComparing(Payout::currency))
                 .toList();
     }
 
-    private static Optional<Period> days(List<RowGroup> groups) {
-        return groups.stream().map(group -> Period.of(group.day())).reduce(Period::span);
+    /** PayPal has no payout batches: the merchant withdraws from a balance. */
+    private boolean hasWithdrawals() {
+        return account.format() instanceof StatementFormat.PayPal;
     }
 
-    /** @param balances present for a withdrawal */
-    private Payout payout(ReportStore.PayoutFacts facts, List<RowGroup> groups, Optional<Balances> balances) {
-        PayoutRecord record = facts.record();
-        boolean isBalanced = groups.stream()
+    private static Period days(List<RowGroup> groups) {
+        return groups.stream()
+                .map(group -> Period.of(group.day()))
+                .reduce(Period::span)
+                .orElseThrow();
+    }
+
+    private static boolean sumsToZero(List<RowGroup> groups) {
+        return groups.stream()
                         .map(RowGroup::net)
                         .reduce(BigDecimal.ZERO, BigDecimal::add)
                         .signum()
                 == 0;
+    }
+
+    /** The rows of the bank transfer itself. A credit is an earlier payout that came back, unless it settles a negative total. */
+    private static List<RowGroup> transferRows(List<RowGroup> groups) {
         List<RowGroup> own =
                 groups.stream().filter(group -> group.kind() == RowKind.PAYOUT).toList();
         List<RowGroup> debits =
                 own.stream().filter(group -> group.net().signum() < 0).toList();
-        // A credit is an earlier payout that came back, unless the provider debited the bank for a negative total.
-        List<RowGroup> payoutRows = debits.isEmpty() && (isBalanced || own.size() == groups.size()) ? own : debits;
+        return debits.isEmpty() && (sumsToZero(groups) || own.size() == groups.size()) ? own : debits;
+    }
+
+    private Payout payout(ReportStore.PayoutFacts facts, List<RowGroup> groups, Balances balances) {
+        PayoutRecord record = facts.record();
+        List<RowGroup> payoutRows = transferRows(groups);
         List<RowGroup> rows =
                 groups.stream().filter(group -> !payoutRows.contains(group)).toList();
         Map<Category, BigDecimal> parts = new EnumMap<>(Category.class);
@@ -126,51 +134,21 @@ public final class Payouts {
         Optional<BigDecimal> stated = payoutRows.stream()
                 .map(group -> group.settled().negate())
                 .reduce(BigDecimal::add)
-                .or(() -> Optional.of(BigDecimal.ZERO).filter(_ -> isBalanced && account.settlesInBatches()));
+                .or(() -> Optional.of(BigDecimal.ZERO).filter(_ -> account.settlesInBatches() && sumsToZero(groups)));
         Optional<BigDecimal> entered = facts.bankMinor().stream()
                 .mapToObj(minor -> Amounts.major(minor, record.currency()))
                 .findAny();
-        Period days = days(groups).orElseThrow();
+        Period days = days(groups);
         LocalDate day = record.day()
                 .orElse(
                         payoutRows.isEmpty()
                                 ? days.last()
                                 : payoutRows.getFirst().day());
-        boolean isCheckable = balances.map(around -> around.proves(record.currency(), day))
-                .orElseGet(() ->
-                        !isBalanced && (stated.isPresent() || entered.isPresent()) && hasAllRows(record, rows, day));
-        return new Payout(record, day, days, parts, stated, entered, balances.isPresent(), isCheckable);
-    }
-
-    /**
-     * A report has listed the payout whole; or statements cover its days and those before it, back to a payment of another
-     * payout, and none of their rows lacks its payout. A manual payout names no rows.
-     */
-    private boolean hasAllRows(PayoutRecord payout, List<RowGroup> rows, LocalDate paidOn) {
-        if (rows.isEmpty() || payout.isWhole() || account.settlesInBatches()) {
-            return !rows.isEmpty();
-        }
-        Period days = days(rows).orElseThrow();
-        Period reach = days.widened(LEAD_DAYS, 0).span(Period.of(paidOn.minusDays(1)));
-        List<RowGroup> earlier = store.groups(account.source(), reach).stream()
-                .filter(group -> group.settledCurrency().equals(payout.currency())
-                        && group.kind() != RowKind.PAYOUT
-                        && group.net().signum() != 0)
-                .filter(group ->
-                        group.day().isBefore(days.last()) || group.day().equals(days.first()))
-                .toList();
-        LocalDate start = earlier.stream()
-                .filter(group -> group.kind() == RowKind.PAY && group.day().isBefore(days.first()))
-                .map(RowGroup::day)
-                .max(Comparator.naturalOrder())
-                .orElse(reach.first());
-        Set<LocalDate> covered = stores.statements().files(account.source(), reach).stream()
-                .filter(StatementStore.StoredFile::isStatementOfDay)
-                .map(StatementStore.StoredFile::day)
-                .collect(Collectors.toSet());
-        return covered.containsAll(new Period(start, reach.last()).days())
-                && earlier.stream()
-                        .noneMatch(group -> group.settlement().payout().isEmpty());
+        boolean isListedWhole = !rows.isEmpty() && (record.isWhole() || account.settlesInBatches());
+        Payout.Evidence evidence = balances.proves(record.currency(), days.span(Period.of(day)))
+                ? Payout.Evidence.BALANCE
+                : isListedWhole ? Payout.Evidence.ALL_ROWS : Payout.Evidence.NONE;
+        return new Payout(record, day, days, parts, stated, entered, hasWithdrawals(), evidence);
     }
 
     /** Opens and resolves the discrepancies of the period's payouts. */

@@ -14,7 +14,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.SampleAccounts;
+import tallygate.gateway.reconcile.books.Journal;
 import tallygate.gateway.reconcile.books.PeriodReports;
 import tallygate.gateway.reconcile.books.Settled;
 import tallygate.gateway.reconcile.imports.StatementImport;
@@ -210,5 +212,32 @@ class FundCheckTest extends ReconcileRig {
         fund(DAY, List.of(FEE, PAID), "2", "1", "88.00", "1", "0.06");
         run();
         assertThat(discrepancies()).isEmpty();
+    }
+
+    @Test
+    void theJournalReachesTheClosingBalanceWithTransfersAndWithdrawals() throws Exception {
+        onePaid();
+        String transfer =
+                StatementFixtures.wechatMoved("2026-05-02 10:00:00", "T1", "F3", "商家转账", "支出", "7.00 1080.94");
+        String withdrawal =
+                StatementFixtures.wechatMoved("2026-05-02 11:00:00", "W1", "F4", "提现", "支出", "1000.00 80.94");
+        fund(DAY, List.of(PAID, FEE, transfer, withdrawal), "4", "1", "88.00", "3", "1007.06");
+        run();
+
+        var reports = new PeriodReports(
+                rig().stores().reconciliation(), rig().stores().ledger());
+        Account account = account(Account.RecoveryMode.NEVER);
+        assertThat(Journal.of(reports.refresh(account, Period.of(DAY)).settled().getFirst(), DAY))
+                .map(line -> (line.role() + " " + line.debit() + " " + line.payout()).strip())
+                .containsExactly(
+                        "balance 80.94",
+                        "sales -88.00",
+                        "fees 0.06",
+                        "other 7.00",
+                        "bank 1000.00 F4",
+                        "balance -1000.00 F4");
+        assertThat(reports.transfers(account, Period.of(DAY)))
+                .map(FundStore.Movement::flow)
+                .containsExactly("F3", "F4");
     }
 }

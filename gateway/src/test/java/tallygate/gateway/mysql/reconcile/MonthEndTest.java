@@ -194,10 +194,11 @@ class MonthEndTest extends ReconcileRig {
                 .extracting(Payout::status)
                 .containsExactly(Payout.Status.UNCHECKED);
 
-        book(intake("earlier"), "paid", "pi_0", 0, 1000, "2026-05-01T09:00:00Z");
-        PeriodReport report =
-                close(reconciliation(), STRIPE, content + charge(0).replace("po_1", "po_0"));
-
+        rig().stores()
+                .reconciliation()
+                .reports()
+                .savePayouts("shop", List.of(new PayoutRecord("po_1", "EUR", Optional.empty(), "", true)));
+        PeriodReport report = close(reconciliation(), STRIPE, content);
         assertThat(report.isComplete()).isFalse();
         assertThat(report.payouts().getLast().sentence().english())
                 .isEqualTo("Payout po_1: 15.00 EUR was paid out, but its rows add up to 45.00 EUR. 30.00 EUR is not"
