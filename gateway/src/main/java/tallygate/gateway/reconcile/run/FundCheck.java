@@ -11,12 +11,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.reconcile.Account;
-import tallygate.gateway.reconcile.FundStore;
 import tallygate.gateway.reconcile.FundStore.Booked;
 import tallygate.gateway.reconcile.FundStore.Moved;
 import tallygate.gateway.reconcile.FundStore.Movement;
-import tallygate.gateway.reconcile.ReportStore;
-import tallygate.gateway.reconcile.StatementStore;
 import tallygate.gateway.reconcile.StoredStatementRow;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RefundState;
@@ -32,9 +29,7 @@ final class FundCheck {
     private static final int CHUNK = 256;
     private static final Moved NOTHING = new Moved(0, 0);
 
-    private final StatementStore statements;
-    private final FundStore funds;
-    private final ReportStore reports;
+    private final Reconciliation.Stores stores;
     private final Account account;
     private final LocalDate day;
     private final DiscrepancyTracker tracker;
@@ -52,9 +47,7 @@ final class FundCheck {
             DiscrepancyTracker tracker,
             Findings findings,
             Consumer<String> counter) {
-        this.statements = stores.statements();
-        this.funds = stores.funds();
-        this.reports = stores.reports();
+        this.stores = stores;
         this.account = account;
         this.day = day;
         this.tracker = tracker;
@@ -84,29 +77,26 @@ final class FundCheck {
     }
 
     private boolean hasStatement(LocalDate which, boolean isFund) {
-        return statements.files(account.source(), which).stream()
+        return stores.statements().files(account.source(), which).stream()
                 .anyMatch(file -> file.isImported() && file.isFund() == isFund);
     }
 
     private void checkMovements() {
         boolean hasTradeStatements = hasStatement(day, false) && hasStatement(day.minusDays(1), false);
         BalanceColumn balances = new BalanceColumn();
-        long file = 0;
-        long line = 0;
-        List<Movement> chunk = funds.movements(account.source(), day, file, line, CHUNK);
+        List<Movement> chunk = stores.funds().movements(account.source(), day, 0, 0, CHUNK);
         while (!chunk.isEmpty()) {
             for (Movement one : chunk) {
                 balances.add(one.currency(), one.occurredAt(), one.amountMinor(), one.balanceMinor());
-                file = one.file();
-                line = one.line();
             }
             if (hasTradeStatements) {
                 reportUnlisted(chunk);
             }
-            chunk = funds.movements(account.source(), day, file, line, CHUNK);
+            Movement last = chunk.getLast();
+            chunk = stores.funds().movements(account.source(), day, last.file(), last.line(), CHUNK);
         }
 
-        reports.saveColumnBalances(account.source(), day, balances.of(day));
+        stores.reports().saveColumnBalances(account.source(), day, balances.of(day));
     }
 
     /** Finds movements that no trade statement lists. */
@@ -114,8 +104,11 @@ final class FundCheck {
         List<Movement> ofAnOrder = chunk.stream()
                 .filter(one -> one.kind().isPaymentOrRefund() && !one.business().isEmpty())
                 .toList();
-        Map<String, Map<RowKind, Booked>> booked = funds.booked(
-                account.source(), ofAnOrder.stream().map(Movement::business).toList(), refundsByPayment);
+        Map<String, Map<RowKind, Booked>> booked = stores.funds()
+                .booked(
+                        account.source(),
+                        ofAnOrder.stream().map(Movement::business).toList(),
+                        refundsByPayment);
         for (Movement one : ofAnOrder) {
             String reference = reference(one.kind(), one.business());
             checked.add(reference);
@@ -130,9 +123,7 @@ final class FundCheck {
     /** Compares the day's trade rows with their balance movements of any day. */
     private void checkTradeRows() {
         boolean hasNextDay = hasStatement(day.plusDays(1), true);
-        long file = 0;
-        long line = 0;
-        List<StoredStatementRow> chunk = statements.rows(account.source(), day, file, line, CHUNK);
+        List<StoredStatementRow> chunk = stores.statements().rows(account.source(), day, 0, 0, CHUNK);
         while (!chunk.isEmpty()) {
             List<StatementRow> rows = chunk.stream()
                     .map(StoredStatementRow::row)
@@ -140,17 +131,17 @@ final class FundCheck {
                     .toList();
             List<String> transactions =
                     rows.stream().map(this::transaction).distinct().toList();
-            var moved = funds.moved(account.source(), transactions);
-            var booked = funds.booked(account.source(), transactions, refundsByPayment);
+            var moved = stores.funds().moved(account.source(), transactions);
+            var booked = stores.funds().booked(account.source(), transactions, refundsByPayment);
             for (StatementRow row : rows) {
                 Map<RowKind, Moved> money = moved.getOrDefault(transaction(row), Map.of());
                 Optional.ofNullable(
                                 booked.getOrDefault(transaction(row), Map.of()).get(row.kind()))
                         .ifPresent(stated -> compare(row, money, stated, hasNextDay));
             }
-            file = chunk.getLast().file();
-            line = chunk.getLast().row().line();
-            chunk = statements.rows(account.source(), day, file, line, CHUNK);
+            StoredStatementRow last = chunk.getLast();
+            chunk = stores.statements()
+                    .rows(account.source(), day, last.file(), last.row().line(), CHUNK);
         }
     }
 

@@ -25,7 +25,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 
 /** Explains an account's payouts by their rows, on whatever days those are. */
-public final class Payouts {
+public record Payouts(Reconciliation.Stores stores, Account account) {
     /** How far from a period the other rows of its payouts are looked for, if their files have not been summed yet. */
     private static final int REACH_DAYS = 92;
 
@@ -36,37 +36,27 @@ public final class Payouts {
         }
     }
 
-    private final Reconciliation.Stores stores;
-    private final ReportStore store;
-    private final Account account;
-
-    public Payouts(Reconciliation.Stores stores, Account account) {
-        this.stores = stores;
-        this.store = stores.reports();
-        this.account = account;
-    }
-
     /** The payouts that are dated in the period or have a row in it, by day. */
     public List<Payout> of(Period period) {
         Set<String> ids = Stream.concat(
-                        store.groups(account.source(), period).stream()
+                        stores.reports().groups(account.source(), period).stream()
                                 .map(group -> group.settlement().payout()),
-                        store.payoutFacts(account.source(), period).stream()
+                        stores.reports().payoutFacts(account.source(), period).stream()
                                 .map(facts -> facts.record().id()))
                 .filter(id -> !id.isEmpty())
                 .collect(Collectors.toSet());
         if (!ids.isEmpty()) {
-            store.refreshGroups(account.source(), period.widened(REACH_DAYS, REACH_DAYS));
+            stores.reports().refreshGroups(account.source(), period.widened(REACH_DAYS, REACH_DAYS));
         }
         return find(ids);
     }
 
     /** A payout is listed once for each currency of its rows. */
     public List<Payout> find(Set<String> ids) {
-        Map<Key, ReportStore.PayoutFacts> facts = store.payoutFacts(account.source(), ids).stream()
+        Map<Key, ReportStore.PayoutFacts> facts = stores.reports().payoutFacts(account.source(), ids).stream()
                 .collect(Collectors.toMap(
                         known -> new Key(known.record().id(), known.record().currency()), known -> known));
-        List<RowGroup> groups = store.groupsOfPayouts(account.source(), ids).stream()
+        List<RowGroup> groups = stores.reports().groupsOfPayouts(account.source(), ids).stream()
                 .filter(group -> !hasWithdrawals() || group.kind() == RowKind.PAYOUT)
                 .toList();
         if (groups.isEmpty()) {
