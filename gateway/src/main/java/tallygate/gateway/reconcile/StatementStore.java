@@ -88,20 +88,17 @@ public interface StatementStore {
     /**
      * The stored result of one row.
      *
+     * @param isCorrected the ledger has changed the row's kind, amount or currency, which are stored too
      * @param booked what is booked and delivered for it
      * @param bookedDay the day of its ledger entry, if that is another day
      */
     record RowResult(
-            long file,
-            long line,
+            StoredStatementRow stored,
+            boolean isCorrected,
             String result,
             Optional<TaskId> task,
             Optional<Money> booked,
-            Optional<LocalDate> bookedDay) {
-        public RowResult(long file, long line, String result, Optional<TaskId> task) {
-            this(file, line, result, task, Optional.empty(), Optional.empty());
-        }
-    }
+            Optional<LocalDate> bookedDay) {}
 
     /** Finds the file by content and day, or creates it. */
     StoredFile beginImport(NewFile file);
@@ -124,7 +121,7 @@ public interface StatementStore {
     Map<String, List<LocalPayment>> byPayments(String source, Collection<String> ids);
 
     /** The rows of this kind that are matched with one of these tasks. */
-    List<RowResult> matchesOf(RowKind kind, Collection<TaskId> tasks);
+    List<StoredStatementRow> matchesOf(RowKind kind, Collection<TaskId> tasks);
 
     /** Marks the files of one upload as imported, all or none. */
     void finishImport(Map<Long, Boolean> coversDayByFile);
@@ -139,9 +136,6 @@ public interface StatementStore {
 
     /** Rows of any day that have one of these as their id, their payment's id or their order number. */
     List<StoredStatementRow> rowsNaming(String source, Collection<String> ids);
-
-    /** Stores the kind, amount and currency that the ledger has shown a row to have. */
-    void correct(StoredStatementRow row);
 
     /** A page of the day's rows, ordered by file and line. */
     List<StoredStatementRow> rows(String source, LocalDate day, long afterFile, long afterLine, int limit);
@@ -158,10 +152,10 @@ public interface StatementStore {
     /** One result per row, in the same order. */
     List<RelatedMovements> relatedMovements(String source, List<StoredStatementRow> rows);
 
-    /** Stores results, which must be ordered by line. */
+    /** Stores results in one transaction. */
     void saveResults(List<RowResult> results);
 
-    /** Streams the day's entries that no statement row lists. */
+    /** Streams the day's entries that no statement row lists, in small batches. */
     void unlisted(String source, StatementFormat.Day day, Consumer<List<LocalPayment>> batches);
 
     /** Adds bookings to the pool. Those already there keep their day. */

@@ -2,12 +2,15 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +50,10 @@ final class Bookings {
      * @param isIgnored the main route does not select the event
      */
     record Booking(LocalPayment local, Optional<Entry> entry, boolean isIgnored) {
+        static Booking voided(TaskId task, EffectKey effect, boolean staysVoided) {
+            return new Booking(LocalPayment.voided(task, effect.toString(), staysVoided), Optional.empty(), false);
+        }
+
         /** An ignored refund or dispute is not missing, but a payment counts only if the route got it. */
         boolean counts() {
             return !isIgnored || !local.collects();
@@ -71,9 +78,7 @@ final class Bookings {
         Map<String, Booking> found = new HashMap<>();
         for (EffectKey key : keys) {
             if (damaged.contains(key.lookupKey())) {
-                found.put(
-                        key.toString(),
-                        new Booking(LocalPayment.voided(new TaskId(1), key.toString(), true), Optional.empty(), false));
+                found.put(key.toString(), Booking.voided(new TaskId(1), key, true));
             }
             booking(payments.getOrDefault(key.lookupKey(), Payment.EMPTY), key, carriers)
                     .ifPresent(booking -> found.put(key.toString(), booking));
@@ -153,38 +158,33 @@ final class Bookings {
     }
 
     private Map<TaskId, LocalPayment> carriers(Collection<Payment> payments) throws SQLException {
-        return BookedTasks.byIds(
-                session,
-                payments.stream()
-                        .flatMap(payment -> Stream.concat(
-                                payment.entries().stream().flatMap(entry -> payment.taskOf(entry).stream()),
-                                payment.facts().stream()
-                                        .flatMap(fact -> fact.report().stream())
-                                        .map(Report::effect)
-                                        .filter(effect -> payment.entries().stream()
-                                                .noneMatch(
-                                                        entry -> entry.effect().equals(effect)))
-                                        .map(effect -> firstTask(payment, effect))))
-                        .distinct()
-                        .toList());
+        // Several ids lead to one payment, and hashing all of it is slow.
+        Set<Payment> distinct = Collections.newSetFromMap(new IdentityHashMap<>());
+        distinct.addAll(payments);
+        Set<TaskId> tasks = new HashSet<>();
+        for (Payment payment : distinct) {
+            payment.entries().forEach(entry -> payment.taskOf(entry).ifPresent(tasks::add));
+            for (Fact fact : payment.facts()) {
+                fact.report()
+                        .map(Report::effect)
+                        .filter(effect -> !hasEntry(payment, effect))
+                        .ifPresent(effect -> tasks.add(firstTask(payment, effect)));
+            }
+        }
+        return BookedTasks.byIds(session, tasks);
     }
 
     private static Optional<Booking> booking(Payment payment, EffectKey effect, Map<TaskId, LocalPayment> carriers) {
         Map<EffectKey, Entry> standing = EntryRules.standing(payment.entries());
         Entry own = standing.get(effect);
         if (own == null) {
-            return isVoided(payment, effect)
-                    ? Optional.of(new Booking(
-                            LocalPayment.voided(
-                                    lastTask(payment),
-                                    effect.toString(),
-                                    payment.facts().stream()
-                                            .anyMatch(voided -> voided.admission()
-                                                            .coversMovement()
-                                                    && reports(payment, effect).anyMatch(voided::isSameMovement))),
-                            Optional.empty(),
-                            false))
-                    : withoutEntry(payment, effect, carriers);
+            if (!isVoided(payment, effect)) {
+                return withoutEntry(payment, effect, carriers);
+            }
+            boolean staysVoided = payment.facts().stream()
+                    .filter(fact -> fact.admission().coversMovement())
+                    .anyMatch(fact -> reports(payment, effect).anyMatch(fact::isSameMovement));
+            return Optional.of(Booking.voided(lastTask(payment), effect, staysVoided));
         }
         // A capture that repeats its payment is entered with 0. A statement row for it lists that payment.
         Entry entry = own.amount().minor() != 0 || !effect.collects()
@@ -210,7 +210,7 @@ final class Bookings {
                 entry.order(),
                 entry.effect().toString(),
                 carrier.map(LocalPayment::transaction).orElse(entry.effect().reference()),
-                amount.stream().mapToLong(money -> Math.abs(money.minor())).findAny(),
+                amount.map(money -> OptionalLong.of(Math.abs(money.minor()))).orElse(OptionalLong.empty()),
                 amount.map(Money::currency).orElse(""),
                 carrier.map(LocalPayment::status).orElse(TaskStatus.SUCCESS),
                 false,
@@ -221,60 +221,64 @@ final class Bookings {
 
     /** An effect that is held, or whose amount is not known yet, stands by the task of its first event. */
     private static Optional<Booking> withoutEntry(Payment payment, EffectKey effect, Map<TaskId, LocalPayment> tasks) {
-        return reports(payment, effect)
-                .findFirst()
-                .flatMap(fact -> Optional.ofNullable(tasks.get(firstTask(payment, effect)))
-                        .map(task -> {
-                            Optional<Money> amount = fact.report().flatMap(Report::amount);
-                            var local = new LocalPayment(
-                                    task.id(),
-                                    task.endpoint(),
-                                    task.bizId(),
-                                    effect.toString(),
-                                    task.transaction(),
-                                    amount.stream().mapToLong(Money::minor).findAny(),
-                                    amount.map(Money::currency).orElse(""),
-                                    task.status(),
-                                    false,
-                                    false,
-                                    Optional.empty());
-                            return new Booking(
-                                    local,
-                                    Optional.empty(),
-                                    payment.members().stream()
-                                            .anyMatch(member -> member.task().equals(task.id())
-                                                    && member.scope().equals(Payment.IGNORED)));
-                        }));
+        Optional<Fact> first = reports(payment, effect).findFirst();
+        LocalPayment task = first.isEmpty() ? null : tasks.get(firstTask(payment, effect));
+        if (task == null) {
+            return Optional.empty();
+        }
+        Optional<Money> amount = first.flatMap(Fact::report).flatMap(Report::amount);
+        var local = new LocalPayment(
+                task.id(),
+                task.endpoint(),
+                task.bizId(),
+                effect.toString(),
+                task.transaction(),
+                amount.stream().mapToLong(Money::minor).findAny(),
+                amount.map(Money::currency).orElse(""),
+                task.status(),
+                false,
+                false,
+                Optional.empty());
+        boolean isIgnored = payment.members().stream()
+                .filter(member -> member.task().equals(task.id()))
+                .anyMatch(member -> member.scope().equals(Payment.IGNORED));
+        return Optional.of(new Booking(local, Optional.empty(), isIgnored));
     }
 
     private static Stream<Fact> reports(Payment payment, EffectKey effect) {
         return payment.facts().stream().filter(fact -> fact.reports(effect));
     }
 
+    private static boolean hasEntry(Payment payment, EffectKey effect) {
+        return payment.entries().stream().anyMatch(entry -> entry.effect().equals(effect));
+    }
+
     private static boolean isVoided(Payment payment, EffectKey effect) {
-        return payment.entries().stream().anyMatch(entry -> entry.effect().equals(effect))
+        return hasEntry(payment, effect)
                 || reports(payment, effect).anyMatch(fact -> fact.admission().state() == Fact.Admission.State.VOIDED);
     }
 
     private static boolean isIgnored(Payment payment, EffectKey effect) {
-        Set<String> scopes = payment.carriers().stream()
+        List<String> scopes = payment.carriers().stream()
                 .filter(carrier -> carrier.key().equals(effect))
                 .map(Payment.Carrier::scope)
-                .collect(Collectors.toSet());
+                .toList();
         return scopes.contains(Payment.IGNORED) && !scopes.contains(Payment.MAIN);
     }
 
     /** Statement rows remember the effect by this task, which a correction does not change. */
     private static TaskId firstTask(Payment payment, EffectKey effect) {
-        Stream<TaskId> carriers = payment.entries().stream()
-                .filter(entry -> entry.effect().equals(effect) && !entry.isReversal())
-                .flatMap(entry -> payment.taskOf(entry).stream());
-        return carriers.findFirst()
-                .or(() -> payment.members().stream()
-                        .filter(member -> reports(payment, effect)
-                                .anyMatch(fact -> fact.eventId().equals(member.eventId())))
-                        .map(Payment.Member::task)
-                        .findFirst())
+        for (Entry entry : payment.entries()) {
+            Optional<TaskId> task = entry.effect().equals(effect) ? payment.taskOf(entry) : Optional.empty();
+            if (task.isPresent() && !entry.isReversal()) {
+                return task.get();
+            }
+        }
+        List<String> events = reports(payment, effect).map(Fact::eventId).toList();
+        return payment.members().stream()
+                .filter(member -> events.contains(member.eventId()))
+                .map(Payment.Member::task)
+                .findFirst()
                 .orElseGet(() -> lastTask(payment));
     }
 

@@ -28,7 +28,7 @@ final class CertificateSql {
 
     /**
      * What is booked and delivered for a file's rows. A booking counts only for its first row of the day, and for the first row
-     * with the same ids on any day. Rows that an earlier version matched have no booked amount, and count with their own.
+     * with the same ids on any day. A row without a booked amount counts with its own.
      */
     static final String LISTED_SUMS = """
         SELECT r.kind, COALESCE(r.booked_currency, r.currency) AS in_currency, SUM(COALESCE(r.booked_minor, r.gross_minor)) AS sum_minor

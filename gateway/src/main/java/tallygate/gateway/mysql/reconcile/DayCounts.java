@@ -43,7 +43,7 @@ final class DayCounts {
         List<RowAccounting> imported = new ArrayList<>();
         List<String> unfinished = new ArrayList<>();
         for (StatementStore.StoredFile file : files.keySet()) {
-            if (file.isImportedTradeStatement()) {
+            if (file.isImported()) {
                 List<DayTotals.RowTotal> ofFile = files.getOrDefault(file, List.of());
                 rows.addAll(ofFile);
                 imported.add(RowAccounting.of(file, ofFile));
@@ -51,7 +51,7 @@ final class DayCounts {
                     listed.addAll(session.prepare(CertificateSql.LISTED_SUMS, file.id(), range.after(), range.last())
                             .list(DayCounts::booked));
                 }
-            } else if (!file.isFund()) {
+            } else {
                 unfinished.add(file.name());
             }
         }

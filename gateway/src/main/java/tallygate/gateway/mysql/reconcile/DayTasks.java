@@ -27,7 +27,7 @@ final class DayTasks {
 
     private static final String ENTRIES = """
         SELECT occurred_at, effect_key, IF(account = ?, task_id, 0) AS own_task FROM ledger_entry FORCE INDEX (PRIMARY)
-         WHERE occurred_at >= ? AND occurred_at < ? AND (occurred_at > ? OR effect_key > ?)
+         WHERE (occurred_at > ? OR occurred_at = ? AND effect_key > ?) AND occurred_at < ?
          ORDER BY occurred_at, effect_key
          LIMIT %d
         """.formatted(PAGE);
@@ -64,13 +64,13 @@ final class DayTasks {
                     on.prepare(query.byRange(), range.after(), range.last(), account, day.from(), day.to()));
         }
         LongStream.Builder late = LongStream.builder();
-        addCarriers(session, account, day, late);
+        addCarriers(session, account, day, last, late);
         for (TaskStatus status : List.of(TaskStatus.PENDING, TaskStatus.PROCESSING, TaskStatus.FAILED)) {
             session.prepare(UNFINISHED, status.code(), last, account, day.from(), day.to())
                     .forEach(row -> late.add(row.getLong("id")));
         }
-        for (List<Long> ids : Batches.parts(
-                late.build().filter(id -> id > last).sorted().distinct().boxed().toList())) {
+        for (List<Long> ids :
+                Batches.parts(late.build().sorted().distinct().boxed().toList())) {
             slices.add((on, query) ->
                     on.prepare(query.byIds().exactly(ids.size()), ids.toArray()).addAll(account, day.from(), day.to()));
         }
@@ -78,15 +78,20 @@ final class DayTasks {
     }
 
     private static void addCarriers(
-            JdbcSession session, byte[] account, StatementFormat.Day day, LongStream.Builder tasks)
+            JdbcSession session, byte[] account, StatementFormat.Day day, long after, LongStream.Builder tasks)
             throws SQLException {
         var last = new Scanned(day.from().minus(MARGIN), new byte[0], 0);
         for (int read = PAGE; read == PAGE; ) {
             List<Scanned> page = session.prepare(
-                            ENTRIES, account, last.time(), day.to().plus(MARGIN), last.time(), last.key())
+                            ENTRIES,
+                            account,
+                            last.time(),
+                            last.time(),
+                            last.key(),
+                            day.to().plus(MARGIN))
                     .list(row -> new Scanned(
                             row.instant("occurred_at"), row.getBytes("effect_key"), row.getLong("own_task")));
-            page.stream().mapToLong(Scanned::task).filter(task -> task != 0).forEach(tasks);
+            page.stream().mapToLong(Scanned::task).filter(task -> task > after).forEach(tasks);
             read = page.size();
             last = page.isEmpty() ? last : page.getLast();
         }

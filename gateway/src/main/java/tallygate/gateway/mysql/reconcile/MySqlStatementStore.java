@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.reconcile;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,8 +21,8 @@ import java.util.stream.Collectors;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
@@ -124,16 +125,10 @@ public final class MySqlStatementStore implements StatementStore {
     }
 
     @Override
-    public List<RowResult> matchesOf(RowKind kind, Collection<TaskId> tasks) {
+    public List<StoredStatementRow> matchesOf(RowKind kind, Collection<TaskId> tasks) {
         return transactor.read(
                 "statement rows by task",
-                session ->
-                        Batches.list(session, StatementSql.MATCHES_OF, tasks, MySqlStatementStore::match, kind.code()));
-    }
-
-    private static RowResult match(Row row) throws SQLException {
-        return new RowResult(
-                row.getLong("file_id"), row.getLong("line"), row.getString("verdict"), row.optionalTaskId("task_id"));
+                session -> Batches.list(session, StatementSql.MATCHES_OF, tasks, StatementRows::stored, kind.code()));
     }
 
     @Override
@@ -168,19 +163,6 @@ public final class MySqlStatementStore implements StatementStore {
             }
             return List.copyOf(found);
         });
-    }
-
-    @Override
-    public void correct(StoredStatementRow stored) {
-        StatementRow row = stored.row();
-        transactor.update(
-                "correct statement row",
-                StatementSql.CORRECT,
-                row.kind().code(),
-                row.grossMinor(),
-                row.currency(),
-                stored.file(),
-                row.line());
     }
 
     @Override
@@ -229,38 +211,59 @@ public final class MySqlStatementStore implements StatementStore {
         if (results.isEmpty()) {
             return;
         }
+        Map<SharedResult, List<RowResult>> groups = results.stream().collect(Collectors.groupingBy(SharedResult::of));
         transactor.transaction("save match results", session -> {
-            for (List<RowResult> ofFile : results.stream()
-                    .collect(Collectors.groupingBy(RowResult::file))
-                    .values()) {
-                session.update(StatementSql.OUTDATE_TOTALS, ofFile.getFirst().file());
-                for (List<RowResult> batch : Batches.parts(ofFile)) {
-                    Params params = session.prepare(StatementSql.SAVE_RESULTS.exactly(batch.size()));
-                    for (RowResult row : batch) {
-                        params.addAll(row.line(), row.result());
-                    }
-                    for (RowResult row : batch) {
-                        params.addAll(row.line(), row.task());
-                    }
-                    for (RowResult row : batch) {
-                        params.addAll(row.line(), row.booked().map(Money::minor).orElse(0L));
-                    }
-                    for (RowResult row : batch) {
-                        params.addAll(
-                                row.line(), row.booked().map(Money::currency).orElse(""));
-                    }
-                    for (RowResult row : batch) {
-                        params.addAll(row.line(), row.bookedDay());
-                    }
-                    params.addAll(
-                                    batch.getFirst().file(),
-                                    batch.getFirst().line(),
-                                    batch.getLast().line())
-                            .update();
+            for (long file : new TreeSet<>(
+                    groups.keySet().stream().map(SharedResult::file).toList())) {
+                session.update(StatementSql.OUTDATE_TOTALS, file);
+            }
+            for (RowResult result : results) {
+                if (result.isCorrected()) {
+                    StatementRow row = result.stored().row();
+                    long file = result.stored().file();
+                    session.update(
+                            StatementSql.CORRECT,
+                            row.kind().code(),
+                            row.grossMinor(),
+                            row.currency(),
+                            file,
+                            row.line());
                 }
+            }
+            for (var group : groups.entrySet()) {
+                group.getKey().save(session, group.getValue());
             }
             return results.size();
         });
+    }
+
+    /**
+     * What rows must have in common to be saved by one statement.
+     *
+     * @param booked empty if it is each row's own amount, and without a currency if nothing is booked
+     */
+    private record SharedResult(long file, String result, Optional<Money> booked, Optional<LocalDate> bookedDay) {
+        static SharedResult of(RowResult result) {
+            StatementRow row = result.stored().row();
+            Optional<Money> booked = Optional.of(result.booked().orElse(new Money(0, "")))
+                    .filter(money -> money.minor() != row.grossMinor()
+                            || !money.currency().equals(row.currency()));
+            return new SharedResult(result.stored().file(), result.result(), booked, result.bookedDay());
+        }
+
+        void save(JdbcSession session, List<RowResult> rows) throws SQLException {
+            for (List<RowResult> part : Batches.parts(rows)) {
+                Object[] lines =
+                        part.stream().map(row -> row.stored().row().line()).toArray();
+                session.prepare(StatementSql.SAVE_RESULTS.exactly(part.size()))
+                        .addAll(result, booked.map(Money::minor), booked.map(Money::currency), bookedDay)
+                        .addAll(lines)
+                        .addAll(part.stream().map(RowResult::task).toArray())
+                        .add(file)
+                        .addAll(lines)
+                        .update();
+            }
+        }
     }
 
     @Override
@@ -303,43 +306,29 @@ public final class MySqlStatementStore implements StatementStore {
 
     @Override
     public List<UnlistedPayment> pooled(String source, int limit) {
-        List<PoolRow> rows = poolRows(source, limit);
-        Map<String, LocalPayment> booked =
-                byEffects(source, rows.stream().map(PoolRow::effect).toList());
-        return rows.stream()
-                .flatMap(row ->
-                        row
-                                .booking(booked)
-                                .map(local -> new UnlistedPayment(local, row.day(), row.statements()))
-                                .stream())
-                .toList();
+        List<UnlistedPayment> pooled = new ArrayList<>();
+        pool(source, limit)
+                .forEach((row, booking) -> booking.ifPresent(
+                        local -> pooled.add(new UnlistedPayment(local, row.day(), row.statements()))));
+        return pooled;
     }
 
     @Override
     public Map<String, LocalDate> removeCorrectedFromPool(String source, int limit) {
-        List<PoolRow> rows = poolRows(source, limit);
-        Map<String, LocalPayment> booked =
-                byEffects(source, rows.stream().map(PoolRow::effect).toList());
         Map<String, LocalDate> removed = new HashMap<>();
-        for (PoolRow row : rows) {
-            if (row.booking(booked).isEmpty()
-                    && transactor.update("unpool booking", StatementSql.UNPOOL_TASK, row.task()) == 1) {
+        pool(source, limit).forEach((row, booking) -> {
+            if (booking.isEmpty() && transactor.update("unpool booking", StatementSql.UNPOOL_TASK, row.task()) == 1) {
                 removed.put(row.effect(), row.day());
             }
-        }
+        });
         return removed;
     }
 
-    private record PoolRow(TaskId task, String effect, LocalDate day, int statements) {
-        /** Empty if the effect has been voided, or has got another task, since it was pooled. */
-        Optional<LocalPayment> booking(Map<String, LocalPayment> booked) {
-            return Optional.ofNullable(booked.get(effect))
-                    .filter(local -> local.mustBeListed() && local.id().equals(task));
-        }
-    }
+    private record PoolRow(TaskId task, String effect, LocalDate day, int statements) {}
 
-    private List<PoolRow> poolRows(String source, int limit) {
-        return transactor.list(
+    /** Oldest first. A row has no booking if its effect has been voided, or has got another task, since it was pooled. */
+    private Map<PoolRow, Optional<LocalPayment>> pool(String source, int limit) {
+        List<PoolRow> rows = transactor.list(
                 "pooled bookings",
                 row -> new PoolRow(
                         row.taskId("task_id"),
@@ -349,6 +338,16 @@ public final class MySqlStatementStore implements StatementStore {
                 StatementSql.POOLED,
                 IdColumns.column(source),
                 limit);
+        Map<String, LocalPayment> booked =
+                byEffects(source, rows.stream().map(PoolRow::effect).toList());
+        Map<PoolRow, Optional<LocalPayment>> pool = new LinkedHashMap<>();
+        for (PoolRow row : rows) {
+            Optional<LocalPayment> booking = Optional.ofNullable(booked.get(row.effect()));
+            pool.put(
+                    row,
+                    booking.filter(local -> local.mustBeListed() && local.id().equals(row.task())));
+        }
+        return pool;
     }
 
     @Override

@@ -38,6 +38,8 @@ final class RelatedMovementQueries {
 
     private record Listing(long amount, String refund, long file, long line) {}
 
+    private static final Set<RefundState> NOT_REFUNDED = Set.of(RefundState.CLOSED, RefundState.FAILED);
+
     /** No subscription bills more often than daily. */
     private static final Duration RENEWAL = Duration.ofHours(20);
 
@@ -50,21 +52,18 @@ final class RelatedMovementQueries {
     static List<RelatedMovements> of(JdbcSession session, String source, List<StoredStatementRow> rows)
             throws SQLException {
         RelatedMovementQueries queries = new RelatedMovementQueries();
-        queries.load(
-                session,
-                source,
-                rows.stream()
-                        .map(StoredStatementRow::row)
-                        .filter(row -> row.kind().isSummed() || row.kind() == RowKind.REVERSED)
-                        .toList());
+        queries.load(session, source, rows);
         return rows.stream().map(stored -> queries.related(stored)).toList();
     }
 
-    private void load(JdbcSession session, String source, List<StatementRow> rows) throws SQLException {
+    private void load(JdbcSession session, String source, List<StoredStatementRow> rows) throws SQLException {
         Set<String> ids = new HashSet<>();
         Set<String> orders = new HashSet<>();
-        for (StatementRow row : rows) {
-            Collections.addAll(ids, row.ids().transaction(), row.ids().original());
+        for (StoredStatementRow stored : rows) {
+            StatementRow row = stored.row();
+            if (row.kind().isSummed() || row.kind() == RowKind.REVERSED) {
+                Collections.addAll(ids, row.ids().transaction(), row.ids().original());
+            }
             if (row.kind() == RowKind.PAY) {
                 orders.add(row.ids().order());
             }
@@ -128,6 +127,7 @@ final class RelatedMovementQueries {
                 ? sum(ids.transaction(), RowKind.REFUND_REVERSED) > 0
                 : isReversed(ids.transaction(), ids.original(), row.grossMinor());
         long captured = sum(ids.original(), RowKind.PAY);
+        String paid = row.kind() == RowKind.REFUND ? ids.payment() : ids.original();
         return new RelatedMovements(
                 otherAmount(stored),
                 ofOrder.stream()
@@ -141,12 +141,7 @@ final class RelatedMovementQueries {
                         .orElse(""),
                 captured > 0
                         ? OptionalLong.of(captured)
-                        : amounts(
-                                        RowKind.PAY,
-                                        ids.original().isEmpty() && row.kind() == RowKind.REFUND
-                                                ? ids.transaction()
-                                                : ids.original())
-                                .max(),
+                        : amounts(RowKind.PAY, paid).max(),
                 refunded(ids.original()),
                 new RelatedMovements.Parts(sum(ids.transaction(), RowKind.NOT_CAPTURED), captured, orderTotal, undone));
     }
@@ -178,9 +173,11 @@ final class RelatedMovementQueries {
 
     /** Without the refunds that failed. */
     private long refunded(String payment) {
+        if (!dependents.containsKey(payment)) {
+            return 0;
+        }
         return dependents(payment, RowKind.REFUND)
-                        .filter(refund -> !Set.of(RefundState.CLOSED, RefundState.FAILED)
-                                .contains(RefundState.of(refund.status())))
+                        .filter(refund -> !NOT_REFUNDED.contains(RefundState.of(refund.status())))
                         .mapToLong(refund -> refund.amount() - sum(refund.transaction(), RowKind.REFUND_REVERSED))
                         .sum()
                 - sum(payment, RowKind.REFUND_REVERSED);

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -70,12 +69,14 @@ final class StatementRowWriter {
 
     /** @return how many rows now count for this file */
     int write(List<StatementRow> rows, Predicate<StatementRow> belongsToDay) throws SQLException {
-        load(rows);
-
-        for (StatementRow row : rows) {
-            List<Known> candidates = ids(row).flatMap(id -> byId.getOrDefault(id, Set.of()).stream())
-                    .distinct()
-                    .toList();
+        List<Known> incoming = rows.stream()
+                .map(row -> new Known(new StoredStatementRow(file.id(), file.day(), row), StatementRows.key(row)))
+                .toList();
+        load(incoming);
+        for (Known fresh : incoming) {
+            StatementRow row = fresh.stored.row();
+            Set<Known> candidates = new LinkedHashSet<>();
+            ids(row).forEach(id -> candidates.addAll(byId.getOrDefault(id, Set.of())));
             if (candidates.size() > SAME_ID_MAX) {
                 throw new UncheckedIOException(new BadStatementException(
                         Sentence.of("file.same-id", SAME_ID_MAX, row.ids().transaction())));
@@ -84,13 +85,10 @@ final class StatementRowWriter {
                     .filter(known -> isSame(known.stored, row))
                     .findFirst();
             if (same.isEmpty()) {
-                byte[] key = StatementRows.key(row);
                 boolean isTaken = candidates.stream()
-                        .anyMatch(known -> Arrays.equals(known.key, key)
+                        .anyMatch(known -> Arrays.equals(known.key, fresh.key)
                                 && known.stored.row().kind() == row.kind());
-                add(new Known(
-                        new StoredStatementRow(file.id(), file.day(), row),
-                        isTaken ? StatementRows.distinctKey(row) : key));
+                add(isTaken ? new Known(fresh.stored, StatementRows.distinctKey(row)) : fresh);
                 continue;
             }
             StoredStatementRow before = same.get().stored;
@@ -121,28 +119,27 @@ final class StatementRowWriter {
                         .count();
     }
 
-    private void load(List<StatementRow> rows) throws SQLException {
+    private void load(List<Known> incoming) throws SQLException {
         session.prepare(SAME_UPLOAD, file.id()).forEach(files -> sameUpload.add(files.getLong("id")));
         Map<ByteBuffer, Known> found = new HashMap<>();
         Row.Handler collect = row -> found.put(
                 ByteBuffer.wrap(row.getBytes("row_key")),
                 new Known(StatementRows.stored(row), row.getBytes("row_key")));
-        AccountKeys.forEach(
-                session,
-                BY_TRANSACTION,
-                source,
-                rows.stream().flatMap(StatementRowWriter::ids).distinct().toList(),
-                collect);
-        List<byte[]> keys = rows.stream()
-                .filter(row -> !row.details().movement().isEmpty())
-                .map(StatementRows::key)
+        List<String> ids = new ArrayList<>();
+        incoming.forEach(fresh -> ids.addAll(ids(fresh.stored.row())));
+        AccountKeys.forEach(session, BY_TRANSACTION, source, ids, collect);
+        List<byte[]> keys = incoming.stream()
+                .filter(fresh -> !fresh.stored.row().details().movement().isEmpty())
+                .map(fresh -> fresh.key)
                 .toList();
         Batches.forEach(session, BY_KEY, keys, collect, IdColumns.column(source));
         found.values().forEach(this::index);
     }
 
-    private static Stream<String> ids(StatementRow row) {
-        return Stream.of(row.ids().transaction(), row.details().movement()).filter(id -> !id.isEmpty());
+    private static List<String> ids(StatementRow row) {
+        String transaction = row.ids().transaction();
+        String movement = row.details().movement();
+        return movement.isEmpty() ? List.of(transaction) : List.of(transaction, movement);
     }
 
     private boolean isSame(StoredStatementRow stored, StatementRow row) {

@@ -119,7 +119,7 @@ final class StatementRows {
                         row.getBoolean("is_recurring")));
         return new StoredStatementRow(
                 row.getLong("file_id"),
-                row.date("bill_day"),
+                optionalDay(row, "bill_day").orElseThrow(),
                 read,
                 row.getString("verdict"),
                 row.optionalTaskId("task_id"),
@@ -127,7 +127,7 @@ final class StatementRows {
     }
 
     static Optional<LocalDate> optionalDay(Row row, String column) throws SQLException {
-        return row.optionalString(column).map(LocalDate::parse);
+        return Optional.ofNullable(row.results().getObject(column, LocalDate.class));
     }
 
     static StoredFile file(Row row) throws SQLException {

@@ -114,20 +114,15 @@ public final class StatementSql {
             "UPDATE statement_file SET status = {file.replaced}, sha256 = UNHEX(SHA2(CONCAT(sha256, id), 256)) WHERE"
                     + " id = ?";
 
-    static final MultiRowSql MATCHES_OF = MultiRowSql.of("""
-        SELECT file_id, line, verdict, task_id
-          FROM statement_row FORCE INDEX (k_task)
-         WHERE kind = ? AND task_id IN ((…))
-        """, "?");
+    static final MultiRowSql MATCHES_OF =
+            MultiRowSql.of(ROW_COLUMNS + " FORCE INDEX (k_task) WHERE r.kind = ? AND r.task_id IN ((…))", "?");
 
-    /** Binds a line and a value for each row in each of the five lists, then the file and its range of lines. */
+    /** For rows whose results differ only in their tasks. The three lists are their lines, their tasks and their lines again. */
     static final MultiRowSql SAVE_RESULTS = MultiRowSql.of("""
         UPDATE statement_row FORCE INDEX (PRIMARY)
-           SET verdict = CASE line (…) ELSE verdict END, task_id = CASE line (…) ELSE task_id END,
-               booked_minor = CASE line (…) ELSE booked_minor END, booked_currency = CASE line (…) ELSE booked_currency END,
-               booked_day = CASE line (…) ELSE booked_day END
-         WHERE file_id = ? AND line BETWEEN ? AND ?
-        """, "WHEN ? THEN ?", " ");
+           SET verdict = ?, booked_minor = ?, booked_currency = ?, booked_day = ?, task_id = ELT(FIELD(line, (…)), (…))
+         WHERE file_id = ? AND line IN ((…))
+        """, "?");
 
     static final MultiRowSql POOL = MultiRowSql.of("""
         INSERT INTO statement_pool (task_id, source, bill_day, effect) VALUES (…) ON DUPLICATE KEY UPDATE effect = VALUES(effect)

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
@@ -22,24 +23,19 @@ import tallygate.gateway.task.TaskId;
 /** Finds a day's entries that no statement row lists. Each step is a query of bounded size. */
 final class UnlistedBookings {
     private static final int PAGE = 5_000;
-    private static final String KINDS =
-            "('paid', 'captured', 'refunded', 'charged-back', 'payment-reversed', 'refund-reversed',"
-                    + " 'chargeback-reversed')";
 
-    /** A reversal's row names the task of its payment without listing that payment. */
-    private static final String LISTS = "(r.kind IN (%d, %d) OR %%s NOT IN ('paid', 'captured', 'refunded'))"
-            .formatted(RowKind.PAY.code(), RowKind.REFUND.code());
-
-    /** Covers all accounts, so that a page is bounded. */
+    /** Covers all accounts, so that a page is bounded. A reversal's row names the task of its payment without listing that payment. */
     private static final String ENTRIES = """
         SELECT e.occurred_at, e.effect_key, e.corrects, e.overlong,
-               e.account = ? AND e.kind IN %s AND e.delta_minor <> 0
-               AND (SELECT 1 FROM statement_row r FORCE INDEX (k_task) WHERE r.task_id = e.task_id AND %s LIMIT 1) IS NULL AS is_candidate
+               e.account = ? AND e.delta_minor <> 0
+               AND e.kind IN ('paid', 'captured', 'refunded', 'charged-back', 'payment-reversed', 'refund-reversed', 'chargeback-reversed')
+               AND (SELECT 1 FROM statement_row r FORCE INDEX (k_task) WHERE r.task_id = e.task_id
+                       AND (r.kind IN ({row.pay}, {row.refund}) OR e.kind NOT IN ('paid', 'captured', 'refunded')) LIMIT 1) IS NULL AS is_candidate
           FROM ledger_entry e FORCE INDEX (PRIMARY)
-         WHERE e.occurred_at >= ? AND e.occurred_at < ? AND (e.occurred_at > ? OR e.effect_key > ?)
+         WHERE (e.occurred_at > ? OR e.occurred_at = ? AND e.effect_key > ?) AND e.occurred_at < ?
          ORDER BY e.occurred_at, e.effect_key
          LIMIT %d
-        """.formatted(KINDS, LISTS.formatted("e.kind"), PAGE);
+        """.formatted(PAGE);
 
     private static final MultiRowSql LISTINGS =
             MultiRowSql.of("SELECT task_id, kind FROM statement_row FORCE INDEX (k_task) WHERE task_id IN ((…))", "?");
@@ -65,10 +61,12 @@ final class UnlistedBookings {
                     ENTRIES,
                     IdColumns.column(source),
                     last.time(),
-                    day.to(),
                     last.time(),
-                    last.column());
-            batches.accept(unlisted(page.stream().filter(Scanned::isCandidate).toList()));
+                    last.column(),
+                    day.to());
+            unlisted(page.stream().filter(Scanned::isCandidate).toList()).stream()
+                    .gather(Gatherers.windowFixed(MultiRowSql.MAX))
+                    .forEach(batches);
             read = page.size();
             last = page.isEmpty() ? last : page.getLast();
         }
@@ -101,11 +99,10 @@ final class UnlistedBookings {
             }
             Batches.forEach(session, LISTINGS, found.keySet(), row -> {
                 boolean isPaymentOrRefund = RowKind.of(row.getInt("kind")).isPaymentOrRefund();
-                found.computeIfPresent(
-                        row.taskId("task_id"),
-                        (_, local) -> isPaymentOrRefund || !(local.collects() || local.is(EffectKind.REFUNDED))
-                                ? null
-                                : local);
+                LocalPayment local = found.get(row.taskId("task_id"));
+                if (local != null && (isPaymentOrRefund || !(local.collects() || local.is(EffectKind.REFUNDED)))) {
+                    found.remove(local.id());
+                }
             });
             return found.values().stream().sorted(BookedTasks.OLDEST_FIRST).toList();
         });

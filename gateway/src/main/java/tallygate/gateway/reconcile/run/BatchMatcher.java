@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.callback.EffectKind;
@@ -35,66 +34,65 @@ final class BatchMatcher {
 
         /** The task that the row lists, whatever the result. */
         Optional<LocalPayment> listed() {
-            return row().kind().sign() == 0 || row().kind() == RowKind.NOT_CAPTURED
-                    ? Optional.empty()
-                    : RowMatcher.task(row(), known);
+            return BatchMatcher.listed(row(), known);
         }
     }
 
     private final StatementStore store;
-    private final OrderStore shop;
     private final Account account;
-    private final Instant now;
+    private final List<StoredStatementRow> read;
+    private final Map<String, LocalPayment> byEffect;
+    private final Map<String, LocalPayment> voided;
+    private final Map<String, ShopOrder> reported;
+    private final Map<String, OrderStore.Elsewhere> elsewhere;
 
-    BatchMatcher(StatementStore store, OrderStore shop, Account account, Instant now) {
+    /** Loads only what no row's result changes, so it may run while earlier batches are being matched. */
+    BatchMatcher(StatementStore store, OrderStore shop, Account account, List<StoredStatementRow> read) {
         this.store = store;
-        this.shop = shop;
         this.account = account;
-        this.now = now;
-    }
-
-    List<Match> match(List<StoredStatementRow> read) {
+        this.read = read;
         Set<String> effects = new HashSet<>();
         Set<String> orders = new HashSet<>();
         for (StoredStatementRow stored : read) {
-            effects.addAll(stored.row().ids().effects());
-            String original = stored.row().ids().original();
-            if (!original.isEmpty()) {
-                effects.addAll(List.of("paid:" + original, "captured:" + original, "authorised:" + original));
-            }
-            if (!stored.row().ids().order().isEmpty()) {
-                orders.add(stored.row().ids().order());
-            }
+            RowIds ids = stored.row().ids();
+            effects.addAll(ids.effects());
+            effects.addAll(RowMatcher.originalEffects(ids));
+            orders.add(ids.order());
         }
-        Map<String, LocalPayment> byEffect = new HashMap<>(store.byEffects(account.source(), effects));
+        orders.remove("");
+        byEffect = new HashMap<>(store.byEffects(account.source(), effects));
         List<String> formerNames = account.formerNames();
         formerNames.forEach(former -> store.byEffects(former, effects).forEach(byEffect::putIfAbsent));
-        Map<String, LocalPayment> voided = new HashMap<>(byEffect);
+        voided = new HashMap<>(byEffect);
         voided.values().removeIf(local -> !local.isVoided());
         byEffect.values().removeIf(LocalPayment::isVoided);
-        List<StoredStatementRow> batch =
-                read.stream().map(stored -> identified(stored, byEffect)).toList();
-        Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch, byEffect);
-        Map<String, ShopOrder> reported = shop.find(orders);
-        Map<String, OrderStore.Elsewhere> elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
+        elsewhere = new HashMap<>(shop.elsewhere(account.source(), orders));
         elsewhere.values().removeIf(payment -> formerNames.contains(payment.source()));
+        reported = shop.find(orders);
+    }
+
+    List<StoredStatementRow> rows() {
+        return read;
+    }
+
+    List<Match> match(Instant now) {
+        List<StoredStatementRow> batch = read.stream().map(this::identified).toList();
+        Map<String, List<LocalPayment>> byOrder = tasksByOrder(batch);
         List<RelatedMovements> related = store.relatedMovements(account.source(), batch);
         PaymentLinks links = new PaymentLinks(store, account.source(), batch, byEffect, byOrder);
+        Account.Rules rules = account.rules();
         List<Match> matches = new ArrayList<>(batch.size());
         for (int i = 0; i < batch.size(); i++) {
             StoredStatementRow stored = batch.get(i);
-            RowMatcher.Context known = new RowMatcher.Context(
-                    byEffect, voided, byOrder, related.get(i), reported, elsewhere, links.link(stored, related.get(i)));
+            PaymentLinks.Link link = links.link(stored, related.get(i));
+            var known = new RowMatcher.Context(byEffect, voided, byOrder, related.get(i), reported, elsewhere, link);
             stored = stored.with(asBooked(stored.row(), known));
             // Batches always settle days later, so their rows are never late.
-            RowMatcher matcher = new RowMatcher(
-                    account.rules().orderPrefix(),
-                    account.rules().fees(),
-                    account.settlesInBatches()
-                            ? Instant.MIN
-                            : account.day(stored.day()).from(),
-                    now);
-            MatchResult result = matcher.match(stored.row(), known);
+            Instant from = account.settlesInBatches()
+                    ? Instant.MIN
+                    : account.day(stored.day()).from();
+            MatchResult result =
+                    new RowMatcher(rules.orderPrefix(), rules.fees(), from, now).match(stored.row(), known);
             boolean isWaived = result instanceof MatchResult.NotUnderstood(String type)
                     && account.options().isNonPayment(type);
             matches.add(
@@ -103,16 +101,20 @@ final class BatchMatcher {
         return matches;
     }
 
+    private static Optional<LocalPayment> listed(StatementRow row, RowMatcher.Context known) {
+        return row.kind().sign() == 0 || row.kind() == RowKind.NOT_CAPTURED
+                ? Optional.empty()
+                : RowMatcher.task(row, known);
+    }
+
     /** A row whose type does not tell its kind has the kind of the entry with its id. */
-    private static StoredStatementRow identified(StoredStatementRow stored, Map<String, LocalPayment> byEffect) {
+    private StoredStatementRow identified(StoredStatementRow stored) {
         StatementRow row = stored.row();
         if (row.kind() != RowKind.OTHER && row.kind() != RowKind.UNKNOWN) {
             return stored;
         }
-        return row.ids().effects().stream()
-                .map(byEffect::get)
-                .filter(Objects::nonNull)
-                .findFirst()
+        return row.ids()
+                .firstIn(byEffect)
                 .map(local -> local.collects()
                         ? RowKind.PAY
                         : local.is(EffectKind.REFUNDED) ? RowKind.REFUND : RowKind.CHARGEBACK)
@@ -122,9 +124,7 @@ final class BatchMatcher {
 
     /** A refund or reversal may turn out to be a chargeback, and a converted row may lack the payer's amount. */
     private static StatementRow asBooked(StatementRow row, RowMatcher.Context known) {
-        LocalPayment local = row.kind().sign() == 0 || row.kind() == RowKind.NOT_CAPTURED
-                ? null
-                : RowMatcher.task(row, known).orElse(null);
+        LocalPayment local = listed(row, known).orElse(null);
         if (local == null) {
             return row;
         }
@@ -137,11 +137,10 @@ final class BatchMatcher {
     }
 
     /** Only for the rows that no effect key matches. */
-    private Map<String, List<LocalPayment>> tasksByOrder(
-            List<StoredStatementRow> batch, Map<String, LocalPayment> byEffect) {
+    private Map<String, List<LocalPayment>> tasksByOrder(List<StoredStatementRow> batch) {
         List<String> orders = batch.stream()
                 .map(stored -> stored.row().ids())
-                .filter(ids -> ids.effects().stream().noneMatch(byEffect::containsKey))
+                .filter(ids -> ids.firstIn(byEffect).isEmpty())
                 .map(RowIds::order)
                 .toList();
         Map<String, List<LocalPayment>> tasks = new HashMap<>(store.byOrders(account.source(), orders));

@@ -3,7 +3,6 @@ package tallygate.gateway.reconcile.run;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,7 +24,6 @@ import tallygate.gateway.task.TaskId;
 final class PaymentLinks {
     /** @param paymentTasks all tasks with an effect on the row's payment */
     record Link(Optional<LocalPayment> task, List<LocalPayment> paymentTasks) {
-        static final Link NONE = new Link(Optional.empty(), List.of());
 
         long refundedMinor() {
             return sum(EffectKind.REFUNDED) - sum(EffectKind.REFUND_REVERSED);
@@ -36,14 +34,19 @@ final class PaymentLinks {
         }
 
         private long sum(EffectKind kind) {
-            return paymentTasks.stream()
-                    .filter(task -> task.is(kind))
-                    .mapToLong(task -> task.amountMinor().orElse(0))
-                    .sum();
+            long sum = 0;
+            for (LocalPayment task : paymentTasks) {
+                sum += task.is(kind) ? task.amountMinor().orElse(0) : 0;
+            }
+            return sum;
         }
     }
 
-    private record Position(long file, long line) {}
+    private record Position(long file, long line) {
+        Position(StoredStatementRow stored) {
+            this(stored.file(), stored.row().line());
+        }
+    }
 
     private final Map<String, LocalPayment> byEffect;
     private final Map<String, List<LocalPayment>> byOrder;
@@ -65,29 +68,26 @@ final class PaymentLinks {
                         || row.details().disputedMinor() > 0
                         || (row.kind() == RowKind.REFUND && isUnmatched(row)))
                 .toList();
-        this.byPayment = rows.isEmpty()
-                ? Map.of()
-                : store.byPayments(
-                        source, rows.stream().map(PaymentLinks::paymentId).toList());
+        this.byPayment = store.byPayments(
+                source, rows.stream().map(PaymentLinks::paymentId).toList());
         rows.stream()
                 .collect(Collectors.groupingBy(
                         StatementRow::kind,
                         Collectors.flatMapping(row -> candidates(row).map(LocalPayment::id), Collectors.toSet())))
                 .forEach((kind, tasks) -> store.matchesOf(kind, tasks)
-                        .forEach(match ->
-                                owners.put(match.task().orElseThrow(), new Position(match.file(), match.line()))));
+                        .forEach(match -> owners.put(match.task().orElseThrow(), new Position(match))));
         for (StoredStatementRow stored : batch) {
-            stored.row().ids().effects().stream()
-                    .map(byEffect::get)
-                    .filter(Objects::nonNull)
-                    .forEach(task -> owners.put(
-                            task.id(), new Position(stored.file(), stored.row().line())));
+            for (String effect : stored.row().ids().effects()) {
+                if (byEffect.containsKey(effect)) {
+                    owners.put(byEffect.get(effect).id(), new Position(stored));
+                }
+            }
         }
     }
 
     Link link(StoredStatementRow stored, RelatedMovements related) {
         StatementRow row = stored.row();
-        Position position = new Position(stored.file(), row.line());
+        Position position = new Position(stored);
         Optional<LocalPayment> task = needsLink(row) && !related.parts().isUndone()
                 ? candidates(row)
                         .filter(candidate ->
@@ -127,7 +127,7 @@ final class PaymentLinks {
     }
 
     private boolean isUnmatched(StatementRow row) {
-        return row.ids().effects().stream().noneMatch(byEffect::containsKey);
+        return row.ids().firstIn(byEffect).isEmpty();
     }
 
     private boolean needsLink(StatementRow row) {

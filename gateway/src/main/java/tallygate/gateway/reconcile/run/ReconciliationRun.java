@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +18,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.Sentence;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.CompletenessCertificate;
@@ -47,6 +51,7 @@ import tallygate.gateway.task.TaskId;
  */
 final class ReconciliationRun {
     private static final int CHUNK = 256;
+    private static final int PAGES_AHEAD = 2;
     private static final int POOL_MAX = 10_000;
     private static final Duration RECENT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(100);
@@ -55,22 +60,21 @@ final class ReconciliationRun {
     /** The stored result of a row without a callback, until recovery has been tried. */
     private static final String UNDECIDED = "";
 
-    /** The rows of a day after a file and line. */
-    private record Page(LocalDate day, long afterFile, long afterLine) {}
-
     private final Reconciliation.Stores stores;
     private final StatementStore store;
     private final Account account;
+    private final String source;
     private final Period period;
     private final RowRecovery recovery;
     private final Reconciliation.Listener listener;
     private final Instant now;
-    private final BatchMatcher matcher;
     private final DiscrepancyTracker tracker;
     private final OpeningTime opening;
     private final Map<LocalDate, Map<String, Long>> counts = new HashMap<>();
 
-    private final Set<Page> pagesWithMissing = new LinkedHashSet<>();
+    /** Each by its first row. */
+    private final Set<StoredStatementRow> pagesWithMissing = new LinkedHashSet<>();
+
     private final Set<LocalDate> fullyRead = new HashSet<>();
     private final Map<LocalDate, Long> unlisted = new HashMap<>();
     private final Map<LocalDate, List<DayTotals.Booked>> unlistedSums = new HashMap<>();
@@ -89,15 +93,15 @@ final class ReconciliationRun {
         this.stores = stores;
         this.store = stores.statements();
         this.account = account;
+        this.source = account.source();
         this.period = period;
         this.recovery = recovery;
         this.listener = listener;
         this.now = now;
-        this.matcher = new BatchMatcher(store, stores.orders(), account, now);
         this.tracker = new DiscrepancyTracker(
-                stores.discrepancies(), account, stores.reports().accepted(account.source()));
+                stores.discrepancies(), account, stores.reports().accepted(source));
         this.opening = new OpeningTime(stores.openings()
-                .openedAt(account.source(), account.endpoints().getFirst().routing()));
+                .openedAt(source, account.endpoints().getFirst().routing()));
     }
 
     List<RunReport> execute(boolean dryRun, Progress progress) throws InterruptedException {
@@ -124,29 +128,29 @@ final class ReconciliationRun {
         SortedSet<LocalDate> days = unpoolCorrected();
         for (LocalDate day : period.days()) {
             checkInterrupt();
-            var findings = new Findings(account.source(), day);
+            var findings = new Findings(source, day);
             new FundCheck(stores, account, day, tracker, findings, code -> count(day, code)).run();
             pool(day);
         }
-        days.addAll(store.removeMatchedFromPool(account.source()));
+        days.addAll(store.removeMatchedFromPool(source));
         reportMisses();
         new Payouts(stores, account).check(period, tracker);
-        new Balances(stores, account, period).check(account.source(), tracker);
+        new Balances(stores, account, period).check(source, tracker);
         new OrderCheck(stores, account, tracker).run(period, opening::precedes);
         tracker.reopenChanged();
         days.addAll(tracker.changedDays());
         days.removeIf(day -> store.certificates(day).stream()
-                .noneMatch(certificate -> certificate.source().equals(account.source())));
+                .noneMatch(certificate -> certificate.source().equals(source)));
         days.stream().filter(day -> !period.contains(day)).forEach(this::pool);
         days.addAll(period.days());
-        stores.reports().dateDiscrepancies(account.source(), account::dayOf);
+        stores.reports().dateDiscrepancies(source, account::dayOf);
         return days;
     }
 
     /** Webhooks are booked after their acknowledgement. One that has just arrived gets a moment, so that its row finds it. */
     private void awaitRecentWebhooks() throws InterruptedException {
         for (int polls = 0;
-                polls < POLLS_MAX && store.hasUnfinishedTasks(account.source(), now.minus(RECENT), now.plusMillis(1));
+                polls < POLLS_MAX && store.hasUnfinishedTasks(source, now.minus(RECENT), now.plusMillis(1));
                 polls++) {
             Thread.sleep(POLL);
         }
@@ -159,72 +163,71 @@ final class ReconciliationRun {
     }
 
     private void matchRows(boolean dryRun, Progress progress) throws InterruptedException {
-        List<StoredFile> files = store.files(account.source(), period).stream()
+        List<StoredFile> files = store.files(source, period).stream()
                 .filter(file -> !file.isFund())
                 .toList();
-        // An unfinished import may still lack the row that reverses a payment, so its rows are left alone.
-        Set<Long> imported = files.stream()
-                .filter(StoredFile::isImported)
-                .map(StoredFile::id)
-                .collect(Collectors.toSet());
         long total = files.stream().mapToLong(StoredFile::rowsNew).sum();
         long done = 0;
-        for (var ofDay : files.stream()
-                .collect(Collectors.groupingBy(StoredFile::day, TreeMap::new, Collectors.toList()))
-                .entrySet()) {
+        Map<LocalDate, List<StoredFile>> byDay = files.stream().collect(Collectors.groupingBy(StoredFile::day));
+        for (var ofDay : new TreeMap<>(byDay).entrySet()) {
+            LocalDate day = ofDay.getKey();
+            List<StoredFile> dayFiles = ofDay.getValue();
             long before = done;
             BalanceColumn balances = new BalanceColumn();
-            Page page = new Page(ofDay.getKey(), 0, 0);
-            for (List<StoredStatementRow> rows = read(page); !rows.isEmpty(); rows = read(page)) {
+            // Pages are loaded ahead, but matched in order: a result may depend on earlier ones.
+            List<StoredStatementRow> first = store.rows(source, day, 0, 0, CHUNK);
+            Iterator<BatchMatcher> pages = Stream.iterate(first, rows -> !rows.isEmpty(), this::nextPage)
+                    .gather(Gatherers.mapConcurrent(PAGES_AHEAD, rows -> load(imported(rows, dayFiles))))
+                    .iterator();
+            while (pages.hasNext()) {
                 checkInterrupt();
                 progress.update(Progress.Phase.MATCHING, done, total);
-                List<StoredStatementRow> complete = rows.stream()
-                        .filter(row -> imported.contains(row.file()))
-                        .toList();
-                matchPage(page, complete, dryRun);
-                complete.forEach(stored -> balances.add(stored.row()));
-                done += rows.size();
-                page = new Page(
-                        page.day(), rows.getLast().file(), rows.getLast().row().line());
+                BatchMatcher page = pages.next();
+                concludePage(day, page.match(now), dryRun);
+                page.rows().forEach(stored -> balances.add(stored.row()));
+                done += page.rows().size();
             }
             // Rows that retention has removed have not vanished from the statement.
-            if (ofDay.getValue().stream().allMatch(StoredFile::isImported)
-                    && (done > before || ofDay.getValue().stream().allMatch(file -> file.rowsNew() == 0))) {
-                fullyRead.add(ofDay.getKey());
+            if (dayFiles.stream().allMatch(StoredFile::isImported)
+                    && (done > before || dayFiles.stream().allMatch(file -> file.rowsNew() == 0))) {
+                fullyRead.add(day);
                 if (!dryRun && account.format().fund().isEmpty()) {
-                    boolean isCovered = ofDay.getValue().stream().anyMatch(StoredFile::isStatementOfDay);
-                    stores.reports()
-                            .saveColumnBalances(
-                                    account.source(),
-                                    ofDay.getKey(),
-                                    isCovered ? balances.of(ofDay.getKey()) : List.of());
+                    boolean isCovered = dayFiles.stream().anyMatch(StoredFile::isStatementOfDay);
+                    stores.reports().saveColumnBalances(source, day, isCovered ? balances.of(day) : List.of());
                 }
             }
         }
     }
 
-    private List<StoredStatementRow> read(Page page) {
-        return store.rows(account.source(), page.day(), page.afterFile(), page.afterLine(), CHUNK);
+    private List<StoredStatementRow> nextPage(List<StoredStatementRow> rows) {
+        StoredStatementRow last = rows.getLast();
+        return store.rows(source, last.day(), last.file(), last.row().line(), CHUNK);
     }
 
-    private void matchPage(Page page, List<StoredStatementRow> rows, boolean dryRun) {
-        List<RowResult> results = new ArrayList<>(rows.size());
-        for (BatchMatcher.Match found : matcher.match(rows)) {
+    private BatchMatcher load(Stream<StoredStatementRow> rows) {
+        return new BatchMatcher(store, stores.orders(), account, rows.toList());
+    }
+
+    /** An unfinished import may still lack the row that reverses a payment, so its rows are left alone. */
+    private static Stream<StoredStatementRow> imported(List<StoredStatementRow> rows, List<StoredFile> files) {
+        return rows.stream()
+                .filter(row -> files.stream().anyMatch(file -> file.id() == row.file() && file.isImported()));
+    }
+
+    private void concludePage(LocalDate day, List<BatchMatcher.Match> page, boolean dryRun) {
+        List<RowResult> results = new ArrayList<>();
+        for (BatchMatcher.Match found : page) {
             BatchMatcher.Match match = opening.apply(found);
-            idsAgree |=
-                    match.row().ids().effects().stream().anyMatch(match.known().byEffect()::containsKey);
+            idsAgree |= match.row().ids().firstIn(match.known().byEffect()).isPresent();
             if (dryRun) {
-                count(page.day(), match.result().code());
+                count(day, match.result().code());
             } else if (needsRecovery(match)) {
-                pagesWithMissing.add(page);
-                results.add(new RowResult(
-                        match.stored().file(),
-                        match.row().line(),
-                        UNDECIDED,
-                        match.listed().map(LocalPayment::id)));
+                pagesWithMissing.add(page.getFirst().stored());
+                Optional<TaskId> task = match.listed().map(LocalPayment::id);
+                results.add(new RowResult(match.stored(), false, UNDECIDED, task, Optional.empty(), Optional.empty()));
             } else {
                 results.add(conclude(match, new RowRecovery.Outcome(match.result(), Optional.empty())));
-                count(page.day(), results.getLast().result());
+                count(day, results.getLast().result());
             }
         }
         store.saveResults(results);
@@ -240,16 +243,14 @@ final class ReconciliationRun {
     }
 
     private void recoverMissing() throws InterruptedException {
-        for (Page page : pagesWithMissing) {
+        for (StoredStatementRow first : pagesWithMissing) {
             checkInterrupt();
-            Set<Long> imported = store.files(account.source(), page.day()).stream()
-                    .filter(StoredFile::isImported)
-                    .map(StoredFile::id)
-                    .collect(Collectors.toSet());
+            List<StoredStatementRow> page =
+                    store.rows(source, first.day(), first.file(), first.row().line() - 1, CHUNK);
+            Stream<StoredStatementRow> undecided = imported(page, store.files(source, first.day()))
+                    .filter(row -> row.result().equals(UNDECIDED));
             List<RowResult> results = new ArrayList<>();
-            for (BatchMatcher.Match match : matcher.match(read(page).stream()
-                    .filter(row -> row.result().equals(UNDECIDED) && imported.contains(row.file()))
-                    .toList())) {
+            for (BatchMatcher.Match match : load(undecided).match(now)) {
                 boolean isApproved = tracker.isDeliveryApproved(match.row());
                 Optional<Sentence> refusal = isApproved ? Optional.empty() : refusal(match.row());
                 RowRecovery.Outcome outcome = refusal.isPresent()
@@ -259,7 +260,7 @@ final class ReconciliationRun {
                 if (outcome.isInconclusive()) {
                     listener.scheduleInquiry(recovery.inquiry(match.row(), Findings.reference(match.row())));
                 }
-                count(page.day(), outcome.result().code());
+                count(first.day(), outcome.result().code());
                 results.add(conclude(match, outcome));
             }
             store.saveResults(results);
@@ -271,7 +272,7 @@ final class ReconciliationRun {
             UnlistedAmounts amounts = new UnlistedAmounts(idsAgree);
             for (LocalDate day :
                     period.widened(account.format().daysLate() + 1, 1).days()) {
-                store.unlisted(account.source(), account.day(day), batch -> batch.forEach(amounts::add));
+                store.unlisted(source, account.day(day), batch -> batch.forEach(amounts::add));
             }
             unlistedAmounts = amounts;
         }
@@ -283,7 +284,7 @@ final class ReconciliationRun {
         if (opening.precedes(row.occurredAt())) {
             return RecoveryPolicy.refusal("before-opening");
         }
-        return row.ids().effects().stream().anyMatch(effect -> store.isIgnored(account.source(), effect))
+        return row.ids().effects().stream().anyMatch(effect -> store.isIgnored(source, effect))
                 ? RecoveryPolicy.refusal("ignored")
                 : Optional.empty();
     }
@@ -296,20 +297,17 @@ final class ReconciliationRun {
         // A pending refund needs no operator while an inquiry follows it.
         boolean isFollowed = result instanceof MatchResult.RefundUnderWay && outcome.isInconclusive();
         if (!isFollowed && (result.action() == MatchResult.Action.HOLD || result.action() == MatchResult.Action.ASK)) {
-            tracker.open(new Findings(account.source(), day)
+            tracker.open(new Findings(source, day)
                     .of(row, result, outcome.why(), recovery.isDeliverable(row, result, match.known())));
         }
         tracker.settle(row, result, day);
         Optional<LocalPayment> listed = match.listed();
         listed.ifPresent(task -> tracker.settle(task.effect(), kind -> kind.endsWith("-miss"), result.code(), day));
-        if (match.isCorrected()) {
-            store.correct(match.stored());
-        }
         boolean isAccepted = tracker.isAccepted(result.code(), Findings.reference(row));
         // A task that a row lists leaves the pool, whatever the result.
         return new RowResult(
-                match.stored().file(),
-                row.line(),
+                match.stored(),
+                match.isCorrected(),
                 isAccepted ? MatchResult.ACCEPTED : result.code(),
                 MatchResults.task(result).or(() -> listed.map(LocalPayment::id)),
                 listed.filter(_ -> !isAccepted).flatMap(LocalPayment::delivered),
@@ -318,7 +316,7 @@ final class ReconciliationRun {
 
     /** Ends the wait for the pooled bookings that the ledger has corrected, and returns their days. */
     private SortedSet<LocalDate> unpoolCorrected() {
-        Map<String, LocalDate> removed = store.removeCorrectedFromPool(account.source(), POOL_MAX);
+        Map<String, LocalDate> removed = store.removeCorrectedFromPool(source, POOL_MAX);
         removed.forEach((effect, day) ->
                 tracker.settle(effect, kind -> kind.endsWith("-miss"), "corrected in the ledger", day));
         return new TreeSet<>(removed.values());
@@ -326,21 +324,19 @@ final class ReconciliationRun {
 
     /** Sums the day's bookings that no statement lists, and adds them to the pool if the day has a statement. */
     private void pool(LocalDate day) {
-        boolean hasStatement = store.files(account.source(), day).stream().anyMatch(StoredFile::isStatementOfDay);
-        store.unlisted(account.source(), account.day(day), batch -> {
-            for (int from = 0; from < batch.size(); from += CHUNK) {
-                List<LocalPayment> rest = batch.subList(from, Math.min(batch.size(), from + CHUNK));
-                if (hasStatement) {
-                    rest = notListedElsewhere(rest);
-                    store.addToPool(account.source(), day, rest);
-                    rest = rest.stream()
-                            .filter(local -> !tracker.isAccepted(miss(local, 0).code(), local.effect()))
-                            .toList();
-                    unlisted.merge(day, (long) rest.size(), Long::sum);
-                }
-                sumUnlisted(day, rest.stream().filter(LocalPayment::collects), RowKind.PAY);
-                sumUnlisted(day, rest.stream().filter(local -> local.is(EffectKind.REFUNDED)), RowKind.REFUND);
+        boolean hasStatement = store.files(source, day).stream().anyMatch(StoredFile::isStatementOfDay);
+        store.unlisted(source, account.day(day), batch -> {
+            List<LocalPayment> rest = batch;
+            if (hasStatement) {
+                rest = notListedElsewhere(rest);
+                store.addToPool(source, day, rest);
+                rest = rest.stream()
+                        .filter(local -> !tracker.isAccepted(miss(local, 0).code(), local.effect()))
+                        .toList();
+                unlisted.merge(day, (long) rest.size(), Long::sum);
             }
+            sumUnlisted(day, rest.stream().filter(LocalPayment::collects), RowKind.PAY);
+            sumUnlisted(day, rest.stream().filter(local -> local.is(EffectKind.REFUNDED)), RowKind.REFUND);
         });
     }
 
@@ -354,21 +350,18 @@ final class ReconciliationRun {
 
     /** Matches the rows of other days that name these tasks and have not been run, and returns the tasks that are left. */
     private List<LocalPayment> notListedElsewhere(List<LocalPayment> tasks) {
-        List<StoredStatementRow> naming = store.rowsNaming(
-                account.source(),
-                tasks.stream()
-                        .flatMap(task -> Stream.of(
-                                task.transaction(),
-                                task.bizId(),
-                                task.effect().substring(task.effect().indexOf(':') + 1)))
-                        .distinct()
-                        .toList());
+        Set<String> ids = new LinkedHashSet<>();
+        tasks.forEach(task -> Collections.addAll(
+                ids,
+                task.transaction(),
+                task.bizId(),
+                EffectKey.parse(task.effect()).reference()));
+        Stream<StoredStatementRow> naming = store.rowsNaming(source, ids).stream()
+                .filter(row -> row.row().details().disputedMinor() > 0
+                        || (row.task().isEmpty() && !period.contains(row.day())));
         Set<TaskId> rest = tasks.stream().map(LocalPayment::id).collect(Collectors.toCollection(LinkedHashSet::new));
         List<RowResult> results = new ArrayList<>();
-        for (BatchMatcher.Match match : matcher.match(naming.stream()
-                .filter(row -> row.row().details().disputedMinor() > 0
-                        || (row.task().isEmpty() && !period.contains(row.day())))
-                .toList())) {
+        for (BatchMatcher.Match match : load(naming).match(now)) {
             if (match.row().details().disputedMinor() > 0) {
                 // The row of a payment stands for the chargebacks that it states.
                 match.known().link().paymentTasks().stream()
@@ -391,7 +384,7 @@ final class ReconciliationRun {
     }
 
     private void reportMisses() {
-        for (UnlistedPayment one : store.pooled(account.source(), POOL_MAX)) {
+        for (UnlistedPayment one : store.pooled(source, POOL_MAX)) {
             LocalDate reportDay = period.contains(one.day()) ? one.day() : period.last();
             pooled.merge(reportDay, 1L, Long::sum);
             if (one.statementCount() < account.rules().poolBills()) {
@@ -399,27 +392,25 @@ final class ReconciliationRun {
                 continue;
             }
             MatchResult miss = miss(one.local(), one.statementCount());
-            tracker.open(new Findings(account.source(), one.day()).unlisted(one, miss));
+            tracker.open(new Findings(source, one.day()).unlisted(one, miss));
             if (tracker.isAccepted(miss.code(), one.local().effect())) {
                 continue;
             }
             count(reportDay, miss.code());
             boolean hasEndpoint = !one.local().endpoint().isEmpty();
             if (hasEndpoint && (one.local().collects() || one.local().is(EffectKind.REFUNDED))) {
-                listener.scheduleInquiry(Inquiry.notBooked(account.source(), one.local()));
+                listener.scheduleInquiry(Inquiry.notBooked(source, one.local()));
             }
         }
     }
 
     private List<CompletenessCertificate> certify(LocalDate day) {
-        DayTotals totals = store.dayTotals(account.source(), day, account.day(day));
+        DayTotals totals = store.dayTotals(source, day, account.day(day));
         var facts = new CompletenessCertificate.Outstanding(
                 !now.isBefore(account.day(day).to()),
                 unlisted.getOrDefault(day, 0L),
                 unlistedSums.getOrDefault(day, List.of()),
-                stores.reports()
-                                .openDiscrepancies(account.source(), Period.of(day))
-                                .getOrDefault(day, 0L)
+                stores.reports().openDiscrepancies(source, Period.of(day)).getOrDefault(day, 0L)
                         + tracker.notOpened(day::equals));
         List<CompletenessCertificate> certificates = account.endpoints().stream()
                 .map(target -> CompletenessCertificate.of(account, target.endpoint(), day, totals, facts))
@@ -436,12 +427,10 @@ final class ReconciliationRun {
             listener.withinLimit(account);
         }
         String test = new MatchResult.Environment().code();
-        listener.testRowsFound(
-                account,
-                period.last(),
-                counts.values().stream()
-                        .mapToLong(ofDay -> ofDay.getOrDefault(test, 0L))
-                        .sum());
+        long testRows = counts.values().stream()
+                .mapToLong(ofDay -> ofDay.getOrDefault(test, 0L))
+                .sum();
+        listener.testRowsFound(account, period.last(), testRows);
     }
 
     /** What the run did for days outside its period is reported with the last day. */
@@ -450,7 +439,7 @@ final class ReconciliationRun {
                 other -> other.equals(day) || (day.equals(period.last()) && !period.contains(other));
         Map<String, Long> rows = counts.getOrDefault(day, Map.of());
         return new RunReport(
-                account.source(),
+                source,
                 day,
                 dryRun,
                 rows,

@@ -2,13 +2,13 @@ package tallygate.gateway.reconcile.run;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import tallygate.callback.EffectKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.reconcile.AgreedFee;
 import tallygate.gateway.reconcile.Category;
@@ -19,6 +19,7 @@ import tallygate.gateway.reconcile.RelatedMovements;
 import tallygate.gateway.reconcile.ShopOrder;
 import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.reconcile.statement.RefundState;
+import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.StatementRow;
 import tallygate.gateway.task.TaskId;
@@ -46,10 +47,7 @@ final class RowMatcher {
             PaymentLinks.Link link) {
 
         Optional<LocalPayment> voided(StatementRow row) {
-            return row.ids().effects().stream()
-                    .map(voided::get)
-                    .filter(Objects::nonNull)
-                    .findFirst();
+            return row.ids().firstIn(voided);
         }
     }
 
@@ -77,10 +75,8 @@ final class RowMatcher {
             case REFUND -> refund(row, known);
             case REVERSED -> reversed(row, known);
             case CHARGEBACK, CHARGEBACK_REVERSED ->
-                task(row, known)
-                        .map(local -> compare(row, local, row.grossMinor()))
-                        .orElseGet(
-                                () -> isOwnOrder(row) ? new MatchResult.DisputeUnknown() : new MatchResult.Foreign());
+                compared(row, known)
+                        .orElse(isOwnOrder(row) ? new MatchResult.DisputeUnknown() : new MatchResult.Foreign());
             case NOT_CAPTURED ->
                 isOwnOrder(row) || original(row, known).isPresent()
                         ? new MatchResult.Noted()
@@ -94,10 +90,7 @@ final class RowMatcher {
                         ? new MatchResult.NotUnderstood(row.status())
                         : new MatchResult.Noted();
             case UNKNOWN, UNREAD_FILE -> new MatchResult.NotUnderstood(row.status());
-            case REFUND_REVERSED ->
-                task(row, known)
-                        .map(local -> compare(row, local, row.grossMinor()))
-                        .orElseGet(() -> new MatchResult.RefundFailed(row.status()));
+            case REFUND_REVERSED -> compared(row, known).orElse(new MatchResult.RefundFailed(row.status()));
             case TEST -> new MatchResult.Environment();
         };
     }
@@ -156,17 +149,11 @@ final class RowMatcher {
         }
         BigDecimal charged = row.fee().amount().get();
         long gross = row.grossMinor() - known.related().parts().notCapturedMinor();
-        boolean isMet =
-                !row.fee().currency().equals(row.currency()) || fees.get().isMet(charged, gross, row.currency());
-        return isMet
-                ? matched(row, task)
-                : new MatchResult.FeeMismatch(
-                        task,
-                        charged.toPlainString(),
-                        fees.get()
-                                .of(gross, row.currency())
-                                .map(BigDecimal::toPlainString)
-                                .orElse(""));
+        if (!row.fee().currency().equals(row.currency()) || fees.get().isMet(charged, gross, row.currency())) {
+            return matched(row, task);
+        }
+        BigDecimal agreed = fees.get().of(gross, row.currency()).orElseThrow();
+        return new MatchResult.FeeMismatch(task, charged.toPlainString(), agreed.toPlainString());
     }
 
     private MatchResult matched(StatementRow row, TaskId task) {
@@ -180,10 +167,9 @@ final class RowMatcher {
                 && related.refundedMinor() > related.paidMinor().getAsLong()) {
             return new MatchResult.RefundedTooMuch(related.paidMinor().getAsLong(), related.refundedMinor());
         }
-        Optional<LocalPayment> local = task(row, known);
-        if (local.isPresent()) {
-            MatchResult compared = compare(row, local.get(), row.grossMinor());
-            return compared instanceof MatchResult.Matched(TaskId task) ? done(row, task) : compared;
+        Optional<MatchResult> compared = compared(row, known);
+        if (compared.isPresent()) {
+            return compared.get() instanceof MatchResult.Matched(TaskId task) ? done(row, task) : compared.get();
         }
         if (!isOwnOrder(row)) {
             return new MatchResult.Foreign();
@@ -230,18 +216,22 @@ final class RowMatcher {
         };
     }
 
+    /** The keys that the payment of a refund or a reversal may have. */
+    static List<String> originalEffects(RowIds ids) {
+        String id = ids.original();
+        return id.isEmpty() ? List.of() : List.of("paid:" + id, "captured:" + id, "authorised:" + id);
+    }
+
     /** The payment that a refund or a reversal belongs to. */
     private static Optional<LocalPayment> original(StatementRow row, Context known) {
-        for (String kind : new String[] {"paid:", "captured:", "authorised:"}) {
-            LocalPayment local = known.byEffect().get(kind + row.ids().original());
-            if (local != null) {
-                return Optional.of(local);
-            }
-        }
-        return Stream.concat(
+        return Stream.of(
+                        originalEffects(row.ids()).stream()
+                                .map(known.byEffect()::get)
+                                .filter(Objects::nonNull),
                         known.link().paymentTasks().stream().filter(LocalPayment::collects),
                         known.byOrder().getOrDefault(row.ids().order(), List.of()).stream())
-                .filter(local -> !local.effect().startsWith("refunded:"))
+                .flatMap(candidates -> candidates)
+                .filter(local -> !local.is(EffectKind.REFUNDED))
                 .findFirst();
     }
 
@@ -251,12 +241,12 @@ final class RowMatcher {
      */
     static Optional<LocalPayment> task(StatementRow row, Context known) {
         // A capture or payment takes precedence over its authorisation.
-        for (String effect : row.ids().effects().reversed().stream()
-                .sorted(Comparator.comparing(key -> key.startsWith("authorised:")))
-                .toList()) {
-            LocalPayment local = known.byEffect().get(effect);
-            if (local != null) {
-                return Optional.of(local);
+        for (boolean isAuthorisation : List.of(false, true)) {
+            for (String effect : row.ids().effects().reversed()) {
+                LocalPayment local = known.byEffect().get(effect);
+                if (local != null && effect.startsWith("authorised:") == isAuthorisation) {
+                    return Optional.of(local);
+                }
             }
         }
         return known.byOrder().getOrDefault(row.ids().order(), List.of()).stream()
@@ -264,6 +254,10 @@ final class RowMatcher {
                 .filter(local -> local.effect().isEmpty() || PaymentLinks.fits(row.kind(), local))
                 .findFirst()
                 .or(() -> known.link().task());
+    }
+
+    private static Optional<MatchResult> compared(StatementRow row, Context known) {
+        return task(row, known).map(local -> compare(row, local, row.grossMinor()));
     }
 
     private static MatchResult compare(StatementRow row, LocalPayment local, long statementMinor) {
@@ -295,14 +289,10 @@ final class RowMatcher {
     private static boolean isOtherUnit(long one, long other) {
         long more = Math.max(one, other);
         long less = Math.min(one, other);
-        if (less <= 0 || more == less || more % less != 0) {
-            return false;
-        }
-        long ratio = more / less;
-        while (ratio % 10 == 0) {
-            ratio /= 10;
-        }
-        return ratio == 1;
+        return less > 0
+                && more % less == 0
+                && more != less
+                && Long.toString(more / less).matches("10+");
     }
 
     private boolean isOwnOrder(StatementRow row) {

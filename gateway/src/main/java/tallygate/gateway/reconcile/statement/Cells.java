@@ -41,7 +41,8 @@ public record Cells(Columns columns, TableReader.Row row, ReadContext context) {
 
     public String id(String column) throws BadRowException {
         String id = text(column);
-        if (DAMAGED_ID.matcher(id).matches()) {
+        boolean mayBeNumber = !id.isEmpty() && !Character.isLetter(id.charAt(0));
+        if (mayBeNumber && DAMAGED_ID.matcher(id).matches()) {
             throw invalid(column, Sentence.of("file.id-rewritten"));
         }
         return Normalizer.normalize(id, Normalizer.Form.NFC);

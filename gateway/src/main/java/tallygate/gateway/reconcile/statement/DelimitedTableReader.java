@@ -114,6 +114,10 @@ public final class DelimitedTableReader implements TableReader {
     }
 
     private static Optional<List<String>> parse(String text, CsvSchema schema) throws IOException {
+        // Setting up a parser for each line would take a tenth of the time of reading a file.
+        if (text.indexOf('"') < 0 && schema.getColumnSeparator() == ',') {
+            return Optional.of(List.of(text.split(",", -1)));
+        }
         try (CsvParser parser = CSV.createParser(text)) {
             parser.setSchema(schema);
             // Trimming would swallow the tabs of empty fields.

@@ -16,6 +16,7 @@ public final class NumberParser {
     private static final Pattern COMMA =
             Pattern.compile("(\\d{1,15}|[1-9]\\d{0,2}([. '’]\\d{3}){1,4})(,\\d{1,20})?([eE][+-]?\\d\\d?)?");
     private static final Pattern TWO_READINGS = Pattern.compile("[1-9]\\d{0,2}[.,]\\d{3}");
+    private static final Pattern PLAIN = Pattern.compile("-?\\d{1,14}\\.\\d\\d");
     private static final Pattern GROUPING = Pattern.compile("[, '’]");
     private static final Map<String, String> SYMBOLS =
             Map.of("EUR", "€", "GBP", "£", "CNY", "¥", "JPY", "¥", "INR", "₹", "USD", "$", "CAD", "$", "AUD", "$");
@@ -46,6 +47,10 @@ public final class NumberParser {
 
     /** @param currency its code or symbol may accompany the number; empty if unknown */
     public BigDecimal parse(String value, String currency) throws BadRowException {
+        // Nearly every amount: it has one reading, and says nothing new about the separator.
+        if (separator == Decimal.POINT && PLAIN.matcher(value).matches()) {
+            return new BigDecimal(value);
+        }
         String text = Normalizer.normalize(value, Normalizer.Form.NFKC).replace('\u2212', '-');
         for (String unit : List.of(currency, SYMBOLS.getOrDefault(currency, currency))) {
             if (text.endsWith(unit)) {

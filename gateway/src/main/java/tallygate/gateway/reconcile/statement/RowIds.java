@@ -1,6 +1,8 @@
 package tallygate.gateway.reconcile.statement;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The ids of a row. Only the transaction is never empty.
@@ -20,6 +22,16 @@ public record RowIds(String transaction, String original, String order, String r
 
     public static RowIds of(String transaction, String original, String order, String... effects) {
         return new RowIds(transaction, original, order, "", List.of(effects));
+    }
+
+    /** The value of the first effect key that has one. */
+    public <T> Optional<T> firstIn(Map<String, T> byEffect) {
+        for (String effect : effects) {
+            if (byEffect.containsKey(effect)) {
+                return Optional.of(byEffect.get(effect));
+            }
+        }
+        return Optional.empty();
     }
 
     /** The id of the payment that the row belongs to. Partial captures share that of their authorisation. */

@@ -63,7 +63,7 @@ public final class TextLines {
     public String next() throws IOException {
         number++;
         try {
-            StringBuilder line = new StringBuilder();
+            StringBuilder line = new StringBuilder(256);
             int allBits = 0;
             int c = read();
             if (c == '\n' && afterCarriageReturn) {

@@ -17,6 +17,8 @@ import tallygate.gateway.reconcile.statement.Notation.DateOrder;
 
 /** Reads the date and time spellings of providers and spreadsheets. It never guesses the order of day and month. */
 public final class TimeParser {
+    private static final Pattern USUAL =
+            Pattern.compile("(\\d{4})-(\\d\\d)-(\\d\\d) ([01]\\d|2[0-3]):([0-5]\\d):([0-5]\\d)");
     private static final Pattern DATE_TIME = Pattern.compile(
             "(?<date>.{6,20}?)(?:T|,? +)(?<clock>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?(?: ?[AaPp][Mm]\\b)?)"
                     + " *(?<zone>.*)");
@@ -56,8 +58,13 @@ public final class TimeParser {
     public ZonedDateTime parse(String value, ZoneId zone) throws BadRowException {
         String text = Normalizer.normalize(value, Normalizer.Form.NFKC);
         try {
-            Matcher parts = DATE_TIME.matcher(text);
-            if (parts.matches()) {
+            Matcher parts = USUAL.matcher(text);
+            if (parts.matches() || parts.usePattern(COMPACT).matches()) {
+                return LocalDate.of(number(parts, 1), number(parts, 2), number(parts, 3))
+                        .atTime(number(parts, 4), number(parts, 5), number(parts, 6))
+                        .atZone(zone);
+            }
+            if (parts.usePattern(DATE_TIME).matches()) {
                 return date(parts.group("date"))
                         .atTime(clock(parts.group("clock")))
                         .atZone(TimeZones.parse(parts.group("zone"), zone));
@@ -69,18 +76,6 @@ public final class TimeParser {
             }
             if (SERIAL.matcher(text).matches()) {
                 return serial(text).plusDays(serialOffsetDays).atZone(zone);
-            }
-            Matcher compact = COMPACT.matcher(text);
-            if (compact.matches()) {
-                return ZonedDateTime.of(
-                        number(compact, 1),
-                        number(compact, 2),
-                        number(compact, 3),
-                        number(compact, 4),
-                        number(compact, 5),
-                        number(compact, 6),
-                        0,
-                        zone);
             }
             return date(text).atStartOfDay(zone);
         } catch (DateTimeException _) {
@@ -146,6 +141,6 @@ public final class TimeParser {
     }
 
     private static int number(Matcher matcher, int group) {
-        return matcher.group(group) == null ? 0 : Integer.parseInt(matcher.group(group));
+        return matcher.start(group) < 0 ? 0 : Integer.parseInt(matcher.group(group));
     }
 }

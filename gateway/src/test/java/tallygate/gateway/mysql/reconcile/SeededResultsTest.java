@@ -1,6 +1,7 @@
 package tallygate.gateway.mysql.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tallygate.gateway.mysql.jdbc.Params;
@@ -41,6 +43,7 @@ import tallygate.gateway.reconcile.statement.RowKind;
 import tallygate.gateway.reconcile.statement.Settlement;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.reconcile.statement.StatementRow;
+import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
@@ -50,22 +53,32 @@ import tallygate.gateway.task.TaskStatus;
  */
 @Tag("mysql")
 class SeededResultsTest extends ReconcileRig {
-    private static final Path RECORDED = Path.of("src/test/resources/tallygate/gateway/mysql/reconcile/seeded-results.txt");
+    private static final Path RECORDED =
+            Path.of("src/test/resources/tallygate/gateway/mysql/reconcile/seeded-results.txt");
     private static final Period DAYS = new Period(DAY, DAY.plusDays(1));
     private static final Instant NOON = Instant.parse("2026-05-02T12:00:00Z");
     private static final long FIRST_TASK = TaskIds.firstOf(NOON);
     private static final Fee AGREED = Fee.charged(new BigDecimal("0.30"), "EUR");
 
-    private final Random random = new Random(1);
+    private final Random random = new Random();
     private final List<StatementRow> rows = new ArrayList<>();
     private final List<String> tasks = new ArrayList<>();
     private final Set<String> results = new TreeSet<>();
 
+    @BeforeEach
+    void restart() {
+        random.setSeed(1);
+        rows.clear();
+        tasks.clear();
+    }
+
     @Test
     void everyRowHasItsRecordedResult() throws Exception {
         IntStream.range(0, 420).forEach(number -> new Sale(number).generate());
-        rig().execute("INSERT INTO async_task (id, source, biz_id, event_id, provider_txn_id, amount_minor, currency, occurred_at,"
-                + " effect_key, status, payment_ref, endpoint, provider, route, biz_type, payload) VALUES " + String.join(",", tasks));
+        rig().execute("INSERT INTO async_task (id, source, biz_id, event_id, provider_txn_id, amount_minor,"
+                + " currency, occurred_at, effect_key, status, payment_ref, endpoint, provider, route,"
+                + " biz_type, payload) VALUES "
+                + String.join(",", tasks));
         Collections.shuffle(rows, random);
         store(DAY, 1, rows.subList(0, 400));
         store(DAY, 2, rows.subList(380, 560));
@@ -77,17 +90,39 @@ class SeededResultsTest extends ReconcileRig {
         List<String> second = reconcile(Account.RecoveryMode.NEVER, 3);
         second.stream().filter(line -> !first.contains(line)).forEach(lines::add);
         // Earlier versions stored either no booked amounts, or also those that equal the row's own.
-        rig().execute("UPDATE statement_row SET booked_minor = IF(line % 2, NULL, gross_minor), booked_currency = IF(line % 2, NULL, currency)");
-        assertThat(reconcile(Account.RecoveryMode.NEVER, 3)).as("after earlier versions").isEqualTo(second);
+        rig().execute("UPDATE statement_row SET booked_minor = IF(line % 2, NULL, gross_minor), booked_currency ="
+                + " IF(line % 2, NULL, currency)");
+        assertThat(reconcile(Account.RecoveryMode.NEVER, 3))
+                .as("after earlier versions")
+                .isEqualTo(second);
         rig().execute("UPDATE async_task SET status = 2 WHERE status IN (0, 3)");
         lines.add("# What changes once all tasks are delivered and recovery is on");
-        reconcile(Account.RecoveryMode.STATEMENT, 1).stream().filter(line -> !second.contains(line)).forEach(lines::add);
+        reconcile(Account.RecoveryMode.STATEMENT, 1).stream()
+                .filter(line -> !second.contains(line))
+                .forEach(lines::add);
 
         if (Boolean.getBoolean("results.write")) {
             Files.write(RECORDED, lines);
         }
         assertThat(RECORDED).hasContent(String.join("\n", lines));
-        assertThat(results).hasSize((int) List.of(MatchResult.class.getDeclaredClasses()).stream().filter(Class::isRecord).count());
+        assertThat(results).hasSize((int) List.of(MatchResult.class.getDeclaredClasses()).stream()
+                .filter(Class::isRecord)
+                .count());
+    }
+
+    @Test
+    void failsIfAPageCannotBeLoaded() {
+        IntStream.range(0, 20).forEach(number -> new Sale(number).generate());
+        store(DAY, 1, rows);
+        rig().execute("RENAME TABLE told_order TO hidden_order");
+        try {
+            assertThatThrownBy(() -> reconcile(Account.RecoveryMode.NEVER, 3))
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("find orders");
+        } finally {
+            rig().execute("RENAME TABLE hidden_order TO told_order");
+        }
+        assertThat(statements().certificates(DAY)).isEmpty();
     }
 
     /** One order, with what the provider lists and what the gateway has received. */
@@ -95,7 +130,7 @@ class SeededResultsTest extends ReconcileRig {
         private final int number;
         private final String payment;
         private final String order;
-        private final long minor = 1000 + random.nextInt(90_000);
+        private final long minor = 1000L + random.nextInt(90_000);
         private final Instant time = NOON.plusSeconds(random.nextInt(3600));
 
         Sale(int number) {
@@ -122,10 +157,23 @@ class SeededResultsTest extends ReconcileRig {
                 case 13 -> list(RowKind.PAY, RowIds.of(payment + "b", "", order, "paid:" + payment + "b"), minor, "");
                 case 14 -> list(RowKind.NOT_CAPTURED, RowIds.of("nc_" + number, payment, order), 1, "");
                 case 15 -> list(oneOf(RowKind.TEST, RowKind.UNKNOWN), RowIds.of("t_" + number, "", ""), minor, "new");
-                case 16 -> list(RowKind.REFUND, RowIds.of("re_" + number, "pi_0" + number, "", "refunded:re_" + number), 5, "");
+                case 16 ->
+                    list(
+                            RowKind.REFUND,
+                            RowIds.of("re_" + number, "pi_0" + number, "", "refunded:re_" + number),
+                            5,
+                            "");
                 case 17 -> task("own", "paid", "other_" + number, minor, "EUR", TaskStatus.SUCCESS);
-                default -> rig().stores().orders().save(order, new ShopOrder(oneOf(ShopOrder.State.values()), Optional.empty(),
-                        Optional.of(new ShopOrder.Due(minor * oneOf(1, 1, 2), "EUR", Optional.empty()))));
+                default ->
+                    rig().stores()
+                            .orders()
+                            .save(
+                                    order,
+                                    new ShopOrder(
+                                            oneOf(ShopOrder.State.values()),
+                                            Optional.empty(),
+                                            Optional.of(new ShopOrder.Due(
+                                                    minor * oneOf(1, 1, 2), "EUR", Optional.empty()))));
             }
         }
 
@@ -134,31 +182,60 @@ class SeededResultsTest extends ReconcileRig {
             long amount = random.nextInt(12) == 0 ? minor + 1 : minor / 2;
             receive("refunded", id, amount);
             if (random.nextInt(10) > 0) {
-                list(RowKind.REFUND, RowIds.of(id, payment, order, "refunded:" + id), amount, oneOf("", "", "PROCESSING", "FAIL"));
+                list(
+                        RowKind.REFUND,
+                        RowIds.of(id, payment, order, "refunded:" + id),
+                        amount,
+                        oneOf("", "", "PROCESSING", "FAIL"));
             }
             if (random.nextInt(10) == 0) {
-                list(RowKind.REFUND_REVERSED, RowIds.of("rr_" + number, id, order, "refund-reversed:" + id), amount, "");
+                list(
+                        RowKind.REFUND_REVERSED,
+                        RowIds.of("rr_" + number, id, order, "refund-reversed:" + id),
+                        amount,
+                        "");
             }
         }
 
         private void dispute() {
             String id = "du_" + number;
             receive("charged-back", id, minor);
-            list(oneOf(RowKind.CHARGEBACK, RowKind.CHARGEBACK, RowKind.REFUND),
-                    oneOf(RowIds.of(id, payment, order, "charged-back:" + id), RowIds.of("txn_" + number, payment, order)), minor, "");
+            list(
+                    oneOf(RowKind.CHARGEBACK, RowKind.CHARGEBACK, RowKind.REFUND),
+                    oneOf(
+                            RowIds.of(id, payment, order, "charged-back:" + id),
+                            RowIds.of("txn_" + number, payment, order)),
+                    minor,
+                    "");
         }
 
         /** A fifth of the webhooks are lost, and some differ from their rows. */
         private void receive(String kind, String id, long amount) {
             if (random.nextInt(5) > 0) {
-                task("shop", kind, id, mostly(amount, oneOf(amount - 1, amount + 1, amount * 100)), mostly("EUR", oneOf("EUR", "USD")),
+                task(
+                        "shop",
+                        kind,
+                        id,
+                        mostly(amount, oneOf(amount - 1, amount + 1, amount * 100)),
+                        mostly("EUR", oneOf("EUR", "USD")),
                         mostly(TaskStatus.SUCCESS, oneOf(TaskStatus.PENDING, TaskStatus.FAILED)));
             }
         }
 
         private void task(String account, String kind, String id, long amount, String currency, TaskStatus status) {
-            tasks.add("(%1$d, '%2$s', '%3$s', 'e-%5$s', '%5$s', %6$d, '%7$s', '%8$s', '%2$s:%4$s:%5$s', %9$d, '%2$s:%10$s', '%2$s', 'stripe', 'orders', 'payment', '{}')"
-                    .formatted(FIRST_TASK + tasks.size(), account, order, kind, id, amount, currency, Params.text(time), status.code(), payment));
+            tasks.add(
+                    "(%1$d, '%2$s', '%3$s', 'e-%5$s', '%5$s', %6$d, '%7$s', '%8$s', '%2$s:%4$s:%5$s', %9$d, '%2$s:%10$s', '%2$s', 'stripe', 'orders', 'payment', '{}')"
+                            .formatted(
+                                    FIRST_TASK + tasks.size(),
+                                    account,
+                                    order,
+                                    kind,
+                                    id,
+                                    amount,
+                                    currency,
+                                    Params.text(time),
+                                    status.code(),
+                                    payment));
         }
 
         private void list(RowKind kind, RowIds ids, long amount, String status) {
@@ -185,23 +262,44 @@ class SeededResultsTest extends ReconcileRig {
     }
 
     private void store(LocalDate day, int name, List<StatementRow> part) {
-        var file = statements().beginImport(new StatementStore.NewFile("shop", "stripe", day, "file" + name, new byte[] {(byte) name}, "test", Set.of(Contents.ACTIVITY)));
-        List<StatementRow> numbered = IntStream.range(0, part.size()).mapToObj(i -> part.get(i).at(i + 2L, part.get(i).occurredAt())).toList();
+        var file = statements()
+                .beginImport(new StatementStore.NewFile(
+                        "shop",
+                        "stripe",
+                        day,
+                        "file" + name,
+                        new byte[] {(byte) name},
+                        "test",
+                        Set.of(Contents.ACTIVITY)));
+        List<StatementRow> numbered = IntStream.range(0, part.size())
+                .mapToObj(i -> part.get(i).at(i + 2L, part.get(i).occurredAt()))
+                .toList();
         statements().add(file, "shop", numbered, _ -> true);
         statements().finishImport(Map.of(file.id(), true));
     }
 
     /** Returns a line for each stored row, pooled booking and total. */
     private List<String> reconcile(Account.RecoveryMode mode, int poolBills) throws Exception {
-        var rules = new Account.Rules("A-", poolBills, mode, 100, 1000, Optional.of(new AgreedFee(BigDecimal.ZERO, 30)));
-        Account account = SampleAccounts.account("shop", new StatementFormat.Stripe(), ZoneOffset.UTC, Set.of(), rules, List.of(SampleAccounts.target("shop", "stripe")));
+        var rules =
+                new Account.Rules("A-", poolBills, mode, 100, 1000, Optional.of(new AgreedFee(BigDecimal.ZERO, 30)));
+        Account account = SampleAccounts.account(
+                "shop",
+                new StatementFormat.Stripe(),
+                ZoneOffset.UTC,
+                Set.of(),
+                rules,
+                List.of(SampleAccounts.target("shop", "stripe")));
         List<String> lines = new ArrayList<>();
         for (RunReport report : reconciliation().run(account, DAYS, false, Progress.NONE)) {
             results.addAll(report.rows().keySet());
             DayTotals totals = statements().dayTotals("shop", report.day(), account.day(report.day()));
             Map<String, Long> sums = new TreeMap<>(report.rows());
-            totals.listed().forEach(sum -> sums.merge("booked " + sum.kind() + " " + sum.currency(), sum.sumMinor(), Long::sum));
-            totals.rows().forEach(sum -> sums.merge("listed " + sum.kind() + " " + sum.currency(), sum.sumMinor(), Long::sum));
+            totals.listed()
+                    .forEach(sum ->
+                            sums.merge("booked " + sum.kind() + " " + sum.currency(), sum.sumMinor(), Long::sum));
+            totals.rows()
+                    .forEach(sum ->
+                            sums.merge("listed " + sum.kind() + " " + sum.currency(), sum.sumMinor(), Long::sum));
             totals.tasks().forEach(sum -> sums.merge("tasks " + sum.state(), sum.count(), Long::sum));
             sums.forEach((name, sum) -> lines.add(report.day() + " " + name + " " + sum));
         }
@@ -212,7 +310,8 @@ class SeededResultsTest extends ReconcileRig {
              ORDER BY r.file_id, r.line
             """));
         lines.addAll(query("SELECT CONCAT('pooled ', effect) FROM statement_pool ORDER BY effect"));
-        lines.addAll(query("SELECT CONCAT_WS(' ', 'discrepancies', kind, status, COUNT(*)) FROM discrepancy GROUP BY kind, status ORDER BY kind, status"));
+        lines.addAll(query("SELECT CONCAT_WS(' ', 'discrepancies', kind, status, COUNT(*)) FROM discrepancy GROUP BY"
+                + " kind, status ORDER BY kind, status"));
         return lines;
     }
 

@@ -79,7 +79,7 @@ class RowMatcherTest {
                 related,
                 Map.of(),
                 Map.of(),
-                PaymentLinks.Link.NONE);
+                new PaymentLinks.Link(Optional.empty(), List.of()));
     }
 
     private static RelatedMovements related(String first, long paid, long refunded) {
