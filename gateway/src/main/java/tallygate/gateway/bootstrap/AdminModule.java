@@ -335,7 +335,7 @@ public final class AdminModule {
         routes.addAll(ledger.routes());
         var adjustments = new AdjustmentsApi(stores.ledger(), approvals(), runtime.clock());
         routes.addAll(adjustments.routes());
-        routes.addAll(new LedgerCheckApi(stores.ledgerCheck(), stores.ledger(), runtime.clock()).routes());
+        routes.addAll(new LedgerCheckApi(stores.ledgerCheck(), stores.ledger(), approvals(), runtime.clock()).routes());
         routes.addAll(new PaymentPages(views, ledger, adjustments, requiresApproval()).routes());
         routes.addAll(new OrdersApi(stores.orders(), statements::accounts).routes());
         routes.addAll(

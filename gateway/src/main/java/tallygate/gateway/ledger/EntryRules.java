@@ -137,6 +137,13 @@ public final class EntryRules {
         standing.put(entry.effect(), entry);
     }
 
+    /** The entries, followed by the reversal of the effect's standing entry if it has one. */
+    public static List<Entry> reversed(List<Entry> existing, EffectKey effect) {
+        var rules = new EntryRules(Balance.EMPTY, new ArrayList<>(existing));
+        Optional.ofNullable(rules.standing.get(effect)).ifPresent(rules::reverse);
+        return rules.entries;
+    }
+
     private void reverse(Entry entry) {
         String kind = entry.key()
                 .kind()

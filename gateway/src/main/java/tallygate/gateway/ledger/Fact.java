@@ -26,6 +26,9 @@ public record Fact(
         Admission admission,
         Announcement announcement) {
 
+    /** Starts the event id of a movement that an operator has entered. */
+    public static final String ADJUSTMENT_PREFIX = "adjustment-";
+
     /** Where a fact comes from. The names are stored. */
     public enum Source {
         WEBHOOK,
@@ -107,6 +110,10 @@ public record Fact(
         return report.isPresent() && report.get().effect().equals(effect);
     }
 
+    public boolean isAdjustment() {
+        return eventId.startsWith(ADJUSTMENT_PREFIX);
+    }
+
     public boolean isOpening() {
         return source == Source.OPENING;
     }
@@ -151,6 +158,12 @@ public record Fact(
 
     boolean collects() {
         return report.isPresent() && report.get().effect().collects();
+    }
+
+    /** It still belongs to its payment. */
+    public Fact withoutReport() {
+        return new Fact(
+                eventId, account, keys(), Optional.empty(), reference, time, mode, source, admission, announcement);
     }
 
     public Fact with(Admission other) {

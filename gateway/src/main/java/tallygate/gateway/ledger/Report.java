@@ -52,8 +52,8 @@ public record Report(
 
     /** The report once its effect has been delivered with this amount, which no rule changes any more. */
     public Report deliveredAs(Money entered) {
-        Money delivered = entered.withMinor(Math.abs(entered.minor()));
-        return new Report(effect, Optional.of(delivered), basis, reverses, uncapturedMinor, true, deliveredOrder);
+        return new Report(
+                effect, Optional.of(entered.absolute()), basis, reverses, uncapturedMinor, true, deliveredOrder);
     }
 
     long minor() {

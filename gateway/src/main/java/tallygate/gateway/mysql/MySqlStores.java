@@ -238,11 +238,11 @@ public final class MySqlStores implements AutoCloseable {
     }
 
     public LedgerCheckStore ledgerCheck() {
-        return new MySqlLedgerCheckStore(pool, DISCREPANCIES);
+        return new MySqlLedgerCheckStore(pool);
     }
 
     public StuckEntryStore stuckEntries() {
-        return new MySqlStuckEntries(pool);
+        return new MySqlStuckEntries(pool, admin());
     }
 
     public SelectionStore selections() {

@@ -12,8 +12,10 @@ import tallygate.callback.EffectKind;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.read.BusinessDigest;
+import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.task.EventRouting;
 import tallygate.gateway.task.NewTask;
+import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
 import tallygate.signature.RawRequest;
 
@@ -29,17 +31,17 @@ public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supp
     /** What an adjustment needs of its endpoint. */
     public record Target(String account, String provider, EventRouting routing) {}
 
-    /** That of the main route first; none if the endpoint does not exist. */
-    public List<NewTask> of(OperatorAction.Adjust adjustment) {
-        return endpoints
-                .apply(adjustment.endpoint())
-                .map(endpoint -> tasks(adjustment, endpoint))
-                .orElse(List.of());
-    }
-
-    private List<NewTask> tasks(OperatorAction.Adjust adjustment, Target endpoint) {
-        PaymentEvent event = event(adjustment, "adjustment-" + newIds.get());
-        return endpoint.routing().route(endpoint.account(), event, EventRouting.Origin.SINGLE).stream()
+    /**
+     * That of the main route first.
+     *
+     * @param restores whether it undoes the void of the movement that it reports
+     */
+    public List<NewTask> of(OperatorAction.Adjust adjustment, Target endpoint, boolean restores) {
+        PaymentEvent event = event(adjustment, Fact.ADJUSTMENT_PREFIX + newIds.get());
+        // A route that selects by event type would get the provider's event, so it too must be known to have the
+        // movement.
+        EventRouting routing = adjustment.isInShop() ? endpoint.routing().withAnyType() : endpoint.routing();
+        return routing.route(endpoint.account(), event, EventRouting.Origin.SINGLE).stream()
                 .map(routed -> new NewTask(
                         newIds.get(),
                         routed.source(),
@@ -50,7 +52,7 @@ public record AdjustmentTasks(Function<String, Optional<Target>> endpoints, Supp
                         routed.effectKey(),
                         new RawRequest("", "", "", "", List.of(), event.content(), ""),
                         new NewTask.Start.Due(),
-                        routed.payment()))
+                        routed.payment().with(PaymentInfo.Flag.RESTORED, restores)))
                 .toList();
     }
 

@@ -38,6 +38,9 @@ public sealed interface OperatorAction {
     /** Counts the task's voided movement again. */
     record UndoVoid(TaskId task) implements OperatorAction {}
 
+    /** Rebuilds a payment that does not add up. Both names are as the check gives them; the order may be empty. */
+    record RebuildPayment(String payment, String order) implements OperatorAction {}
+
     /**
      * Enters a movement of money by hand.
      *

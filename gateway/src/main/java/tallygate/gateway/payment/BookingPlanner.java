@@ -185,12 +185,26 @@ public final class BookingPlanner {
                 changes,
                 followUps,
                 findings,
-                missingFrom(balance, balanceBefore),
+                settled(),
                 hasNews() ? newGaps().map(this::stored).toList() : List.of(),
                 gapsBefore.values().stream()
                         .map(Gap::fact)
                         .filter(fact -> !gaps.containsKey(fact.eventId()))
                         .toList());
+    }
+
+    /** The findings that no longer hold: conflicts that are gone, and reports about a void that is undone. */
+    private List<DiscrepancyFinding> settled() {
+        List<DiscrepancyFinding> settled = missingFrom(balance, balanceBefore);
+        for (Fact old : before.facts()) {
+            if (old.isVoided()
+                    && balance.admits(old.eventId())
+                    && before.facts().stream()
+                            .anyMatch(other -> other.admission().carrierEvent().equals(old.eventId()))) {
+                settled.add(LedgerFindings.reportedAfterVoid(tasks.getLast(), "", old.eventId()));
+            }
+        }
+        return settled;
     }
 
     private Stream<Gap> newGaps() {
@@ -375,7 +389,8 @@ public final class BookingPlanner {
 
     /** False while the payment consists of tasks that earlier versions have finished. */
     boolean hasNews() {
-        return tasks.stream().anyMatch(task -> task.progress().trigger() != Trigger.NONE)
+        // A node of version 0.2.0 clears the trigger of a correction without booking it.
+        return tasks.stream().anyMatch(task -> task.progress().trigger() != Trigger.NONE || task.hasCorrection())
                 || facts.all().stream().anyMatch(fact -> !fact.source().isHistory());
     }
 

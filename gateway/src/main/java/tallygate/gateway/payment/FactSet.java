@@ -25,6 +25,9 @@ import tallygate.gateway.task.TaskStatus;
 
 /** A payment's facts, brought up to date with its tasks. An event counts once, however many routes have a task for it. */
 final class FactSet {
+    /** With a task's id, the event id of the assignment that is recorded on it. */
+    static final String ASSIGNMENT = "#assignment:";
+
     private final Map<String, Fact> facts = new LinkedHashMap<>();
 
     FactSet(List<Fact> stored) {
@@ -95,7 +98,13 @@ final class FactSet {
         for (PaymentTask task : tasks) {
             assignment(task).ifPresent(this::put);
             if (task.info().isRestored()) {
-                find(task.event().id()).ifPresent(fact -> restored.addAll(restore(fact)));
+                // An adjustment can restore the movement that it reports.
+                all().stream()
+                        .filter(fact -> fact.eventId().equals(task.event().id())
+                                || (task.fact().isAdjustment()
+                                        && fact.isVoided()
+                                        && task.fact().isSameMovement(fact)))
+                        .forEach(fact -> restored.addAll(restore(fact)));
             }
         }
         all().stream().filter(fact -> fact.admission().coversMovement()).forEach(this::voidRestOfMovement);
@@ -184,7 +193,7 @@ final class FactSet {
             return Optional.empty();
         }
         return Optional.of(new Fact(
-                "#assignment:" + task.id(),
+                ASSIGNMENT + task.id(),
                 task.event().account(),
                 List.of(task.fact().paymentKey()),
                 Optional.empty(),

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.Sentence;
 
 /** Runs {@link PaymentCheck} over stored payments. Every method may throw {@link tallygate.gateway.task.StoreException}. */
@@ -56,13 +55,12 @@ public interface LedgerCheckStore {
     void advance(Scan scan, String cursor, Duration pause);
 
     /**
-     * Rewrites a payment's rows from its record, or the record from its rows and tasks if that is damaged. It is audited.
+     * Stores nothing.
      *
      * @param order an order under which the payment may have further rows; may be empty
-     * @return what still differs
      * @throws tallygate.gateway.task.StoreException REFUSED if nothing is stored under the key
      */
-    Optional<Difference> rebuild(String payment, String order, Actor actor, String reason);
+    RebuildPreview previewRebuild(String payment, String order);
 
     /** How long the longest-waiting event has been due for booking; zero if none is. */
     Duration bookingDelay();

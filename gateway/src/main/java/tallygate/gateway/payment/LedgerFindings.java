@@ -6,11 +6,15 @@ import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Conflict;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.Position;
 import tallygate.gateway.ledger.Report;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.TaskId;
 
 /** The discrepancies that booking opens. */
 public final class LedgerFindings {
@@ -20,6 +24,8 @@ public final class LedgerFindings {
     public static final String BOOKING_FAILED = "booking-failed";
     public static final String DIFFERS = "ledger-differs";
     public static final String UNDELIVERED = "correction-undelivered";
+
+    public static final String BOOKED_BY_HAND = "booked-by-hand";
 
     private static final String FOUND_BY = "ledger";
     /** Marks the discrepancies that the ledger resolves once their gaps have closed. */
@@ -163,6 +169,59 @@ public final class LedgerFindings {
                         : OptionalLong.empty(),
                 hasOneCurrency ? currency : "",
                 Sentence.of("ledger.correction-undelivered", Sentence.of(cause, route.settings.name()), steps));
+    }
+
+    /** @param isWaiting false if it was too late to hold the provider's event */
+    public static DiscrepancyFinding mayBeBooked(
+            HandBooking booking, Position movement, TaskId task, boolean isWaiting) {
+        String account = movement.source().account();
+        Sentence reported = Sentence.of(
+                "ledger.entry",
+                movement.amount().map(Money::text).orElse("?"),
+                movement.order(),
+                account + ":" + movement.effect());
+        Sentence advice = Sentence.of(isWaiting ? "by-hand.event-waits" : "by-hand.too-late", task);
+        if (isWaiting && !booking.hasAmountOf(movement)) {
+            advice = advice.then(Sentence.of("by-hand.amounts-differ"));
+        }
+        return byHand(booking, account, movement.effect(), task.value(), reported, advice);
+    }
+
+    /** The ledger had the entry when the movement was booked by hand. An adjustment then waits. */
+    public static DiscrepancyFinding enteredBefore(HandBooking booking, StoredEntry entry) {
+        return byHand(
+                booking,
+                booking.account(),
+                booking.effect(),
+                booking.isAdjustment() ? booking.task() : entry.task(),
+                Sentence.of(
+                        "ledger.entry", entry.amount().text(), entry.order(), entry.account() + ":" + entry.effect()),
+                Sentence.of(
+                        booking.isAdjustment() ? "by-hand.adjustment-waits" : "by-hand.too-late",
+                        Long.toString(booking.task())));
+    }
+
+    private static DiscrepancyFinding byHand(
+            HandBooking booking, String account, EffectKey waiting, long task, Sentence reported, Sentence advice) {
+        Sentence how = Sentence.of(
+                booking.isAdjustment() ? "by-hand.adjusted" : "by-hand.accepted", Long.toString(booking.task()));
+        Sentence detail = Sentence.of(
+                        "by-hand.question", reported, booking.amount().text(), booking.order(), how)
+                .then(advice);
+        return new DiscrepancyFinding(
+                BOOKED_BY_HAND,
+                account,
+                waiting.toString(),
+                FOUND_BY,
+                OptionalLong.of(task),
+                booking.order(),
+                OptionalLong.of(booking.amount().minor()),
+                OptionalLong.empty(),
+                booking.amount().currency(),
+                detail.english(),
+                Optional.empty(),
+                detail,
+                DiscrepancyFinding.Delivery.UNAVAILABLE);
     }
 
     static DiscrepancyFinding differs(LedgerCheckStore.Difference difference) {

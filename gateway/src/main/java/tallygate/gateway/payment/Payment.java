@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
@@ -49,6 +50,25 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                 concat(carriers, other.carriers));
     }
 
+    /** Takes out an adjustment that a provider's movement replaces. The receivers keep it, so none gets the reversal. */
+    public Payment withoutAdjustment(EffectKey effect) {
+        List<Entry> reversed = EntryRules.reversed(entries, effect);
+        List<Carrier> all = new ArrayList<>(carriers);
+        for (Entry reversal : reversed.subList(entries.size(), reversed.size())) {
+            carriers.stream()
+                    .filter(carrier -> carrier.key().toString().equals(reversal.reverses()))
+                    .forEach(carrier -> all.add(
+                            new Carrier(carrier.scope(), reversal.key(), Optional.empty(), carrier.reachesReceiver())));
+        }
+        return new Payment(
+                facts.stream()
+                        .map(fact -> fact.reports(effect) ? fact.withoutReport() : fact)
+                        .toList(),
+                reversed,
+                members,
+                all);
+    }
+
     private static <T> List<T> concat(List<T> one, List<T> other) {
         List<T> all = new ArrayList<>(one);
         all.addAll(other);
@@ -64,6 +84,13 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
             }
         }
         return false;
+    }
+
+    /** What its facts call for beyond its entries: new ones, and those whose empty order is known by now. */
+    public List<Entry> dueEntries() {
+        List<Entry> due = new ArrayList<>(EntryRules.enter(Balance.of(facts), entries));
+        due.removeAll(entries);
+        return due;
     }
 
     /** Oldest first, including those that have expired. */
@@ -91,10 +118,16 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
 
     /** Whether some route has had an entry of the effect, or is going to. */
     public boolean isRouted(EffectKey effect) {
+        return !carriersOf(effect).isEmpty();
+    }
+
+    /** Those of the effect's entries that reach a receiver. */
+    public List<Carrier> carriersOf(EffectKey effect) {
         return carriers.stream()
-                .anyMatch(carrier -> !carrier.scope().equals(IGNORED)
+                .filter(carrier -> !carrier.scope().equals(IGNORED)
                         && carrier.reachesReceiver()
-                        && EntryRules.correctedEffect(carrier.key()).equals(effect));
+                        && EntryRules.correctedEffect(carrier.key()).equals(effect))
+                .toList();
     }
 
     Optional<Carrier> carrier(String scope, EffectKey key) {

@@ -37,6 +37,8 @@ public final class PaymentCheck {
      */
     public record Tasks(Map<TaskId, PaymentTask> found, Set<TaskId> doneWithoutSuccess, long expiredThrough) {}
 
+    private static final String ENTRY_DUE = "check.entry-missing";
+
     private final Payment payment;
     private final Balance balance;
     private final List<Sentence> differences = new ArrayList<>();
@@ -69,8 +71,15 @@ public final class PaymentCheck {
         return check.differences;
     }
 
-    /** Whether the payment's own record is free of contradictions, so that it can be trusted over its rows. */
-    public static boolean isSound(Payment payment) {
+    /** The differences that booking the payment does not end. */
+    public static List<Sentence> withoutDueEntries(List<Sentence> differences) {
+        return differences.stream()
+                .filter(found -> !found.key().equals(ENTRY_DUE))
+                .toList();
+    }
+
+    /** Whether the payment's own record is free of contradictions. */
+    static boolean isSound(Payment payment) {
         var check = new PaymentCheck(payment);
         check.checkEntries();
         return check.differences.isEmpty();
@@ -93,7 +102,7 @@ public final class PaymentCheck {
         }
         List<Entry> due = new ArrayList<>(EntryRules.enter(balance, payment.entries()));
         due.removeAll(payment.entries());
-        due.forEach(entry -> report("check.entry-missing", describe(entry)));
+        due.forEach(entry -> report(ENTRY_DUE, describe(entry)));
     }
 
     private void checkRows(List<StoredEntry> rows) {
@@ -197,7 +206,7 @@ public final class PaymentCheck {
     }
 
     /** An earlier version's task keeps its order when the ledger learns more, and 0.1.0 misread some amounts. */
-    private static boolean delivers(PaymentTask task, Entry entry) {
+    static boolean delivers(PaymentTask task, Entry entry) {
         PaymentTask.Booking row = task.booking();
         if (!EffectKeys.effect(row.effectKey()).equals(entry.key().toString())) {
             return false;
@@ -220,7 +229,7 @@ public final class PaymentCheck {
                 && delta(task) != 0;
     }
 
-    private static long delta(PaymentTask task) {
+    static long delta(PaymentTask task) {
         int sign = EffectKeys.kind(task.booking().effectKey())
                 .map(EffectKind::sign)
                 .orElse(0);

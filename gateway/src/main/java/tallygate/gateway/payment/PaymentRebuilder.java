@@ -2,16 +2,17 @@ package tallygate.gateway.payment;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentFacts;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
@@ -22,68 +23,114 @@ import tallygate.gateway.ledger.Report;
 import tallygate.gateway.ledger.Report.Basis;
 import tallygate.gateway.payment.Payment.Carrier;
 import tallygate.gateway.payment.Payment.Member;
-import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Puts a damaged payment together again from its rows of {@code ledger_entry} and the tasks that still exist, without I/O.
- * The rows count as entered and the tasks as told, so the result calls for no delivery that was made already.
+ * Puts a damaged payment together again, without I/O. Its tasks decide. The record and the rows of {@code ledger_entry} count where
+ * they agree with the tasks, or where those have expired. The result calls for no delivery that was made already.
  */
 public final class PaymentRebuilder {
-    private final List<StoredEntry> rows;
-    private final List<PaymentTask> tasks;
-    private final List<Entry> entries = new ArrayList<>();
 
-    private PaymentRebuilder(List<StoredEntry> rows, List<PaymentTask> tasks) {
-        this.rows = rows;
-        this.tasks = tasks;
+    /** The evidence disagrees, or does not suffice. */
+    public static final class Refusal extends Exception {
+        private static final long serialVersionUID = 1;
+
+        public Refusal(String key, Object... arguments) {
+            super(Sentence.of(key, arguments).english());
+        }
     }
 
-    /** @param tasks the booked ones, oldest first */
-    public static Payment rebuild(List<StoredEntry> rows, List<PaymentTask> tasks) {
-        var rebuilder = new PaymentRebuilder(rows, tasks);
-        rebuilder.readEntries();
-        List<Member> members = tasks.stream()
-                .map(task -> new Member(task.id(), task.scope(), task.event().route(), eventId(task)))
+    private final Payment record;
+    private final List<StoredEntry> rows;
+    private final List<PaymentTask> tasks;
+    private final EntryEvidence evidence;
+    private List<Entry> entries = List.of();
+
+    /**
+     * @param record empty if it is lost or unreadable
+     * @param tasks all that still exist, oldest first
+     * @param expiredThrough retention has deleted no task with a higher id
+     */
+    public PaymentRebuilder(Payment record, List<StoredEntry> rows, List<PaymentTask> tasks, long expiredThrough) {
+        this.record = record;
+        this.rows = rows;
+        this.tasks = tasks.stream()
+                .filter(task -> record.taskIds().contains(task.id()) || !task.mayBeUnbooked())
                 .toList();
-        var payment = new Payment(rebuilder.facts(members, false), rebuilder.entries, members, rebuilder.carriers());
-        return PaymentCheck.isSound(payment)
-                ? payment
-                : new Payment(rebuilder.facts(members, true), payment.entries(), members, payment.carriers());
+        this.evidence = new EntryEvidence(record, rows, this.tasks, expiredThrough);
+    }
+
+    /** The result can still have {@link Payment#dueEntries}, which booking enters and delivers. */
+    public Payment rebuild() throws Refusal {
+        Map<TaskId, Member> listed = new LinkedHashMap<>();
+        record.members().forEach(member -> listed.put(member.task(), member));
+        tasks.forEach(task -> listed.put(
+                task.id(), new Member(task.id(), task.scope(), task.event().route(), eventId(task))));
+        List<Member> members = List.copyOf(listed.values());
+        List<Fact> facts = facts(members);
+        entries = evidence.entries(Balance.of(facts));
+        explainEntries(facts);
+        var rebuilt = new Payment(facts, entries, members, carriers());
+
+        // A record that the tasks confirm knows more than they do, such as why a delivery ended.
+        List<Entry> recordedDue = record.dueEntries();
+        boolean keepsRecord = members.size() == record.members().size()
+                && Set.copyOf(entries).equals(Set.copyOf(record.entries()))
+                && rebuilt.dueEntries().containsAll(recordedDue)
+                && contradictions(record).isEmpty()
+                && (!rebuilt.dueEntries().isEmpty() || facts.stream().noneMatch(this::isRecordedOtherwise));
+        Payment payment = keepsRecord ? record : rebuilt;
+        List<Sentence> contradictions = contradictions(payment);
+        if (!contradictions.isEmpty()) {
+            throw new Refusal("rebuild.still-differs", contradictions.getFirst());
+        }
+        for (Entry due : payment.dueEntries()) {
+            if (evidence.reporters(due.effect()).isEmpty()
+                    && !isDueForBooking()
+                    && (tasks.isEmpty() || !recordedDue.contains(due))) {
+                throw new Refusal("rebuild.undecided", due.key());
+            }
+        }
+        return payment;
+    }
+
+    /** Matters for an event that has no entry yet, such as a held one. */
+    private boolean isRecordedOtherwise(Fact fact) {
+        return record.facts().stream()
+                .filter(recorded -> recorded.eventId().equals(fact.eventId())
+                        && !fact.source().isHistory())
+                .anyMatch(recorded -> !recorded.report()
+                                .flatMap(Report::amount)
+                                .equals(fact.report().flatMap(Report::amount))
+                        || !List.of("", recorded.reference().order())
+                                .contains(fact.reference().order()));
+    }
+
+    private List<Sentence> contradictions(Payment payment) {
+        var found = new PaymentCheck.Tasks(
+                tasks.stream().collect(Collectors.toMap(PaymentTask::id, task -> task)), Set.of(), Long.MAX_VALUE);
+        return PaymentCheck.withoutDueEntries(
+                PaymentCheck.differences(payment, StoredEntry.of(payment), found, List.of()));
+    }
+
+    private boolean isDueForBooking() {
+        return tasks.stream().anyMatch(task -> task.progress().trigger() != PaymentTask.Trigger.NONE);
     }
 
     private static String eventId(PaymentTask task) {
         return task.info().isFollowUp() ? "" : task.event().id();
     }
 
-    private void readEntries() {
-        Map<EffectKey, EffectKey> latest = new HashMap<>();
-        List<StoredEntry> ordered = new ArrayList<>(rows);
-        ordered.sort(Comparator.comparingInt((StoredEntry row) -> EntryRules.correctionNumber(row.key()))
-                .thenComparing(StoredEntry::time));
-        for (StoredEntry row : ordered) {
-            EffectKey previous = latest.put(row.effect(), row.key());
-            if (!row.key().equals(previous)) {
-                boolean isReversal = previous != null && EntryRules.correctionNumber(row.key()) % 2 == 1;
-                entries.add(new Entry(
-                        row.account(),
-                        row.key(),
-                        row.effect(),
-                        row.amount(),
-                        row.order(),
-                        row.paymentId(),
-                        row.time(),
-                        isReversal ? String.valueOf(previous) : "",
-                        row.isTest(),
-                        row.isUnverified()));
-            }
-        }
-    }
-
-    /** @param trustsEntries whether all amounts and orders are taken from the entries, because the tasks do not explain them */
-    private List<Fact> facts(List<Member> members, boolean trustsEntries) {
-        var facts = new FactSet(List.of());
+    /** The record supplies only what it had from tasks that are gone. */
+    private List<Fact> facts(List<Member> members) {
+        Set<String> gone = members.stream()
+                .filter(member -> find(member.task()).isEmpty())
+                .flatMap(member -> Stream.of(member.eventId(), FactSet.ASSIGNMENT + member.task()))
+                .collect(Collectors.toSet());
+        var facts = new FactSet(record.facts().stream()
+                .filter(fact -> gone.contains(fact.eventId()))
+                .toList());
         tasks.forEach(task -> facts.update(task, Payment.isRepetition(members, task)));
         for (PaymentTask task : tasks) {
             boolean wasSuppressed = task.scope().equals(Payment.MAIN)
@@ -97,26 +144,53 @@ public final class PaymentRebuilder {
                             facts.follow(task.event().id(), carrier.event().id(), true));
         }
         facts.correct(tasks);
-        List<Fact> all = facts.all();
-        Balance balance = Balance.of(all);
+        return facts.all();
+    }
+
+    /** Deals with the standing entries that the facts do not call for, unless booking is to correct them. */
+    private void explainEntries(List<Fact> facts) throws Refusal {
+        Balance balance = Balance.of(facts);
+        boolean hasExpired = Stream.concat(
+                        record.taskIds().stream(),
+                        rows.stream().filter(row -> row.task() != 0).map(row -> new TaskId(row.task())))
+                .anyMatch(task ->
+                        task.value() <= evidence.expiredThrough() && find(task).isEmpty());
+        // Neither expired tasks nor those of earlier versions tell all that their entries were based on.
+        boolean trustsEntries =
+                (hasExpired || tasks.stream().anyMatch(task -> task.info().isFromEarlierVersion()))
+                        && !EntryRules.enter(balance, entries).equals(entries);
         for (Entry entry : EntryRules.standing(entries).values()) {
-            Optional<Report> known = all.stream()
+            Optional<Report> known = facts.stream()
                     .filter(fact -> fact.reports(entry.effect()))
                     .flatMap(fact -> fact.report().stream())
                     .findFirst();
-            boolean isReported = balance.positions().stream()
+            boolean counts = balance.positions().stream()
                     .anyMatch(position -> position.effect().equals(entry.effect()));
-            if (trustsEntries || !isReported) {
-                all.add(factOf(entry, known));
+            List<PaymentTask> carriers = evidence.carriers(entry.key());
+            // A partial capture enters nothing itself. With that amount fixed, it would no longer correct its payment.
+            if (counts && facts.stream().anyMatch(fact -> fact.reports(entry.effect()) && fact.isCorrectingCapture())) {
+                continue;
+            }
+            if (!counts && !carriers.isEmpty() && carriers.stream().allMatch(this::needsNoReversal)) {
+                entries = EntryRules.reversed(entries, entry.effect());
+            } else if (trustsEntries && (counts || known.isEmpty() || (carriers.isEmpty() && !isDueForBooking()))) {
+                facts.add(factOf(entry, known));
+            } else if (known.isEmpty()) {
+                throw new Refusal("rebuild.undecided", entry.key());
             }
         }
-        return all;
+    }
+
+    /** A void has stopped the carrier, or the provider's event has replaced its adjustment. No task has such a reversal. */
+    private boolean needsNoReversal(PaymentTask carrier) {
+        return carrier.fact().report().isEmpty()
+                || (carrier.progress().status() == TaskStatus.COMPENSATED && !isDueForBooking());
     }
 
     private static Fact factOf(Entry entry, Optional<Report> known) {
         var report = new Report(
                 entry.effect(),
-                Optional.of(entry.amount().withMinor(Math.abs(entry.amount().minor()))),
+                Optional.of(entry.amount().absolute()),
                 known.map(Report::basis).orElse(Basis.INCREMENT),
                 known.flatMap(Report::reverses),
                 known.map(Report::uncapturedMinor).orElse(0L),
@@ -142,13 +216,19 @@ public final class PaymentRebuilder {
         Map<String, Map<EffectKey, TaskId>> byScope = new TreeMap<>();
         for (PaymentTask task : tasks) {
             Map<EffectKey, TaskId> own = byScope.computeIfAbsent(task.scope(), _ -> new LinkedHashMap<>());
-            if (!task.booking().effectKey().isEmpty()) {
-                own.put(EffectKey.parse(EffectKeys.effect(task.booking().effectKey())), task.id());
-            }
+            task.carriedKey().ifPresent(key -> own.put(key, task.id()));
+        }
+        for (Carrier carrier : record.carriers()) {
+            carrier.task()
+                    .filter(task -> find(task).isEmpty())
+                    .ifPresent(task -> byScope.computeIfAbsent(carrier.scope(), _ -> new LinkedHashMap<>())
+                            .putIfAbsent(carrier.key(), task));
         }
         Map<EffectKey, TaskId> main = byScope.computeIfAbsent(Payment.MAIN, _ -> new LinkedHashMap<>());
         for (StoredEntry row : rows) {
-            if (row.task() != 0 && find(new TaskId(row.task())).isEmpty()) {
+            if (row.task() != 0
+                    && find(new TaskId(row.task())).isEmpty()
+                    && !record.taskIds().contains(new TaskId(row.task()))) {
                 main.putIfAbsent(row.key(), new TaskId(row.task()));
             }
         }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.callback.Customer;
 import tallygate.callback.PaymentEvent;
+import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Fact;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
@@ -127,6 +128,13 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return accounts;
     }
 
+    /** The key of the entry that the task delivers, or that it has reserved. */
+    public Optional<EffectKey> carriedKey() {
+        return Optional.of(booking.effectKey())
+                .filter(key -> !key.isEmpty())
+                .map(key -> EffectKey.parse(EffectKeys.effect(key)));
+    }
+
     /** See {@link Payment#MAIN}. */
     public String scope() {
         if (info().isIgnored() && !info().isDeclinedBySelect()) {
@@ -135,7 +143,7 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return info().isOnAdditionalRoute() ? EffectKeys.routeScope("", event.route()) : Payment.MAIN;
     }
 
-    boolean isHeld() {
+    public boolean isHeld() {
         return progress.status() == TaskStatus.PENDING && progress.waitReason() == WaitReason.HELD;
     }
 
@@ -144,11 +152,23 @@ public record PaymentTask(TaskId id, Event event, Booking booking, Progress prog
         return progress.status() == TaskStatus.COMPENSATED && info().awaitsBooking();
     }
 
+    /** Whether it is due for booking, and shows no sign of an earlier one. */
+    boolean mayBeUnbooked() {
+        return progress.trigger() != Trigger.NONE
+                && booking.effectKey().isEmpty()
+                && (info().awaitsBooking() || progress.status() == TaskStatus.COMPENSATED);
+    }
+
     /** Whether an operator has voided, restored or assigned it. */
     boolean hasCorrection() {
         return info().isVoided()
                 || info().isRestored()
                 || !info().ledger().assignedOrder().isEmpty();
+    }
+
+    /** The task as it would be booked after its release. */
+    public PaymentTask released() {
+        return new PaymentTask(id, event, booking, Progress.NEW, fact);
     }
 
     public PaymentTask with(PaymentInfo other) {

@@ -142,11 +142,14 @@ final class TaskDraft {
         }
     }
 
-    /** Makes the task's amount that of the entry. */
+    /** Makes the task's amount that of the entry. Once booked, it is the evidence of what the receiver was told, and stays. */
     void book(Entry entry) {
         if (!info.hasFinalAmount()) {
             boolean isKeyedByEffect = entry.isCorrection() || wasSentWithoutEffect();
             info = info.with(Flag.WITHHELD, isKeyedByEffect).with(Flag.BOOKED);
+        } else if (!info.isFromEarlierVersion()
+                && effectKey.equals(task.booking().effectKey())) {
+            return;
         }
         if (entry.amount().minor() == 0
                 && fact.report().map(Report::basis).equals(Optional.of(Report.Basis.WHOLE_PAYMENT))) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tallygate.callback.Announcement;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -16,6 +17,7 @@ import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.task.DedupKey;
@@ -115,6 +117,7 @@ public record StuckEntries(
     private Optional<Stuck> heldCopy(TaskRow task, EffectKey effect, Endpoint endpoint) {
         boolean isHeld = task.status() == TaskStatus.PENDING && task.waitReason() == WaitReason.HELD;
         if (!isHeld
+                || task.lastError().equals(HandBooking.HOLD)
                 || effect.sign() == 0
                 || payments.content(task.id()).filter(StuckEntries::isCopy).isEmpty()) {
             return Optional.empty();
@@ -157,6 +160,9 @@ public record StuckEntries(
 
     /** @return whether the entry is on its way now */
     boolean release(Stuck stuck) {
+        if (stuck.finding().kind().equals(COPY_HELD)) {
+            return takesCopy(stuck) && store.release(stuck.task().id());
+        }
         boolean isReleased = false;
         for (Payment.Member member : stuck.payment().members()) {
             Optional<TaskRow> task = payments.task(member.task())
@@ -173,6 +179,19 @@ public record StuckEntries(
             }
         }
         return isReleased;
+    }
+
+    /** Whether the setting for which a copy was held has changed. */
+    private static boolean takesCopy(Stuck stuck) {
+        EventRouting routing = stuck.endpoint().routing();
+        return List.of(EventRouting.LACKS_TYPE, EventRouting.LACKS_WEBHOOK)
+                        .contains(stuck.task().lastError())
+                && Stream.concat(Stream.of(routing.main()), routing.additional().stream())
+                        .anyMatch(route -> route.route().equals(stuck.task().route())
+                                && !route.originalFormat()
+                                && (route.events().selectsKind(stuck.effect().kindCode())
+                                        || route.events()
+                                                .selectsType(stuck.task().eventType())));
     }
 
     /** Reads the event again, with the present {@code order-field}. */

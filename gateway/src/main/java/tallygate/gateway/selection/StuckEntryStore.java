@@ -42,4 +42,7 @@ public interface StuckEntryStore {
 
     /** Gives the task's payment an order, as an operator would, with an audit entry. Returns whether it did. */
     boolean assign(TaskId task, String order);
+
+    /** Releases a held task, as an operator would, with an audit entry. Returns whether it did. */
+    boolean release(TaskId task);
 }

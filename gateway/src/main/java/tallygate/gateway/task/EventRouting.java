@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tallygate.callback.PaymentEvent;
@@ -27,6 +28,13 @@ public record EventRouting(
         Optional<Instant> opened) {
     /** Event and order ids of the test webhooks that the console sends start with this. */
     public static final String TRIAL_PREFIX = "tallygate-test-";
+
+    /** Why a recovered event is held on a route that selects by event type. It is stored as the task's last error. */
+    public static final String LACKS_TYPE =
+            "recovered without its webhook's event type: release it if the route should get it";
+    /** The same on a route with {@code format: original}. */
+    public static final String LACKS_WEBHOOK =
+            "recovered by reconciliation, but this route needs the original callback";
 
     /** How one route wants its events. */
     public record Subscription(String route, EventSelector events, boolean everyEvent, boolean originalFormat) {}
@@ -71,12 +79,21 @@ public record EventRouting(
 
     /** The same routing, but the named routes select nothing. */
     public EventRouting without(Set<String> routes) {
-        UnaryOperator<Subscription> closed = route -> routes.contains(route.route())
-                ? new Subscription(route.route(), EventSelector.NONE, route.everyEvent(), route.originalFormat())
+        return selecting(EventSelector.NONE, route -> routes.contains(route.route()));
+    }
+
+    /** The same routing, but a route that lists event types selects everything. */
+    public EventRouting withAnyType() {
+        return selecting(EventSelector.ALL, route -> route.events().hasTypePatterns());
+    }
+
+    private EventRouting selecting(EventSelector events, Predicate<Subscription> which) {
+        UnaryOperator<Subscription> changed = route -> which.test(route)
+                ? new Subscription(route.route(), events, route.everyEvent(), route.originalFormat())
                 : route;
         return new EventRouting(
-                closed.apply(main),
-                additional.stream().map(closed).toList(),
+                changed.apply(main),
+                additional.stream().map(changed).toList(),
                 statesEnvironment,
                 formerAccounts,
                 opened);
@@ -101,8 +118,7 @@ public record EventRouting(
                 && origin.equals(Origin.RECONSTRUCTED)
                 && event.effect().isPresent()
                 && main.events().hasTypePatterns();
-        String hold =
-                undecided ? "recovered without its webhook's event type: release it if the route should get it" : "";
+        String hold = undecided ? LACKS_TYPE : "";
         boolean ignored = !selected && !undecided;
         // A stated opening decides about a restatement here. The stored one does so when the task is inserted.
         PaymentEvent decided =

@@ -78,16 +78,12 @@ class LedgerCheckFlowTest {
             JsonNode differences = PlainJson.MAPPER.readTree(verified.out()).path("differences");
             assertThat(differences.findValuesAsText("payment")).as(damage).containsExactly("shop:pi_A");
 
-            var rebuilt = gateway.command(
+            shop.approved(
                     "ledger",
                     "rebuild",
                     "shop:pi_A",
                     "--order",
-                    differences.get(0).path("orderId").asText(),
-                    "--reason",
-                    "damaged");
-            assertThat(rebuilt.exit()).as("%s: %s", damage, rebuilt).isZero();
-            gateway.runUntilIdle();
+                    differences.get(0).path("orderId").asText());
             assertThat(gateway.command("ledger", "verify").exit()).as(damage).isZero();
             assertThat(gateway.number("SELECT SUM(delta_minor) FROM ledger_entry"))
                     .as(damage)
@@ -106,10 +102,7 @@ class LedgerCheckFlowTest {
         shop.refund("A", "re_2", 100);
         assertThat(shop.open("booking-failed")).isNotEmpty();
 
-        assertThat(gateway.command("ledger", "rebuild", "shop:pi_A", "--reason", "damaged")
-                        .exit())
-                .isZero();
-        gateway.runUntilIdle();
+        shop.approved("ledger", "rebuild", "shop:pi_A");
 
         assertThat(shop.open("booking-failed")).isEmpty();
         assertThat(gateway.receiver().orders("/orders")).containsEntry("A", 3900L);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tallygate.gateway.audit.Actor;
 import tallygate.gateway.mysql.Numbers;
 import tallygate.gateway.mysql.encryption.PayloadKeys;
 import tallygate.gateway.mysql.encryption.WrappingKeys;
@@ -24,6 +25,7 @@ import tallygate.gateway.mysql.jdbc.DedicatedConnection;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.order.MySqlPaymentList;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.order.PaymentLine;
 import tallygate.gateway.order.PaymentList;
 import tallygate.gateway.payment.LedgerStore;
@@ -243,9 +245,12 @@ class LargeLedgerTest {
             """);
         summarise();
 
-        gateway.post(
-                "/api/v1/ledger/rebuild",
-                "{\"payment\":\"shop:pi_Twice-A\",\"orderId\":\"Twice-A\",\"reason\":\"surplus row\"}");
+        gateway.stores()
+                .approvals(false)
+                .request(
+                        new OperatorAction.RebuildPayment("shop:pi_Twice-A", "Twice-A"),
+                        new Actor("operator", "test"),
+                        "surplus row");
 
         assertThat(gateway.number("SELECT COUNT(*) FROM ledger_entry WHERE order_id = 'Twice-A'"))
                 .isOne();

@@ -199,6 +199,19 @@ class StuckEntryFlowTest {
     }
 
     @Test
+    void aCopyThatLacksItsEventTypeGoesOutOnceTheRouteSelectsItsEffect() throws Exception {
+        reload("opened: 2020-01-01,", "events: [payment_intent.succeeded],");
+        reconcileARowOf("A");
+        assertThat(open()).hasSize(1);
+        assertThat(gateway.receiver().orders("/orders")).isEmpty();
+
+        reload("opened: 2020-01-01,", "events: ['effect:*'],");
+
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 1200L));
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
     void aReleasedCopyThatThePluginRefusesDoesNotBlockTheWebhook() throws Exception {
         gateway.reload(config("opened: 2020-01-01,", "").replace("route: orders", "route: plugin"));
         gateway.receiver().respond("/plugin", call -> Reply.of(call.body().contains("evt_A") ? 200 : 400));

@@ -18,6 +18,7 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.Correction;
@@ -55,7 +56,16 @@ public final class AdjustmentsApi {
     public record CorrectionPreview(List<PreviewedEntry> entries) {}
 
     /** An entry that is not stored. */
-    public record PreviewedEntry(String orderId, String kind, long deltaMinor, String currency, String effectKey) {}
+    public record PreviewedEntry(String orderId, String kind, long deltaMinor, String currency, String effectKey) {
+        static PreviewedEntry of(Entry entry) {
+            return new PreviewedEntry(
+                    entry.order(),
+                    entry.key().kindCode(),
+                    entry.amount().minor(),
+                    entry.amount().currency(),
+                    entry.publicKey());
+        }
+    }
 
     private final LedgerStore ledger;
     private final ApprovalStore approvals;
@@ -146,12 +156,7 @@ public final class AdjustmentsApi {
 
     private AdminResponse preview(AdminRequest call) {
         return AdminResponse.ok(new CorrectionPreview(preview(call, correction(call)).entries().stream()
-                .map(entry -> new PreviewedEntry(
-                        entry.order(),
-                        entry.key().kindCode(),
-                        entry.amount().minor(),
-                        entry.amount().currency(),
-                        entry.publicKey()))
+                .map(PreviewedEntry::of)
                 .toList()));
     }
 }

@@ -16,12 +16,16 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
+import tallygate.gateway.operations.ApprovalStore;
+import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.LedgerCheckStore;
 import tallygate.gateway.payment.LedgerCheckStore.Difference;
 import tallygate.gateway.payment.LedgerCheckStore.Scan;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.Period;
+import tallygate.gateway.payment.RebuildPreview;
 
 /** Verifies the ledger on request, and rebuilds a payment that does not add up. */
 public final class LedgerCheckApi {
@@ -58,17 +62,33 @@ public final class LedgerCheckApi {
     /**
      * @param payment its key, as the check names it
      * @param orderId the order that the check names with it
+     * @param dryRun true to get the preview only
      */
-    public record PaymentRebuild(String payment, Optional<String> orderId, String reason) {}
+    public record PaymentRebuild(String payment, Optional<String> orderId, Optional<Boolean> dryRun, String reason) {}
 
-    /** @param differences what rebuilding could not mend; empty if the payment adds up */
-    public record RebuiltPayment(List<DifferingPayment> differences) {}
+    /**
+     * @param differences what differs after this call; empty if the payment adds up, or will once the entries are booked
+     * @param netBefore the sum of its rows, as text
+     * @param entries new ones that its events call for; they are booked and delivered after the rebuild
+     * @param refusal why nothing was requested
+     * @param executed false for a preview or a refusal, and while the approval is open
+     */
+    public record RebuiltPayment(
+            List<DifferingPayment> differences,
+            String netBefore,
+            String netAfter,
+            List<AdjustmentsApi.PreviewedEntry> entries,
+            Optional<String> refusal,
+            Optional<Long> approval,
+            boolean executed) {}
 
     private final LedgerCheckStore check;
     private final LedgerStore ledger;
+    private final ApprovalStore approvals;
     private final InstantSource clock;
 
-    public LedgerCheckApi(LedgerCheckStore check, LedgerStore ledger, InstantSource clock) {
+    public LedgerCheckApi(LedgerCheckStore check, LedgerStore ledger, ApprovalStore approvals, InstantSource clock) {
+        this.approvals = approvals;
         this.check = check;
         this.ledger = ledger;
         this.clock = clock;
@@ -142,12 +162,32 @@ public final class LedgerCheckApi {
 
     private AdminResponse rebuild(AdminRequest call) {
         PaymentRebuild wanted = call.body(PaymentRebuild.class);
-        Optional<Difference> left = check.rebuild(
-                LedgerApi.id("payment", wanted.payment()),
-                wanted.orderId().orElse(""),
-                call.actor(),
-                TasksApi.reason(wanted.reason()));
-        return AdminResponse.ok(
-                new RebuiltPayment(left.stream().map(DifferingPayment::of).toList()));
+        var action = new OperatorAction.RebuildPayment(
+                LedgerApi.id("payment", wanted.payment()), wanted.orderId().orElse(""));
+        RebuildPreview preview = check.previewRebuild(action.payment(), action.order());
+        Optional<Long> approval =
+                wanted.dryRun().orElse(false) || preview.refusal().isPresent()
+                        ? Optional.empty()
+                        : Optional.of(approvals.request(action, call.actor(), wanted.reason()));
+        boolean isExecuted = approval.isPresent() && !approvals.isRequired();
+        List<DifferingPayment> left = check
+                .check(action.payment(), action.order())
+                .filter(found -> !isExecuted
+                        || !PaymentCheck.withoutDueEntries(found.details()).isEmpty())
+                .map(DifferingPayment::of)
+                .stream()
+                .toList();
+        return AdminResponse.json(
+                approval.isPresent() && !isExecuted ? 202 : 200,
+                new RebuiltPayment(
+                        left,
+                        preview.netBefore(),
+                        preview.netAfter(),
+                        preview.due().stream()
+                                .map(AdjustmentsApi.PreviewedEntry::of)
+                                .toList(),
+                        preview.refusal(),
+                        approval,
+                        isExecuted));
     }
 }

@@ -42,7 +42,7 @@ final class CorrectionOptions {
         return reason.orElseThrow(() -> new ParameterException(spec.commandLine(), message("ledger.reason-missing")));
     }
 
-    private static String table(JsonNode preview) {
+    static String table(JsonNode preview) {
         if (preview.path("entries").isEmpty()) {
             return message("ledger.no-entries");
         }

@@ -3,6 +3,7 @@ package tallygate.gateway.cli.admin;
 import static tallygate.gateway.cli.support.Terminal.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,19 +128,48 @@ public final class LedgerCommand {
     @Command(mixinStandardHelpOptions = true)
     int rebuild(
             @Mixin AdminApiMixin gateway,
-            @Mixin TasksCommand.ReasonOption why,
+            @Mixin CorrectionOptions correction,
             @Parameters(paramLabel = "PAYMENT", descriptionKey = "ledger-rebuilt-payment") String payment,
             @Option(names = "--order", paramLabel = "ORDER", descriptionKey = "ledger-rebuilt-order")
                     Optional<String> order) {
+        Map<String, Object> body = Map.of(
+                "payment",
+                payment,
+                "orderId",
+                order.orElse(""),
+                "dryRun",
+                correction.isDryRun,
+                "reason",
+                correction.isDryRun ? "" : correction.reason());
         return gateway.run(
-                api -> api.post(
-                        "/api/v1/ledger/rebuild",
-                        Map.of("payment", payment, "orderId", order.orElse(""), "reason", why.reason)),
-                response -> response.path("differences").isEmpty()
-                        ? message("ledger.rebuilt")
-                        : LedgerVerifyCommand.describe(
-                                response.path("differences").get(0)),
-                response -> response.path("differences").isEmpty());
+                api -> api.post("/api/v1/ledger/rebuild", body),
+                LedgerCommand::rebuilt,
+                response -> !response.hasNonNull("refusal")
+                        && (!response.path("executed").asBoolean()
+                                || response.path("differences").isEmpty()));
+    }
+
+    private static String rebuilt(JsonNode response) {
+        List<String> lines = new ArrayList<>();
+        response.path("differences").forEach(difference -> lines.add(LedgerVerifyCommand.describe(difference)));
+        lines.add(
+                response.hasNonNull("refusal")
+                        ? message(
+                                "ledger.rebuild-refused",
+                                response.path("refusal").asText())
+                        : message(
+                                "ledger.rebuild-net",
+                                response.path("netBefore").asText(),
+                                response.path("netAfter").asText()));
+        if (!response.path("entries").isEmpty()) {
+            lines.add(message("ledger.rebuild-due") + "\n" + CorrectionOptions.table(response));
+        }
+        if (!response.path("executed").asBoolean()) {
+            lines.add(AdminApiMixin.approvalNote(response).strip());
+        } else if (response.path("entries").isEmpty()) {
+            lines.add(message(response.path("differences").isEmpty() ? "ledger.rebuilt" : "ledger.rebuild-incomplete"));
+        }
+        return String.join("\n", lines).strip();
     }
 
     /** The days and filters of a report. */

@@ -100,6 +100,10 @@ abstract class ActionHandler<A extends OperatorAction> {
     }
 
     static StoreException refused(TaskId task, String why) {
-        return new StoreException(StoreException.Kind.REFUSED, "task " + task + " " + why + "; nothing was done");
+        return refused("task " + task + " " + why);
+    }
+
+    static StoreException refused(String why) {
+        return new StoreException(StoreException.Kind.REFUSED, why + "; nothing was done");
     }
 }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
 import tallygate.gateway.identity.Permission;
@@ -14,30 +16,49 @@ import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.ledger.Money;
+import tallygate.gateway.ledger.Report;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
-import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.ingest.LedgerTaskInserts;
+import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.payment.HandBookings;
+import tallygate.gateway.mysql.payment.LedgerHistory;
 import tallygate.gateway.mysql.payment.MySqlLedgerStore;
-import tallygate.gateway.mysql.task.AdminSql;
+import tallygate.gateway.mysql.payment.WaitingTasks;
+import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.Adjust;
+import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.StoredEntry;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
-import tallygate.gateway.task.StoreException;
-import tallygate.gateway.task.TaskId;
-import tallygate.gateway.task.TaskStatus;
+import tallygate.gateway.task.TaskIds;
 
 /** Enters a movement by hand. It becomes an event of the gateway's own, which is booked and routed like any other. */
 final class AdjustHandler extends ActionHandler<Adjust> {
     private static final String NAME = "ledger-adjust";
+
+    private static final String PAYMENTS = """
+        (SELECT payment_id, effect_key FROM ledger_entry FORCE INDEX (k_order) WHERE order_id = ? ORDER BY occurred_at DESC LIMIT 200)
+        UNION
+        (SELECT payment_id, effect_key FROM ledger_entry FORCE INDEX (k_order)
+          WHERE order_id = '' AND occurred_at > ? AND delta_minor = ? LIMIT 200)
+        """;
+
+    /**
+     * @param twin a standing entry that may be the same movement
+     * @param obstacle why the adjustment is refused
+     */
+    private record Plan(
+            List<NewTask> tasks, HandBooking booking, Optional<StoredEntry> twin, Optional<String> obstacle) {}
 
     private final AdjustmentTasks tasks;
     private final LaneIds lanes;
@@ -52,12 +73,11 @@ final class AdjustHandler extends ActionHandler<Adjust> {
 
     @Override
     public Proposal propose(JdbcSession session, Adjust action) throws SQLException {
-        List<NewTask> routed = tasks.of(action);
-        Optional<String> obstacle = obstacle(session, action, routed);
-        if (obstacle.isPresent()) {
-            throw new StoreException(StoreException.Kind.REFUSED, obstacle.get() + "; nothing was done");
+        Plan plan = plan(session, action).orElseThrow(() -> refused("there is no endpoint " + action.endpoint()));
+        if (plan.obstacle().isPresent()) {
+            throw refused(plan.obstacle().get());
         }
-        List<String> routes = routed.stream()
+        List<String> routes = plan.tasks().stream()
                 .filter(task -> !task.payment().isIgnored() && !isLeftToOperator(action, task))
                 .map(NewTask::route)
                 .toList();
@@ -72,31 +92,135 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                         routes.isEmpty()
                                 ? LocalizedText.of("effect.adjust-undelivered")
                                 : LocalizedText.of("effect.adjust-delivered", String.join(", ", routes)));
+        if (plan.twin().isPresent()) {
+            summary = summary.append(
+                    LocalizedText.of("effect.adjust-waits", plan.twin().get().effectKey()));
+        } else if (plan.tasks().getFirst().payment().isRestored()) {
+            summary = summary.append(
+                    LocalizedText.of("effect.adjust-restores", plan.booking().effect()));
+        }
         return new Proposal(new Approval.Action(NAME, "endpoint", action.endpoint()), encode(action), summary);
     }
 
-    private static Optional<String> obstacle(JdbcSession session, Adjust action, List<NewTask> routed)
-            throws SQLException {
-        if (routed.isEmpty()) {
-            return Optional.of("there is no endpoint " + action.endpoint());
+    /** Supplies the references that the ledger knows and the operator has left out. Empty if the endpoint does not exist. */
+    private Optional<Plan> plan(JdbcSession session, Adjust typed) throws SQLException {
+        LedgerHistory.requireNoOlderNode(session);
+        AdjustmentTasks.Target endpoint =
+                tasks.endpoints().apply(typed.endpoint()).orElse(null);
+        if (endpoint == null) {
+            return Optional.empty();
         }
-        NewTask task = routed.getFirst();
-        EffectKey effect = EffectKey.parse(EffectKeys.effect(task.effectKey()));
-        List<String> keys = List.of(effect.lookupKey(), action.paymentId());
-        List<Payment> payments = new ArrayList<>();
-        for (String account : Stream.concat(Stream.of(task.source()), task.payment().formerAccounts().stream())
+        var typedEffect = new EffectKey(typed.kind().code(), typed.reference());
+        var amount = new Money(typed.amountMinor(), typed.currency());
+        Set<Payment> named = payments(session, endpoint, List.of(typedEffect.lookupKey(), typed.paymentId()));
+        Set<Payment> near = new LinkedHashSet<>(named);
+        near.addAll(payments(
+                session,
+                endpoint,
+                session.prepare(
+                                PAYMENTS,
+                                IdColumns.column(typed.order()),
+                                typed.time().minus(HandBooking.ORDER_WINDOW),
+                                typed.kind().sign() * typed.amountMinor())
+                        .list(row -> row.text("payment_id").isEmpty()
+                                ? EffectKey.parse(EffectKeys.effect(row.text("effect_key")))
+                                        .lookupKey()
+                                : row.text("payment_id"))));
+
+        List<StoredEntry> standing = near.stream()
+                .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream()
+                        .map(entry -> StoredEntry.of(payment, entry)))
+                .filter(entry -> !entry.isTest() && entry.amount().minor() != 0)
+                .toList();
+        Optional<StoredEntry> twin = standing.stream()
+                .filter(entry -> entry.effect().isSameKind(typedEffect)
+                        && (entry.amount().absolute().equals(amount)
+                                || mayInclude(near, entry, amount)
+                                || (typedEffect.collects() && entry.paymentId().equals(typed.paymentId()))))
+                .findFirst();
+        Optional<EffectKey> voided = near.stream()
+                .flatMap(payment -> payment.facts().stream()
+                        .filter(fact -> typed.isInShop()
+                                && twin.isEmpty()
+                                && fact.isVoided()
+                                && !fact.isAdjustment()
+                                && (named.contains(payment) || isOfOrder(payment, typed.order()))))
+                .flatMap(fact -> fact.report().stream())
+                .filter(report -> report.effect().isSameKind(typedEffect)
+                        && report.amount().equals(Optional.of(amount)))
+                .map(Report::effect)
+                .min(Comparator.comparing(effect -> !effect.equals(typedEffect)));
+        List<String> paid = standing.stream()
+                .filter(entry -> entry.effect().collects() && entry.order().equals(typed.order()))
+                .map(StoredEntry::paymentId)
+                .distinct()
+                .toList();
+        boolean joinsPayment = !typedEffect.collects() && typed.paymentId().isEmpty() && paid.size() == 1;
+
+        EffectKey effect = voided.orElse(typedEffect);
+        List<NewTask> routed = tasks.of(
+                new Adjust(
+                        typed.endpoint(),
+                        typed.order(),
+                        effect.kind().orElseThrow(),
+                        typed.amountMinor(),
+                        typed.currency(),
+                        typed.time(),
+                        joinsPayment ? paid.getFirst() : typed.paymentId(),
+                        effect.reference(),
+                        typed.isInShop()),
+                endpoint,
+                voided.isPresent());
+        NewTask main = routed.getFirst();
+        var booking = new HandBooking(
+                endpoint.account(),
+                EffectKey.parse(EffectKeys.effect(main.effectKey())),
+                main.id().value(),
+                typed.order(),
+                amount,
+                typed.isInShop(),
+                HandBooking.State.OPEN,
+                TaskIds.instantOf(main.id()));
+        return Optional.of(new Plan(routed, booking, twin, obstacle(named, booking, voided.isPresent())));
+    }
+
+    /** The increase of a running total includes the movements whose own webhooks were lost. */
+    private static boolean mayInclude(Set<Payment> payments, StoredEntry entry, Money amount) {
+        return entry.amount().absolute().minor() > amount.minor()
+                && payments.stream()
+                        .flatMap(payment -> payment.facts().stream())
+                        .anyMatch(fact -> fact.reports(entry.effect())
+                                && fact.report().orElseThrow().basis() == Report.Basis.RUNNING_TOTAL);
+    }
+
+    private static boolean isOfOrder(Payment payment, String order) {
+        return payment.entries().stream().anyMatch(entry -> entry.order().equals(order));
+    }
+
+    private static Set<Payment> payments(JdbcSession session, AdjustmentTasks.Target endpoint, List<String> keys)
+            throws SQLException {
+        Set<Payment> payments = new LinkedHashSet<>();
+        for (String account : Stream.concat(Stream.of(endpoint.account()), endpoint.routing().formerAccounts().stream())
                 .toList()) {
             payments.addAll(MySqlLedgerStore.payments(session, account, keys).values());
         }
-        for (Payment payment : payments) {
-            if (payment.facts().stream().anyMatch(fact -> fact.reports(effect) && fact.isVoided())) {
-                return Optional.of(effect + " is voided; undo that instead");
+        return payments;
+    }
+
+    private static Optional<String> obstacle(Set<Payment> named, HandBooking booking, boolean restores) {
+        EffectKey effect = booking.effect();
+        for (Payment payment : named) {
+            if (!restores && payment.facts().stream().anyMatch(fact -> fact.reports(effect) && fact.isVoided())) {
+                return Optional.of(effect
+                        + " is voided; undo that instead, or enter its amount as booked if the receivers have it");
             }
-            if (payment.entries().stream().anyMatch(entry -> entry.effect().equals(effect))) {
+            if (!restores
+                    && payment.entries().stream()
+                            .anyMatch(entry -> entry.effect().equals(effect))) {
                 return Optional.of("the ledger already has " + effect);
             }
             for (Entry entry : EntryRules.standing(payment.entries()).values()) {
-                if (!entry.order().isEmpty() && !entry.order().equals(action.order())) {
+                if (!entry.order().isEmpty() && !entry.order().equals(booking.order())) {
                     return Optional.of("the payment is booked on order " + entry.order());
                 }
             }
@@ -113,33 +237,29 @@ final class AdjustHandler extends ActionHandler<Adjust> {
     @Override
     public Optional<Change> execute(JdbcSession session, Approved approved) throws SQLException {
         Adjust action = decode(approved);
-        List<NewTask> routed = tasks.of(action);
-        if (obstacle(session, action, routed).isPresent()) {
+        LedgerHistory.excludeBookings(session);
+        Plan plan = plan(session, action)
+                .filter(found -> found.obstacle().isEmpty())
+                .orElse(null);
+        if (plan == null) {
             return Optional.empty();
         }
-        LedgerTaskInserts.insertEvents(session, routed, lanes, cipher);
-        for (NewTask task : routed) {
-            if (isLeftToOperator(action, task)) {
-                resolve(session, task.id(), approved);
+        LedgerTaskInserts.insertEvents(session, plan.tasks(), lanes, cipher);
+        new HandBookings(session).save(plan.booking());
+        var holds = new WaitingTasks(session);
+        for (NewTask task : plan.tasks()) {
+            if (plan.twin().isPresent()) {
+                holds.hold(task.id());
+            } else if (isLeftToOperator(action, task)) {
+                holds.resolve(task.id(), approved.by(), approved.reason());
             }
         }
-        return Optional.of(
-                new Change("", "entered with task " + routed.getFirst().id()));
-    }
-
-    private static void resolve(JdbcSession session, TaskId task, Approved approved) throws SQLException {
-        int resolved = TaskStatus.COMPENSATED.code();
-        if (session.update(AdminSql.CHANGE, resolved, resolved, task, TaskStatus.PENDING.code()) != 1) {
-            throw new IllegalStateException("task " + task + " changed inside its transaction");
+        if (plan.twin().isPresent()) {
+            MySqlDiscrepancyStore.open(
+                    session,
+                    LedgerFindings.enteredBefore(plan.booking(), plan.twin().get()));
         }
-        var entry = new AuditSql.Entry(
-                "task-cancel",
-                "task",
-                task.toString(),
-                "status=" + TaskStatus.PENDING,
-                "status=" + TaskStatus.COMPENSATED,
-                "booked by hand: " + approved.reason());
-        AuditSql.write(session, approved.by(), entry);
+        return Optional.of(new Change("", "entered with task " + plan.booking().task()));
     }
 
     private static String encode(Adjust action) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ledger.Entry;
+import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -39,7 +40,7 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
                 ? TaskAmounts.summary(session, List.of(task))
                 : LocalizedText.of(
                         "effect.booked",
-                        TaskAmounts.sums(booked.stream().map(Entry::amount).toList()),
+                        Money.sums(booked.stream().map(Entry::amount).toList()),
                         TaskAmounts.orders(booked.stream().map(Entry::order).toList()));
         return new Proposal(
                 ActionHandler.onTask(names().getFirst(), task),
@@ -47,7 +48,7 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
                 action.append(present).append(describe(preview.entries())));
     }
 
-    private static LocalizedText describe(List<Entry> entries) {
+    static LocalizedText describe(List<Entry> entries) {
         if (entries.isEmpty()) {
             return LocalizedText.of("effect.no-entries");
         }

@@ -83,6 +83,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 new DeliverMissingHandler(),
                 edits,
                 new ErasePayloadHandler(cipher),
+                new RebuildHandler(),
                 new ReencryptPayloadsHandler(cipher),
                 new ReleaseTasksHandler(),
                 new ResendTaskHandler(),

@@ -4,9 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
@@ -15,7 +13,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.operations.LocalizedText;
-import tallygate.gateway.reconcile.statement.Amounts;
 import tallygate.gateway.task.TaskId;
 
 /** Tells an approver the amounts and orders that a request is about. */
@@ -43,16 +40,7 @@ final class TaskAmounts {
         });
         return amounts.isEmpty()
                 ? new LocalizedText(List.of())
-                : LocalizedText.of("effect.stated", sums(amounts), orders(orders));
-    }
-
-    /** One sum per currency. */
-    static String sums(List<Money> amounts) {
-        Map<String, Long> sums = new TreeMap<>();
-        amounts.forEach(amount -> sums.merge(amount.currency(), amount.minor(), Long::sum));
-        return sums.entrySet().stream()
-                .map(sum -> Amounts.text(sum.getValue(), sum.getKey()))
-                .collect(Collectors.joining(", "));
+                : LocalizedText.of("effect.stated", Money.sums(amounts), orders(orders));
     }
 
     static String orders(List<String> orders) {

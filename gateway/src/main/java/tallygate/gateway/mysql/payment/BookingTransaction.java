@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import tallygate.callback.PaymentEvent;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.ledger.HandBooking;
 import tallygate.gateway.mysql.encryption.CustomerDigests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.ingest.LedgerTaskInserts;
@@ -54,11 +55,13 @@ final class BookingTransaction {
     /** Starts the last error of a task whose booking has failed. */
     static final String DEFERRED = "not booked: ";
 
-    private static final String CLEAR_ERROR = "UPDATE async_task SET last_error = NULL WHERE id = ?";
+    private static final String CLEAR_ERROR =
+            "UPDATE async_task SET last_error = NULL WHERE id = ? AND last_error LIKE ?";
 
     private static final String DEFER = """
         UPDATE async_task
-           SET last_error = ?, link_due = IF(lane = %1$d AND status = {task.pending}, NULL, UTC_TIMESTAMP(3) + INTERVAL 60 SECOND),
+           SET last_error = IF(last_error <=> ?, last_error, ?),
+               link_due = IF(lane = %1$d AND status = {task.pending}, NULL, UTC_TIMESTAMP(3) + INTERVAL 60 SECOND),
                next_retry_time = IF(lane = %1$d AND status = {task.pending} AND wait_reason = {wait.none},
                                     UTC_TIMESTAMP(3) + INTERVAL 60 SECOND, next_retry_time)
          WHERE id = ?
@@ -95,7 +98,7 @@ final class BookingTransaction {
     private final Map<TaskId, PaymentTask> tasks = new LinkedHashMap<>();
     private final EntryWriter entries = new EntryWriter();
     private final List<BookingResult> results = new ArrayList<>();
-    private final List<List<PaymentTask>> booked = new ArrayList<>();
+    private final List<HandReview.Planned> booked = new ArrayList<>();
     private boolean hasReadTasks;
     private boolean readsAllTasks;
 
@@ -289,7 +292,18 @@ final class BookingTransaction {
                 result.payment(),
                 group.tasks.getFirst().event().provider());
         results.add(result);
-        booked.add(group.tasks);
+        booked.add(new HandReview.Planned(planned.before(), result.payment(), group.tasks));
+    }
+
+    /** The planned payments that may have been booked by hand, each with what it may be. */
+    Map<HandReview.Planned, List<HandBooking>> suspects() throws SQLException {
+        Map<HandReview.Planned, List<HandBooking>> suspects = new LinkedHashMap<>();
+        new HandBookings(session)
+                .near(results.stream().map(BookingResult::payment).toList())
+                .ifPresent(near -> booked.stream()
+                        .filter(planned -> planned.needsReview(near))
+                        .forEach(planned -> suspects.put(planned, planned.ofAccount(near))));
+        return suspects;
     }
 
     private List<TaskChange> changes() {
@@ -308,7 +322,7 @@ final class BookingTransaction {
         CustomerDigests digests = tools.cipher().keys().customers();
         CustomerIndex.add(
                 session,
-                booked,
+                booked.stream().map(HandReview.Planned::tasks).toList(),
                 task -> taskRows.customer(task.id())
                         .orElseGet(() -> digests.of(task.event().customer())));
         var updates = new TaskUpdates(session, tools.lanes(), tools.cipher());
@@ -360,8 +374,11 @@ final class BookingTransaction {
 
     private void resolveEarlierFailures(Tools tools) throws SQLException {
         for (PaymentTask task : tasks.values()) {
-            if (taskRows.wasDeferred(task.id()) && !damaged.containsKey(task.id())) {
-                session.update(CLEAR_ERROR, task.id());
+            // An attempt since the failure has replaced its error, but the task is still due for its recheck.
+            boolean mayHaveFailed =
+                    taskRows.wasDeferred(task.id()) || task.progress().trigger() == PaymentTask.Trigger.RECHECK;
+            if (mayHaveFailed && !damaged.containsKey(task.id())) {
+                session.update(CLEAR_ERROR, task.id(), DEFERRED + "%");
                 tools.discrepancies()
                         .resolver()
                         .resolve(
@@ -387,7 +404,7 @@ final class BookingTransaction {
 
     static void defer(JdbcSession session, Tools tools, TaskId task, Damage damage) throws SQLException {
         log.error("task={} could not be booked; trying again in 60 s: {}", task, damage.cause());
-        session.update(DEFER, TextColumns.error(DEFERRED + damage.cause()), task);
+        session.update(DEFER, HandBooking.HOLD, TextColumns.error(DEFERRED + damage.cause()), task);
         tools.discrepancies()
                 .opener()
                 .open(session, LedgerFindings.bookingFailed(damage.account(), task.value(), damage.cause()));

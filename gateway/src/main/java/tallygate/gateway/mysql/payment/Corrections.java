@@ -88,6 +88,7 @@ public final class Corrections {
     }
 
     private static Optional<PaymentTask> lock(JdbcSession session, TaskId id) throws SQLException {
+        LedgerHistory.requireNoOlderNode(session);
         return PaymentTaskRows.withoutPayloads(session).lock(List.of(id)).stream()
                 .filter(task -> !task.info().isFromEarlierVersion()
                         || task.info().needsBooking(task.fact().report().isPresent()))
@@ -100,6 +101,9 @@ public final class Corrections {
         }
         if (task.info().isFollowUp()) {
             return Optional.of("was created by the ledger; name the task of the provider's event instead");
+        }
+        if (task.fact().isAdjustment() && task.fact().report().isEmpty()) {
+            return Optional.of("was replaced by the provider's event; name the task of that event instead");
         }
         boolean isVoided = payment.isVoided(task.event().id());
         return correction instanceof Correction.UndoVoid

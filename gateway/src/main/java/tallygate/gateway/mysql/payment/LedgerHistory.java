@@ -17,6 +17,7 @@ import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.EffectKeys;
+import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
 
 /** Finds the tasks that earlier versions stored, and records how far they have been entered into the ledger. */
@@ -75,7 +76,30 @@ public final class LedgerHistory {
     }
 
     static LedgerState state(JdbcSession session) throws SQLException {
-        return session.prepare(STATE)
+        return state(session, STATE);
+    }
+
+    /** Every booking begins with this shared lock, which {@link #excludeBookings} waits for. */
+    static LedgerState beginBooking(JdbcSession session) throws SQLException {
+        return state(session, STATE + " LOCK IN SHARE MODE");
+    }
+
+    /** Either a booking sees what this transaction books by hand, or this transaction sees that booking's entries. */
+    public static void excludeBookings(JdbcSession session) throws SQLException {
+        session.prepare(CURSOR + " FOR UPDATE").number();
+    }
+
+    /** @throws StoreException REFUSED while a node runs that would deliver and change payments without the ledger */
+    public static void requireNoOlderNode(JdbcSession session) throws SQLException {
+        if (state(session) == LedgerState.WAITING_FOR_OLDER_NODES) {
+            throw new StoreException(
+                    StoreException.Kind.REFUSED,
+                    "a node of a version before 0.3.0 is still running; finish the upgrade first. Nothing was done");
+        }
+    }
+
+    private static LedgerState state(JdbcSession session, String sql) throws SQLException {
+        return session.prepare(sql)
                 .first(LedgerHistory::readState)
                 .orElseThrow(() -> new IllegalStateException("table ledger_history has lost its row"));
     }

@@ -13,24 +13,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import tallygate.gateway.audit.Actor;
-import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.EffectKey;
-import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
-import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.payment.LedgerCheckStore;
-import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.Period;
+import tallygate.gateway.payment.RebuildPreview;
 import tallygate.gateway.payment.StoredEntry;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
@@ -38,7 +33,6 @@ import tallygate.gateway.task.TaskId;
 /** Checks a page of payments with a few plain reads. Only one that seems to differ is checked again, under its lock. */
 public final class MySqlLedgerCheckStore implements LedgerCheckStore {
     private static final int PAGE_SIZE = 128;
-    private static final int AUDIT_TEXT_MAX = 8_000;
 
     private static final String TASKS = """
         SELECT id, source, payment_flags, payment_facts,
@@ -78,11 +72,9 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
         """.formatted(LaneIds.BOOKING);
 
     private final Transactor database;
-    private final DiscrepancyWriter discrepancies;
 
-    public MySqlLedgerCheckStore(Transactor database, DiscrepancyWriter discrepancies) {
+    public MySqlLedgerCheckStore(Transactor database) {
         this.database = database;
-        this.discrepancies = discrepancies;
     }
 
     /** @param suspects by payment key, an order under which to look for its rows */
@@ -267,35 +259,8 @@ public final class MySqlLedgerCheckStore implements LedgerCheckStore {
     }
 
     @Override
-    public Optional<Difference> rebuild(String payment, String order, Actor actor, String reason) {
-        return database.transaction("rebuild payment", session -> {
-            var ledger = new LockedLedger(session, payment, order);
-            Optional<Difference> found = ledger.check();
-            Optional<Difference> left = ledger.rebuild();
-            AuditSql.write(
-                    session,
-                    actor,
-                    new AuditSql.Entry(
-                            "ledger-rebuild", "payment", ledger.key(), describe(found), describe(left), reason));
-            if (left.isEmpty()) {
-                discrepancies
-                        .resolver()
-                        .resolve(
-                                session,
-                                LedgerFindings.accountOf(ledger.key()),
-                                ledger.key(),
-                                LedgerFindings.DIFFERS,
-                                "The payment was rebuilt.");
-            }
-            return left;
-        });
-    }
-
-    private static String describe(Optional<Difference> difference) {
-        return difference
-                .map(found -> found.details().stream().map(Sentence::english).collect(Collectors.joining("; ")))
-                .map(text -> TextColumns.truncate(text, AUDIT_TEXT_MAX))
-                .orElse("adds up");
+    public RebuildPreview previewRebuild(String payment, String order) {
+        return database.transaction("preview rebuild", session -> new LedgerRebuild(session, payment, order).preview());
     }
 
     @Override

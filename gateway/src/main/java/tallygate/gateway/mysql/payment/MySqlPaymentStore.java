@@ -2,6 +2,7 @@ package tallygate.gateway.mysql.payment;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,7 @@ public final class MySqlPaymentStore implements PaymentStore {
     private static final int BATCH_SIZE = 256;
     private static final int HISTORY_ROWS = 1_000;
     private static final int ATTEMPTS_MAX = 4;
+    private static final int REVIEWS_MAX = 50;
 
     /** The lower bound steps over the index entries of booked events that the server has not purged yet. */
     private static final String DUE = """
@@ -69,12 +71,15 @@ public final class MySqlPaymentStore implements PaymentStore {
     @Override
     public Booked bookNew(List<PaymentTask> tasks, Predicate<TaskChange> lease, long owner, Duration duration) {
         return transaction(session -> {
-            LedgerState state = LedgerHistory.state(session);
+            LedgerState state = LedgerHistory.beginBooking(session);
             if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
                 return Booked.NOTHING;
             }
             var booking = new BookingTransaction(session, tools);
             List<TaskChange> changes = booking.plan(tasks, state != LedgerState.COMPLETE);
+            if (!booking.suspects().isEmpty()) {
+                throw new StoreException(StoreException.Kind.TRANSIENT, "a payment may have been booked by hand");
+            }
             Set<TaskId> leased = new HashSet<>();
             for (TaskChange change : changes) {
                 if (change.action() == TaskChange.Action.DELIVER && lease.test(change)) {
@@ -98,13 +103,17 @@ public final class MySqlPaymentStore implements PaymentStore {
     private Result book(List<TaskId> tasks, boolean isHistory) {
         try {
             return retried(attempt -> transaction(session -> {
-                LedgerState state = LedgerHistory.state(session);
+                LedgerState state = LedgerHistory.beginBooking(session);
                 if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
                     return new Result(Booked.NOTHING, false);
                 }
                 // A taken effect key may belong to a task of an earlier version that the ledger has not seen.
                 return new Result(
-                        book(session, tasks, isHistory || state != LedgerState.COMPLETE || attempt > 1), true);
+                        book(
+                                session,
+                                rows -> rows.lock(tasks),
+                                isHistory || state != LedgerState.COMPLETE || attempt > 1),
+                        true);
             }));
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.TRANSIENT && e.kind() != StoreException.Kind.REFUSED) {
@@ -124,11 +133,36 @@ public final class MySqlPaymentStore implements PaymentStore {
         }
     }
 
-    private Booked book(JdbcSession session, List<TaskId> tasks, boolean mayHaveHistory) throws SQLException {
-        var booking = new BookingTransaction(session, tools);
-        List<TaskChange> changes = booking.plan(booking.taskRows().lock(tasks), mayHaveHistory);
-        booking.write(tools, TaskUpdates.Leases.NONE);
-        return new Booked(changes, booking.hasFollowUps());
+    @FunctionalInterface
+    private interface TaskReader {
+        List<PaymentTask> read(PaymentTaskRows rows) throws SQLException;
+    }
+
+    /** Plans again for as long as a {@link HandReview} changes tasks. */
+    private Booked book(JdbcSession session, TaskReader given, boolean mayHaveHistory) throws SQLException {
+        Set<TaskId> changed = new HashSet<>();
+        Set<String> answered = new HashSet<>();
+        for (int round = 0; round < REVIEWS_MAX; round++) {
+            var booking = new BookingTransaction(session, tools);
+            List<PaymentTask> tasks = new ArrayList<>(booking.taskRows().lock(changed));
+            tasks.addAll(given.read(booking.taskRows()));
+            List<TaskChange> changes = booking.plan(tasks, mayHaveHistory);
+            Set<TaskId> reviewed = new HashSet<>();
+            int answers = answered.size();
+            for (var suspect : booking.suspects().entrySet()) {
+                // An answer changes what the other payments are compared with.
+                if (answered.size() == answers) {
+                    reviewed.addAll(new HandReview(session, tools, suspect.getKey()).run(suspect.getValue(), answered));
+                }
+            }
+            if (reviewed.isEmpty()) {
+                booking.write(tools, TaskUpdates.Leases.NONE);
+                return new Booked(changes, booking.hasFollowUps());
+            }
+            changed.addAll(reviewed);
+        }
+        throw new StoreException(
+                StoreException.Kind.REFUSED, "too many answers about movements booked by hand at once");
     }
 
     private void defer(TaskId task, String cause) {
@@ -154,19 +188,16 @@ public final class MySqlPaymentStore implements PaymentStore {
     @Override
     public Optional<PaymentTask.Booking> bookAttempt(Lease lease, Optional<PaymentEvent> queried) {
         return retried(_ -> transaction(session -> {
-            LedgerState state = LedgerHistory.state(session);
-            var booking = new BookingTransaction(session, tools);
-            List<PaymentTask> own = booking.taskRows().lockRows(List.of(lease.id())).stream()
+            LedgerState state = LedgerHistory.beginBooking(session);
+            TaskReader own = rows -> rows.lockRows(List.of(lease.id())).stream()
                     .filter(row -> row.progress().status() == TaskStatus.PROCESSING
                             && row.progress().epoch() == lease.epoch())
                     .map(row -> row.with(row.progress().asOwnAttempt(), queried))
                     .toList();
-            if (own.isEmpty() || state == LedgerState.WAITING_FOR_OLDER_NODES) {
+            if (state == LedgerState.WAITING_FOR_OLDER_NODES) {
                 return Optional.empty();
             }
-            List<TaskChange> changes = booking.plan(own, state != LedgerState.COMPLETE);
-            booking.write(tools, TaskUpdates.Leases.NONE);
-            return changes.stream()
+            return book(session, own, state != LedgerState.COMPLETE).changes().stream()
                     .filter(change -> change.task().id().equals(lease.id()))
                     .map(TaskChange::booking)
                     .findFirst();

@@ -12,11 +12,13 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.payment.GapReports;
 import tallygate.gateway.selection.StuckEntryStore;
+import tallygate.gateway.task.AdminStore;
+import tallygate.gateway.task.ChangeResult;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
 
 /** The {@code stuck_entry} table. A row of {@code retention_mark} holds the position of the scan. */
-public record MySqlStuckEntries(Transactor database) implements StuckEntryStore {
+public record MySqlStuckEntries(Transactor database, AdminStore tasks) implements StuckEntryStore {
     private static final int SCAN_ROWS = 5_000;
 
     private static final String POSITION = """
@@ -131,6 +133,11 @@ public record MySqlStuckEntries(Transactor database) implements StuckEntryStore 
     @Override
     public Optional<byte[]> digest(TaskId task) {
         return database.first("read digest", row -> row.getBytes("content_digest"), DIGEST, task);
+    }
+
+    @Override
+    public boolean release(TaskId task) {
+        return tasks.release(task, TaskUpdates.LEDGER, "its route takes it now") instanceof ChangeResult.Made;
     }
 
     @Override

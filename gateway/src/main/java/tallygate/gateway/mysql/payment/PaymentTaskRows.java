@@ -129,10 +129,12 @@ final class PaymentTaskRows {
         PaymentTaskRows rows = withoutPayloads(session);
         Map<TaskId, PaymentTask> found = new HashMap<>();
         rows.read(ids).forEach(task -> found.put(task.id(), task));
-        long expiredThrough = found.size() == ids.size()
-                ? 0
-                : session.prepare(EXPIRED_THROUGH).number();
+        long expiredThrough = found.size() == ids.size() ? 0 : expiredThrough(session);
         return new PaymentCheck.Tasks(found, rows.doneWithoutSuccess, expiredThrough);
+    }
+
+    static long expiredThrough(JdbcSession session) throws SQLException {
+        return session.prepare(EXPIRED_THROUGH).number();
     }
 
     List<Locked> lockRows(Collection<TaskId> ids) throws SQLException {

@@ -3,6 +3,7 @@ package tallygate.gateway.mysql.payment;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,7 @@ final class TaskUpdates {
             " UNION ALL ");
 
     private static final MultiRowSql RELEASE_KEYS = byId("effect_key = NULL");
+    private static final MultiRowSql BOOK_AGAIN = byId("link_due = UTC_TIMESTAMP(3)");
     private static final MultiRowSql CHECKED = byId("link_due = NULL");
     private static final MultiRowSql RECHECK = byId("link_due = UTC_TIMESTAMP(3) + INTERVAL 250000 MICROSECOND");
 
@@ -193,13 +195,22 @@ final class TaskUpdates {
         PaymentInfo info = booking.info();
         if (!info.ids().equals(task.info().ids())
                 || !Objects.equals(info.ledger(), task.info().ledger())) {
-            List<String> otherIds = PaymentColumns.otherIds(info, task.event().transactionId());
-            session.prepare(SET_FACTS)
-                    .addBlob(PaymentColumns.facts(info))
-                    .addBlob(otherIds.isEmpty() ? null : IdColumns.column(otherIds.getFirst()))
-                    .add(task.id().value())
-                    .update();
+            writeFacts(session, task, info);
         }
+    }
+
+    static void writeFacts(JdbcSession session, PaymentTask task, PaymentInfo info) throws SQLException {
+        List<String> otherIds = PaymentColumns.otherIds(info, task.event().transactionId());
+        session.prepare(SET_FACTS)
+                .addBlob(PaymentColumns.facts(info))
+                .addBlob(otherIds.isEmpty() ? null : IdColumns.column(otherIds.getFirst()))
+                .add(task.id().value())
+                .update();
+    }
+
+    /** Makes the tasks due for booking. */
+    static void bookAgain(JdbcSession session, Collection<TaskId> tasks) throws SQLException {
+        Batches.updateAll(session, BOOK_AGAIN, tasks);
     }
 
     private void audit(TaskChange change) throws SQLException {

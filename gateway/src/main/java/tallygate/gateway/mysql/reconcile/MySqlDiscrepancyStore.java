@@ -19,6 +19,7 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.jdbc.Transactor;
+import tallygate.gateway.mysql.payment.HandBookings;
 
 /** Stores discrepancies. Each transition commits together with its audit entry. */
 public final class MySqlDiscrepancyStore implements DiscrepancyStore {
@@ -105,7 +106,11 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
             throw new IllegalStateException(
                     changed + " rows of discrepancy " + before.id() + " changed under its lock, rolled back");
         }
-        return new Moved.Made(audit(session, actor, move, before));
+        DiscrepancyRow after = audit(session, actor, move, before);
+        if (after.isAccepted() != before.isAccepted()) {
+            new HandBookings(session).decided(after, MySqlDiscrepancyStore::open);
+        }
+        return new Moved.Made(after);
     }
 
     private static int apply(JdbcSession session, DiscrepancyRow row, DiscrepancyMove move, Actor actor)

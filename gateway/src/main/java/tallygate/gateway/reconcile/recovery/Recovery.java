@@ -146,7 +146,7 @@ public final class Recovery {
                 && !routed.payment().isIgnored()
                 && routed.payment().isRecovered();
         if (hold.isEmpty() && lacksWebhook) {
-            return new NewTask.Start.Held("recovered by reconciliation, but this route needs the original callback");
+            return new NewTask.Start.Held(EventRouting.LACKS_WEBHOOK);
         }
         return hold.isEmpty() ? new NewTask.Start.Due() : new NewTask.Start.Held(hold);
     }

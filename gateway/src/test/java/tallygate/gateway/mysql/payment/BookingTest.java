@@ -106,8 +106,8 @@ class BookingTest {
             counts.add(statements.get());
         }
         assertThat(counts.subList(1, 3))
-                .as("state, lock, payments, entries, tasks and commit")
-                .containsExactly(6, 6);
+                .as("state, lock, hand bookings, payments, entries, tasks and commit")
+                .containsExactly(7, 7);
         assertThat(rig.number("SELECT COUNT(*) FROM ledger_entry WHERE delta_minor = 100 AND order_id <> ''"))
                 .isEqualTo(67);
 
@@ -120,7 +120,7 @@ class BookingTest {
         counted.bookNew(late, _ -> false, 1, LEASE);
         assertThat(statements)
                 .as("one more discards the summaries of their hours")
-                .hasValue(7);
+                .hasValue(8);
     }
 
     @Test

@@ -7,7 +7,6 @@ import tallygate.callback.PaymentFacts.Mode;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Transactor;
-import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 
 /** Runs the ledger check on a test's own connection, so that it works without a gateway too. */
 public final class LedgerDifferences {
@@ -31,8 +30,7 @@ public final class LedgerDifferences {
                     }
                 }
             };
-            var discrepancies = new DiscrepancyWriter(MySqlDiscrepancyStore::open, MySqlDiscrepancyStore::explain);
-            return new MySqlLedgerCheckStore(database, discrepancies)
+            return new MySqlLedgerCheckStore(database)
                     .checkAll().stream()
                             .map(found -> found.payment() + ": "
                                     + Sentence.clauses(found.details()).english())

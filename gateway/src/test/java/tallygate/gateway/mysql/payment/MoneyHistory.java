@@ -44,8 +44,18 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
         /** Version 0.2.0 books and delivers a webhook. */
         ROLL_BACK(3),
         ENTER_HISTORY(1),
-        /** The payment's record is destroyed and rebuilt. */
-        REBUILD(1);
+        /** The payment is damaged, as by loading the last dump, and rebuilt. */
+        REBUILD(2),
+        /** The ledger's tables are dumped. */
+        DUMP(2),
+        /** As version 0.3.0 did for a partial capture, booking leaves out its corrections. The payment is then rebuilt. */
+        OMIT_CORRECTIONS(0),
+        /** A real movement is entered by hand, with any choice of references. */
+        ADJUST(0),
+        /** The shop books a real movement by hand, and its discrepancy is accepted. */
+        ACCEPT(0),
+        /** An operator says whether an event is what was booked by hand. */
+        ANSWER(0);
 
         private final int weight;
 
@@ -74,6 +84,37 @@ record MoneyHistory(SimulatedPayment payment, SimulatedRoutes routes, List<Step>
                 new SimulatedRoutes(kind, kind != Kind.SAGA && random.nextInt(3) == 0, false, random.nextInt(3) == 0),
                 Stream.generate(() -> new Step(acts.get(random.nextInt(acts.size())), random.nextInt(1 << 20)))
                         .limit(STEPS)
+                        .toList());
+    }
+
+    /** Movements are booked by hand before, during and after their webhooks. */
+    static MoneyHistory withHandBookings(long seed) {
+        var random = new SplittableRandom(seed);
+        List<Act> acts = List.of(
+                Act.SEND,
+                Act.SEND,
+                Act.SEND_UNBOOKED,
+                Act.BOOK_QUEUE,
+                Act.BOOK_DUE,
+                Act.BOOK_AND_FAIL,
+                Act.CLAIM,
+                Act.RESPOND,
+                Act.DELIVER_ALL,
+                Act.CRASH,
+                Act.REBUILD,
+                Act.DUMP,
+                Act.ADJUST,
+                Act.ADJUST,
+                Act.ADJUST,
+                Act.ACCEPT,
+                Act.ANSWER,
+                Act.ANSWER);
+        MoneyHistory plain = of(seed);
+        return new MoneyHistory(
+                plain.payment,
+                new SimulatedRoutes(Kind.HTTP, plain.routes.everyEvent(), false, plain.routes.hasAdditional()),
+                Stream.generate(() -> new Step(acts.get(random.nextInt(acts.size())), random.nextInt(1 << 20)))
+                        .limit(STEPS / 2)
                         .toList());
     }
 

@@ -52,7 +52,7 @@ class MoneySimulationTest {
         try (Connection connection = rig.database().connect();
                 Statement sql = connection.createStatement()) {
             for (long seed = first; seed < first + count; seed++) {
-                MoneyHistory history = MoneyHistory.of(seed);
+                MoneyHistory history = seed % 3 == 2 ? MoneyHistory.withHandBookings(seed) : MoneyHistory.of(seed);
                 Optional<String> failure = failure(sql, history);
                 if (failure.isPresent()) {
                     MoneyHistory shortest =
@@ -98,12 +98,19 @@ class MoneySimulationTest {
         the same with two stages | TWO_STAGES | HTTP | false | SEND 1, SEND 1, DELIVER_ALL, VOID, REBUILD, UNDO_VOID
         the same for a saga that was resolved | TWO_STAGES | SAGA | false | SEND 230404, RESOLVE, VOID, REBUILD, UNDO_VOID
         a partial capture of an earlier version's payment | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383
+        the same when 0.3.0 has booked no correction | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383, SEND 1, OMIT_CORRECTIONS
         the same with a rebuild | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383, SEND 1, REBUILD
         the same with a saga | PARTIAL_CAPTURE | SAGA | false | ROLL_BACK 703383
         the same with a void that is undone | PARTIAL_CAPTURE | HTTP | false | ROLL_BACK 703383, SEND 1, VOID, REBUILD, UNDO_VOID
         a rebuild after an undelivered entry was voided and restored | FAILED_CAPTURE | NARROW | true | SEND 1039910, SEND 750386, VOID 896919, SEND 1015049, SEND 549729, UNDO_VOID 227814, REBUILD
         a rebuild between that void and its undo | RUNNING_TOTALS | HTTP | false | SEND 1, VOID, REBUILD, UNDO_VOID
         the same for a saga | RUNNING_TOTALS | SAGA | false | SEND 1, VOID, REBUILD, UNDO_VOID
+        a changed record of an event that waits | PARTIAL_CAPTURE | HTTP | false | ADJUST 142345, SEND 743425, REBUILD 4
+        an older record | CHECKOUT | HTTP | true | SEND 11, DELIVER_ALL, DUMP, SEND 11, REBUILD 1
+        an older record and older rows, from before a void | CHECKOUT | HTTP | false | SEND 11, DUMP, VOID, REBUILD 3
+        a webhook that is booked before its adjustment | RUNNING_TOTALS | HTTP | true | ADJUST 6, SEND 1
+        an adjustment while its webhook is queued | RUNNING_TOTALS | HTTP | false | SEND_UNBOOKED 1, ADJUST 1, BOOK_QUEUE
+        an acceptance after its webhook | RUNNING_TOTALS | HTTP | false | SEND 1, DELIVER_ALL, ACCEPT
         a rebuild while running totals are held | RUNNING_TOTALS | HTTP | false | SEND 7, SEND 11, REVOKE_KEY, REBUILD
         """)
     void soDoTheseHistories(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static tallygate.gateway.mysql.payment.SimulatedRoutes.ACCOUNT;
 import static tallygate.gateway.mysql.payment.SimulatedRoutes.ADDITIONAL;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tallygate.callback.Delivery;
 import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
@@ -40,6 +43,7 @@ import tallygate.gateway.mysql.payment.MoneyHistory.Act;
 import tallygate.gateway.mysql.payment.MoneyHistory.Step;
 import tallygate.gateway.mysql.payment.SimulatedNode.Response;
 import tallygate.gateway.mysql.task.LaneIds;
+import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.BookingContext;
@@ -48,7 +52,9 @@ import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.LedgerRow;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
+import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentStore;
+import tallygate.gateway.payment.RebuildPreview;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.NewTask;
 import tallygate.gateway.task.StateChange;
@@ -76,6 +82,18 @@ final class MoneyWorld {
             ON DUPLICATE KEY UPDATE incarnation = incarnation + 1
         """;
 
+    private static final String OLDER_RECORD = "DELETE FROM payment; INSERT INTO payment SELECT * FROM dumped_payment";
+    private static final String OLDER_ROWS =
+            "DELETE FROM ledger_entry; INSERT INTO ledger_entry SELECT * FROM dumped_ledger_entry";
+    private static final List<String> DAMAGE = List.of(
+            "UPDATE payment SET state = '{}' WHERE state IS NOT NULL",
+            OLDER_RECORD,
+            OLDER_ROWS,
+            OLDER_RECORD + "; " + OLDER_ROWS,
+            "UPDATE payment SET state = REPLACE(state, '00,\"currency', '07,\"currency')",
+            "UPDATE payment SET state = REPLACE(state, '\"A\"', '\"Z\"')",
+            "UPDATE ledger_entry SET delta_minor = delta_minor * 3");
+
     private final RealRig rig;
     private final Statement sql;
     private final SimulatedPayment payment;
@@ -84,6 +102,7 @@ final class MoneyWorld {
     private final LedgerCheckStore check;
     private final ApprovalStore approvals;
     private final SimulatedNode node;
+    private final SimulatedBookkeeper bookkeeper;
     private final SimulatedReceiver main;
     private final SimulatedReceiver additional = new SimulatedReceiver(false);
     private final List<String> log = new ArrayList<>();
@@ -108,14 +127,29 @@ final class MoneyWorld {
         this.context = new ConfiguredBookingContext(() -> routes.config(), _ -> Optional.empty());
         this.payments = rig.stores().payments(context, rig.ids()::next);
         this.check = rig.stores().ledgerCheck();
-        this.approvals = rig.stores().approvals(false);
+        this.approvals = rig.stores()
+                .approvals(
+                        false,
+                        new AdjustmentTasks(
+                                _ -> Optional.of(new AdjustmentTasks.Target(ACCOUNT, "stripe", routes.routing())),
+                                rig.ids()::next));
         this.main = new SimulatedReceiver(routes.main() == SimulatedRoutes.Kind.SAGA);
         this.node = new SimulatedNode(rig, payments, this::receiver);
+        this.bookkeeper = new SimulatedBookkeeper(
+                rig, approvals, payment, routes.hasAdditional() ? List.of(main, additional) : List.of(main));
         for (String table : List.of(
-                "async_task", "task_attempt", "payment", "ledger_entry", "discrepancy", "key_revocation", "node")) {
+                "async_task",
+                "task_attempt",
+                "payment",
+                "ledger_entry",
+                "discrepancy",
+                "key_revocation",
+                "node",
+                "hand_booking")) {
             execute("DELETE FROM " + table);
         }
         execute("UPDATE ledger_history SET last_task_id = 0, is_complete = TRUE");
+        dump();
     }
 
     List<String> log() {
@@ -167,7 +201,12 @@ final class MoneyWorld {
             case TOGGLE_ADDITIONAL_ROUTE -> reload(routes.isRenamed(), !routes.hasAdditional());
             case ROLL_BACK -> rollBack(pickEvent(choice));
             case ENTER_HISTORY -> done(this::enterHistory);
-            case REBUILD -> done(this::rebuild);
+            case REBUILD -> rebuild(DAMAGE.get(choice % DAMAGE.size()));
+            case OMIT_CORRECTIONS -> done(this::omitCorrections);
+            case DUMP -> done(this::dump);
+            case ADJUST -> bookkeeper.book(choice, true);
+            case ACCEPT -> bookkeeper.book(choice, false);
+            case ANSWER -> answer(choice);
         };
     }
 
@@ -347,14 +386,58 @@ final class MoneyWorld {
     }
 
     /** Expired tasks take with them what only they knew, such as a void, so the payment must still have all of them. */
-    private void rebuild() {
+    private String rebuild(String damage) {
         enterHistory();
         deliverAll();
-        if (!hasExpired && !ledger().isEmpty()) {
-            execute("UPDATE payment SET state = '{}' WHERE state IS NOT NULL");
-            assertThat(check.rebuild(PAYMENT, "", OPERATOR, "damaged")).isEmpty();
-            wasRebuilt = true;
+        if (hasExpired || ledger().isEmpty()) {
+            return "";
         }
+        Map<String, Long> before = orders(ledger(), _ -> true);
+        List<String> payments = column("SELECT payment_key FROM payment WHERE state IS NOT NULL");
+        Stream.of(damage.split("; ")).forEach(this::execute);
+        payments.forEach(key -> approvals.request(new OperatorAction.RebuildPayment(key, ""), OPERATOR, "damaged"));
+        bookDue();
+        assertThat(orders(ledger(), _ -> true))
+                .as("the ledger after: %s", damage)
+                .isEqualTo(before);
+        wasRebuilt = true;
+        return damage;
+    }
+
+    private void omitCorrections() {
+        Payment whole = PaymentCodec.decode(column("SELECT state FROM payment WHERE state IS NOT NULL")
+                .getFirst()
+                .getBytes(StandardCharsets.UTF_8));
+        var without = new Payment(
+                whole.facts(),
+                whole.entries().stream().filter(entry -> !entry.isCorrection()).toList(),
+                whole.members().stream()
+                        .filter(member -> !member.eventId().isEmpty())
+                        .toList(),
+                whole.carriers().stream()
+                        .filter(carrier -> EntryRules.correctionNumber(carrier.key()) == 0)
+                        .toList());
+        execute("UPDATE payment SET state = 0x" + HexFormat.of().formatHex(PaymentCodec.encode(without))
+                + " WHERE state IS NOT NULL");
+        execute("DELETE FROM ledger_entry WHERE corrects IS NOT NULL");
+        execute("DELETE FROM async_task WHERE event_id LIKE 'ledger:%'");
+        RebuildPreview preview = check.previewRebuild(PAYMENT, "");
+        assertThat(preview.netBefore() + " to " + preview.netAfter()).isEqualTo("73.00 EUR to 50.00 EUR");
+        approvals.request(new OperatorAction.RebuildPayment(PAYMENT, ""), OPERATOR, "differs");
+        bookDue();
+    }
+
+    private void dump() {
+        for (String table : List.of("payment", "ledger_entry")) {
+            execute("CREATE TEMPORARY TABLE IF NOT EXISTS dumped_%1$s LIKE %1$s".formatted(table));
+            execute("DELETE FROM dumped_" + table);
+            execute("INSERT INTO dumped_%1$s SELECT * FROM %1$s".formatted(table));
+        }
+    }
+
+    private String answer(int choice) {
+        bookDue();
+        return bookkeeper.answer(choice) + done(this::bookDue);
     }
 
     // Operators
@@ -465,6 +548,10 @@ final class MoneyWorld {
                 .forEach(event -> send(event, false));
         node.bookQueue(false);
         enterHistory();
+        for (String question = answer(0); !question.isEmpty(); question = answer(0)) {
+            log.add(question);
+            assertThat(log).hasSizeLessThan(100);
+        }
         for (int round = 0; round < 3; round++) {
             deliverAll();
             for (TaskRow task : tasks(task -> isHeld(task) || task.status() == TaskStatus.FAILED)) {
@@ -588,9 +675,16 @@ final class MoneyWorld {
     }
 
     private long number(String query) {
+        return Long.parseLong(column(query).getFirst());
+    }
+
+    private List<String> column(String query) {
         try (ResultSet row = sql.executeQuery(query)) {
-            row.next();
-            return row.getLong(1);
+            List<String> values = new ArrayList<>();
+            while (row.next()) {
+                values.add(row.getString(1));
+            }
+            return values;
         } catch (SQLException e) {
             throw new IllegalStateException(query, e);
         }

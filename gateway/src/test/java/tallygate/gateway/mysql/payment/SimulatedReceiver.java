@@ -33,6 +33,10 @@ final class SimulatedReceiver {
         event.effect().ifPresent(effect -> selected.add(EffectKey.parse(effect.key())));
     }
 
+    void select(EffectKey effect) {
+        selected.add(effect);
+    }
+
     boolean selects(EffectKey effect) {
         return selected.contains(effect);
     }

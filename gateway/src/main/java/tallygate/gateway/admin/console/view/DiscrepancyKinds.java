@@ -42,6 +42,7 @@ public final class DiscrepancyKinds {
             "not-routed",
             "no-order",
             "copy-held",
+            "booked-by-hand",
             "not-selected",
             "selection-conflict",
             "signature-stale",

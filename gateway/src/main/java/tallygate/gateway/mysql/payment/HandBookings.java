@@ -1,0 +1,148 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import tallygate.callback.EffectKind;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyRow;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.ledger.EntryRules;
+import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.HandBooking;
+import tallygate.gateway.ledger.HandBooking.State;
+import tallygate.gateway.ledger.Money;
+import tallygate.gateway.mysql.jdbc.Batches;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.MultiRowSql;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.payment.LedgerFindings;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.task.TaskId;
+
+/** The {@code hand_booking} table, inside the caller's transaction. */
+public record HandBookings(JdbcSession session) {
+    private static final String LATEST = "SELECT MAX(booked_at) AS booked_at FROM hand_booking";
+    private static final String SELECT =
+            "SELECT reference, kind, account, task_id, order_id, amount_minor, currency, is_in_shop, state, booked_at"
+                    + " FROM hand_booking WHERE ";
+    private static final MultiRowSql BY_REFERENCE = MultiRowSql.of(SELECT + "reference IN ((…))", "?");
+    private static final MultiRowSql BY_ORDER = MultiRowSql.of(SELECT + "order_id IN ((…))", "?");
+    private static final String ADJUSTED_SINCE = SELECT + "booked_at > ? AND task_id <> 0";
+
+    private static final String SAVE = """
+        INSERT INTO hand_booking (reference, kind, account, task_id, order_id, amount_minor, currency, is_in_shop, state, booked_at)
+        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, UTC_TIMESTAMP(3))
+        ON DUPLICATE KEY UPDATE order_id = VALUES(order_id), amount_minor = VALUES(amount_minor), state = VALUES(state)
+        """;
+
+    private static final String ASKED = """
+        SELECT task_id FROM discrepancy WHERE source = ? AND status IN ({discrepancy.open}, {discrepancy.in_work}) AND kind = ?
+        """;
+
+    /** Those that the payments name by an id or an order, and the adjustments that only their amounts may reveal. Empty if nothing was ever booked by hand. */
+    Optional<Set<HandBooking>> near(List<Payment> payments) throws SQLException {
+        Optional<Instant> latest = session.prepare(LATEST).one(row -> row.optionalInstant("booked_at"));
+        if (latest.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> references = new HashSet<>();
+        Set<String> orders = new HashSet<>();
+        Instant since = latest.get();
+        for (Fact fact :
+                payments.stream().flatMap(payment -> payment.facts().stream()).toList()) {
+            references.addAll(fact.ids());
+            fact.report().ifPresent(report -> references.add(report.effect().reference()));
+            orders.add(fact.reference().order());
+            since = Collections.min(List.of(since, fact.time().minus(HandBooking.AMOUNT_WINDOW)));
+        }
+        orders.remove("");
+        Set<HandBooking> found = new LinkedHashSet<>(
+                Batches.list(session, BY_REFERENCE, IdColumns.columns(references), HandBookings::read));
+        found.addAll(Batches.list(session, BY_ORDER, IdColumns.columns(orders), HandBookings::read));
+        if (since.isBefore(latest.get())) {
+            found.addAll(session.prepare(ADJUSTED_SINCE, since).list(HandBookings::read));
+        }
+        return Optional.of(found);
+    }
+
+    private static HandBooking read(Row row) throws SQLException {
+        return new HandBooking(
+                row.text("account"),
+                new EffectKey(row.getString("kind"), row.text("reference")),
+                row.getLong("task_id"),
+                row.text("order_id"),
+                new Money(row.getLong("amount_minor"), row.getString("currency")),
+                row.getBoolean("is_in_shop"),
+                State.valueOf(row.getString("state")),
+                row.instant("booked_at"));
+    }
+
+    /** The database's clock dates a new one. Events that wait are booked again once it can no longer be theirs. */
+    public void save(HandBooking booking) throws SQLException {
+        session.update(
+                SAVE,
+                IdColumns.column(booking.effect().reference()),
+                booking.effect().kindCode(),
+                IdColumns.column(booking.account()),
+                booking.task(),
+                IdColumns.column(booking.order()),
+                booking.amount().minor(),
+                booking.amount().currency(),
+                booking.isInShop(),
+                booking.state().name());
+        if (booking.state() != State.OPEN) {
+            TaskUpdates.bookAgain(
+                    session,
+                    session.prepare(ASKED, IdColumns.column(booking.account()), LedgerFindings.BOOKED_BY_HAND)
+                            .list(row -> row.taskId("task_id")));
+        }
+    }
+
+    /** Tells booking that a person has accepted a discrepancy, or that it is no longer accepted. */
+    public void decided(DiscrepancyRow row, DiscrepancyWriter.Opener discrepancies) throws SQLException {
+        DiscrepancyFinding finding = row.finding();
+        if (finding.kind().equals(LedgerFindings.BOOKED_BY_HAND)) {
+            TaskUpdates.bookAgain(session, List.of(new TaskId(finding.task().orElseThrow())));
+        }
+        EffectKey listed = EffectKey.parse(finding.reference());
+        EffectKind kind = switch (finding.kind()) {
+            case "callback-missing" -> EffectKind.PAID;
+            case "refund-unknown", "refund-without-payment" -> EffectKind.REFUNDED;
+            case "dispute-unknown" ->
+                listed.is(EffectKind.CHARGEBACK_REVERSED) ? EffectKind.CHARGEBACK_REVERSED : EffectKind.CHARGED_BACK;
+            default -> null;
+        };
+        if (kind == null) {
+            return;
+        }
+        LedgerHistory.excludeBookings(session);
+        var booking = new HandBooking(
+                finding.source(),
+                new EffectKey(kind.code(), listed.reference()),
+                0,
+                finding.bizId(),
+                new Money(Math.abs(finding.theirsMinor().orElse(0)), finding.currency()),
+                true,
+                State.OPEN,
+                row.updatedAt());
+        // The webhook may have come since the statement was reconciled.
+        Optional<StoredEntry> entered =
+                MySqlLedgerStore.payments(session, finding.source(), List.of(listed.lookupKey())).values().stream()
+                        .flatMap(payment -> EntryRules.standing(payment.entries()).values().stream()
+                                .map(entry -> StoredEntry.of(payment, entry)))
+                        .filter(entry -> entry.effect().equals(listed) && listed.isSameKind(booking.effect()))
+                        .findFirst();
+        save(row.isAccepted() && entered.isEmpty() ? booking : booking.with(State.WITHDRAWN));
+        if (row.isAccepted() && entered.isPresent()) {
+            discrepancies.open(session, LedgerFindings.enteredBefore(booking, entered.get()));
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package tallygate.gateway.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyMove;
+import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.mysql.payment.LedgerDifferences;
+import tallygate.gateway.stepped.SteppedGateway;
+
+/** What a person has booked is not delivered again unasked, whichever references they typed. */
+@Tag("mysql")
+class BookedByHandFlowTest {
+    private static final String CONFIG = """
+        endpoints: [{ name: shop, provider: stripe, secrets: [SECRET], route: orders }]
+        routes: { orders: { handler: { kind: http, url: "RECEIVER/orders" }, %s } }
+        """;
+    private static final Actor PERSON = new Actor("finance", "test");
+
+    private SteppedGateway gateway;
+    private StripeShop shop;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        gateway = new SteppedGateway(folder, CONFIG.formatted("effects: once"));
+        shop = new StripeShop(gateway);
+    }
+
+    @AfterEach
+    void stop() throws SQLException {
+        try (SteppedGateway running = gateway) {
+            assertThat(running.stores().ledgerCheck().checkAll()).isEmpty();
+            assertThat(running.stores().auditChain().unexplained(10)).isEmpty();
+        }
+    }
+
+    private String adjust(String movement) throws Exception {
+        return shop.approved(("ledger adjust --endpoint shop --order A --currency EUR --kind " + movement).split(" "));
+    }
+
+    private long accept(String kind, String reference, String order, long minor) {
+        long id = gateway.stores()
+                .discrepancies()
+                .open(new DiscrepancyFinding(
+                        kind,
+                        "shop",
+                        reference,
+                        "statement",
+                        OptionalLong.empty(),
+                        order,
+                        OptionalLong.empty(),
+                        OptionalLong.of(minor),
+                        "EUR",
+                        ""))
+                .id();
+        move(id, new DiscrepancyMove.Resolve("booked in the shop"));
+        return id;
+    }
+
+    private void move(long id, DiscrepancyMove move) {
+        DiscrepancyStore store = gateway.stores().discrepancies();
+        store.move(id, store.find(id).orElseThrow().version(), move, PERSON);
+        gateway.advance(Duration.ofSeconds(5));
+    }
+
+    private void answerSame() throws SQLException {
+        move(gateway.number("SELECT id FROM discrepancy WHERE status = 0"), new DiscrepancyMove.Resolve("the same"));
+    }
+
+    private void release() throws Exception {
+        assertThat(gateway.command(
+                                "tasks",
+                                "release",
+                                gateway.column("SELECT task_id FROM discrepancy WHERE status = 0")
+                                        .getFirst(),
+                                "--reason",
+                                "another")
+                        .exit())
+                .isZero();
+        gateway.advance(Duration.ofSeconds(5));
+    }
+
+    private void assertState(long ledger, long delivered, int questions) throws SQLException {
+        assertThat(shop.net("A")).as("ledger").isEqualTo(ledger);
+        assertThat(gateway.receiver().orders("/orders").getOrDefault("A", 0L))
+                .as("delivered")
+                .isEqualTo(delivered);
+        assertThat(gateway.column("SELECT kind FROM discrepancy WHERE status = 0"))
+                .isEqualTo(Collections.nCopies(questions, "booked-by-hand"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--payment pi_A", "--reference ch_A", "--payment ch_A --reference ticket-7"})
+    void theWebhookOfAnAdjustedPaymentWaitsAndThenReplacesIt(String references) throws Exception {
+        adjust("paid --amount 100 " + references);
+        shop.checkout("A", 10_000);
+        gateway.advance(Duration.ofMinutes(11));
+        assertState(10_000, 10_000, 1);
+
+        answerSame();
+        assertThat(gateway.receiver().requests("/orders")).hasSize(1);
+        shop.refund("A", "re_1", 700);
+        assertState(9300, 9300, 0);
+    }
+
+    @Test
+    void anAdjustmentIsReplacedAfterItsTaskHasExpired() throws Exception {
+        adjust("paid --amount 100");
+        gateway.execute(LedgerDifferences.ALLOW_EXPIRY);
+        gateway.execute("DELETE FROM async_task");
+        shop.checkout("A", 10_000);
+        answerSame();
+        assertState(10_000, 10_000, 0);
+    }
+
+    @Test
+    void aReleasedRefundCountsBesideTheAdjustmentWhichStillWaitsForItsOwn() throws Exception {
+        shop.checkout("A", 10_000);
+        adjust("refunded --amount 10");
+        shop.refund("A", "re_1", 1000);
+        release();
+        assertState(8000, 8000, 0);
+        shop.refund("A", "re_2", 1000);
+        answerSame();
+        shop.refund("A", "re_3", 1000);
+        assertState(7000, 7000, 0);
+    }
+
+    @Test
+    void voidingAMistypedAdjustmentReleasesTheWebhook() throws Exception {
+        adjust("paid --amount 97.10");
+        shop.checkout("A", 10_000);
+        assertThat(shop.open("booked-by-hand"))
+                .singleElement()
+                .asString()
+                .contains("100.00 EUR", "97.10 EUR", "amounts differ");
+        shop.approved(
+                "ledger",
+                "void",
+                gateway.column("SELECT task_id FROM hand_booking").getFirst());
+        assertState(10_000, 10_000, 0);
+    }
+
+    @Test
+    void anAdjustmentOfWhatTheLedgerHasWaits() throws Exception {
+        shop.checkout("A", 10_000);
+        assertThat(adjust("paid --amount 100 --reference ticket-7")).contains("shop:paid:pi_A");
+        assertState(10_000, 10_000, 1);
+        answerSame();
+        assertState(10_000, 10_000, 0);
+
+        adjust("paid --amount 100 --booked");
+        release();
+        assertState(20_000, 10_000, 0);
+    }
+
+    @Test
+    void otherOrdersAndNextMonthsRenewalDoNotWait() throws Exception {
+        adjust("paid --amount 100");
+        shop.checkout("B", 10_000);
+        gateway.advance(Duration.ofDays(30));
+        shop.checkout("A", 10_000);
+        assertState(20_000, 20_000, 0);
+        assertThat(gateway.receiver().orders("/orders")).containsEntry("B", 10_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"paid:pi_A, ''", "paid:ch_A, ''", "PAY:txn_1, A"})
+    void anAcceptedPaymentIsEnteredButNotDelivered(String reference, String order) throws Exception {
+        accept("callback-missing", reference, order, 10_000);
+        shop.checkout("A", 10_000);
+        assertState(0, 0, 1);
+        answerSame();
+        assertState(10_000, 0, 0);
+    }
+
+    @Test
+    void anAcceptedRefundHoldsOnlyItselfAndOnlyUntilItIsReopened() throws Exception {
+        shop.checkout("A", 10_000);
+        long accepted = accept("refund-unknown", "refunded:re_1", "A", 1000);
+        shop.refund("A", "re_2", 300);
+        shop.refund("A", "re_1", 1000);
+        assertState(9700, 9700, 1);
+        move(accepted, new DiscrepancyMove.Reopen("not booked after all"));
+        assertThat(gateway.receiver().orders("/orders")).containsEntry("A", 8700L);
+        assertThat(shop.open("booked-by-hand")).isEmpty();
+    }
+
+    @Test
+    void theAnswerAlsoCoversTheEventThatARouteSelectsLater() throws Exception {
+        gateway.reload(CONFIG.formatted("events: [checkout.session.completed]"));
+        accept("callback-missing", "paid:pi_A", "A", 10_000);
+        shop.intent("A", 10_000);
+        gateway.runUntilIdle();
+        answerSame();
+        shop.checkout("A", 10_000);
+        assertState(10_000, 0, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--payment pi_A --reference pi_A"})
+    void aBookedAdjustmentRestoresAVoidedPaymentWithoutADelivery(String references) throws Exception {
+        shop.intent("A", 10_000);
+        gateway.runUntilIdle();
+        shop.approved("ledger", "void", shop.task("intent_A"));
+        shop.checkout("A", 10_000);
+        assertThat(shop.open("unbooked-event")).hasSize(1);
+        assertThat(adjust("paid --amount 100 --booked " + references)).contains("restores the voided paid:pi_A");
+        assertState(10_000, 0, 0);
+    }
+
+    @Test
+    void theMigrationFindsWhatEarlierVersionsBookedByHand() throws Exception {
+        adjust("paid --amount 100 --booked");
+        adjust("refunded --amount 5 --reference T:RF1");
+        accept("dispute-unknown", "charged-back:dp_1", "B", 700);
+        String rows = "SELECT CONCAT_WS(' ', reference, kind, account, task_id, order_id, amount_minor, currency,"
+                + " is_in_shop, state) FROM hand_booking";
+        List<String> written = gateway.column(rows);
+        gateway.execute("DELETE FROM hand_booking");
+        for (String statement : Files.readString(Path.of("src/main/resources/db/migration/V43__hand_bookings.sql"))
+                .split(";\n")) {
+            if (statement.contains("INSERT")) {
+                gateway.execute(statement);
+            }
+        }
+        assertThat(gateway.column(rows)).hasSize(3).isEqualTo(written);
+    }
+}
