@@ -31,6 +31,7 @@ import tallygate.gateway.mysql.payment.MySqlLedgerStore;
 import tallygate.gateway.mysql.task.LongIds;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.reconcile.LocalPayment;
+import tallygate.gateway.reconcile.statement.RowIds;
 import tallygate.gateway.task.EffectKeys;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskStatus;
@@ -73,7 +74,7 @@ final class Bookings {
     Map<String, Booking> byEffects(Collection<String> effects) throws SQLException {
         List<EffectKey> keys = effects.stream().distinct().map(EffectKey::parse).toList();
         Map<String, Payment> payments =
-                payments(keys.stream().map(EffectKey::lookupKey).toList());
+                chargesLast(keys.stream().map(EffectKey::lookupKey).toList());
         Map<TaskId, LocalPayment> carriers = carriers(payments.values());
         Map<String, Booking> found = new HashMap<>();
         for (EffectKey key : keys) {
@@ -136,6 +137,23 @@ final class Bookings {
     /** The effect of a row of {@code ledger_entry}: for a correction, the one that it corrects. */
     static String correctedEffectOf(Row row) throws SQLException {
         return row.has("corrects") ? EffectKeys.effect(row.text("corrects")) : effectOf(row);
+    }
+
+    /** Stripe's rows name a PaymentIntent and its charge. A charge that a payment already read has among its ids needs no lookup. */
+    private Map<String, Payment> chargesLast(List<String> keys) throws SQLException {
+        Map<String, Payment> found = new HashMap<>(payments(
+                keys.stream().filter(key -> !RowIds.isStripeCharge(key)).toList()));
+        for (Payment payment : List.copyOf(found.values())) {
+            for (Fact fact : payment.facts()) {
+                if (fact.account().equals(source)) {
+                    fact.ids().forEach(id -> found.putIfAbsent(id, payment));
+                }
+            }
+        }
+        found.putAll(payments(keys.stream()
+                .filter(key -> RowIds.isStripeCharge(key) && !found.containsKey(key))
+                .toList()));
+        return found;
     }
 
     /** A damaged payment counts as voided, so that its rows are reported and not recovered. */

@@ -10,13 +10,14 @@ import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
-import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.reconcile.DayTotals.TaskTotal;
 import tallygate.gateway.reconcile.statement.StatementFormat;
 import tallygate.gateway.task.TaskIds;
 import tallygate.gateway.task.TaskStatus;
 
 /**
- * Selects the tasks that can belong to a day, in slices that stay within the statement timeout: those stored during it, and of
+ * Counts the tasks that can belong to a day, in slices that stay within the statement timeout: those stored during it, and of
  * the later ones only those that the ledger or their unfinished state point to.
  */
 final class DayTasks {
@@ -35,33 +36,22 @@ final class DayTasks {
     private static final String UNFINISHED =
             "SELECT t.id FROM async_task t WHERE t.status = ? AND t.id > ? AND " + CertificateSql.IN_DAY;
 
-    /** A query whose condition {@code (…)} selects a slice, and whose other parameters are those of {@link CertificateSql#IN_DAY}. */
-    record Query(String byRange, MultiRowSql byIds) {
-        static Query of(String sql) {
-            return new Query(
-                    sql.replace("(…)", "t.id > ? AND t.id <= ?"),
-                    MultiRowSql.of(sql.replace("(…)", "t.id IN ((…))"), "?"));
-        }
-    }
-
-    interface Slice {
-        Params prepare(JdbcSession session, Query query) throws SQLException;
-    }
+    private static final String BY_RANGE = CertificateSql.TASK_TOTALS.replace("(…)", "t.id > ? AND t.id <= ?");
+    private static final MultiRowSql BY_IDS =
+            MultiRowSql.of(CertificateSql.TASK_TOTALS.replace("(…)", "t.id IN ((…))"), "?");
 
     private record Scanned(Instant time, byte[] key, long task) {}
 
     private DayTasks() {}
 
-    static List<Slice> slices(JdbcSession session, String source, StatementFormat.Day day) throws SQLException {
+    static List<TaskTotal> totals(JdbcSession session, String source, StatementFormat.Day day) throws SQLException {
         byte[] account = IdColumns.column(source);
         long last = TaskIds.firstOf(day.to().plus(MARGIN));
-        List<Slice> slices = new ArrayList<>();
+        List<TaskTotal> totals = new ArrayList<>();
         for (DayCounts.Range range : DayCounts.ranges(
-                TaskIds.firstOf(day.from().minus(MARGIN)),
-                last,
-                () -> session.prepare(CertificateSql.TASK_RANGE_END))) {
-            slices.add((on, query) ->
-                    on.prepare(query.byRange(), range.after(), range.last(), account, day.from(), day.to()));
+                session, TaskIds.firstOf(day.from().minus(MARGIN)), last, CertificateSql.TASK_RANGE_END)) {
+            totals.addAll(session.prepare(BY_RANGE, range.after(), range.last(), account, day.from(), day.to())
+                    .list(DayTasks::total));
         }
         LongStream.Builder late = LongStream.builder();
         addCarriers(session, account, day, last, late);
@@ -71,10 +61,20 @@ final class DayTasks {
         }
         for (List<Long> ids :
                 Batches.parts(late.build().sorted().distinct().boxed().toList())) {
-            slices.add((on, query) ->
-                    on.prepare(query.byIds().exactly(ids.size()), ids.toArray()).addAll(account, day.from(), day.to()));
+            totals.addAll(session.prepare(BY_IDS.exactly(ids.size()), ids.toArray())
+                    .addAll(account, day.from(), day.to())
+                    .list(DayTasks::total));
         }
-        return slices;
+        return totals;
+    }
+
+    private static TaskTotal total(Row row) throws SQLException {
+        return new TaskTotal(
+                row.getString("endpoint"),
+                row.getString("state"),
+                row.getBoolean("linked"),
+                row.getBoolean("recovered"),
+                row.getLong("tasks"));
     }
 
     private static void addCarriers(
