@@ -288,11 +288,13 @@ public final class BookingPlanner {
     }
 
     private void reportIfUnbooked(TaskDraft draft, BookingContext.Route settings) {
-        if (!draft.info().awaitsBooking() || draft.info().isOnAdditionalRoute() || !admits(draft)) {
+        // A void has ended the task, so after its undo nothing asks for a missing amount.
+        boolean isRestored = draft.info().isRestored() && draft.isCancelled();
+        if (!(draft.info().awaitsBooking() || isRestored) || draft.info().isOnAdditionalRoute() || !admits(draft)) {
             return;
         }
         // On other routes the carrier asks the provider for the amount first, and reports it if that fails.
-        boolean lacksAmount = (draft.info().isIgnored() || settings.sendsOriginal())
+        boolean lacksAmount = (isRestored || draft.info().isIgnored() || settings.sendsOriginal())
                 && balance.counted().stream()
                         .filter(Position::lacksAmount)
                         .anyMatch(position -> draft.fact.reports(position.effect()));
@@ -370,9 +372,14 @@ public final class BookingPlanner {
         return entry.equals(standing.get(entry.effect()));
     }
 
-    boolean isVoided(EffectKey effect) {
-        return !standing.containsKey(effect)
-                && facts.all().stream().anyMatch(fact -> fact.reports(effect) && fact.isVoided());
+    /** Whether an operator has voided the effect, or chosen the order that it stands on. */
+    boolean isCorrectedByOperator(EffectKey effect) {
+        Entry entry = standing.get(effect);
+        return facts.all().stream()
+                .anyMatch(fact -> entry == null
+                        ? fact.reports(effect) && fact.isVoided()
+                        : fact.source() == Fact.Source.OPERATOR
+                                && fact.reference().order().equals(entry.order()));
     }
 
     boolean admits(TaskDraft draft) {

@@ -86,9 +86,10 @@ final class CorrectionPlanner {
         }
     }
 
-    /** A script that gets the provider's own requests draws its own conclusions from them, but cannot know of a void. */
+    /** A script that gets the provider's own requests draws its own conclusions from them, but cannot know of an operator's. */
     private boolean isObvious(Entry reversal) {
-        return route.isPassive && (route.scope.equals(Payment.IGNORED) || !payment.isVoided(reversal.effect()));
+        return route.isPassive
+                && (route.scope.equals(Payment.IGNORED) || !payment.isCorrectedByOperator(reversal.effect()));
     }
 
     /** Half a correction is worse than none, so the route must also take the entry that replaces the reversed one. */
