@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param statuses empty for all
  * @param source one provider account
- * @param kind one kind
+ * @param kind one kind, or one group of kinds
  * @param order one order number
  * @param from the first statement day
  * @param through the last statement day

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Conflict;
 import tallygate.gateway.ledger.EffectKey;
@@ -19,13 +20,13 @@ import tallygate.gateway.task.TaskId;
 /** The discrepancies that booking opens. */
 public final class LedgerFindings {
     /** All events of one endpoint and type share one discrepancy until it is resolved. */
-    public static final String UNBOOKED = "unbooked-event";
+    public static final String UNBOOKED = DiscrepancyKind.UNBOOKED_EVENT.code();
 
-    public static final String BOOKING_FAILED = "booking-failed";
-    public static final String DIFFERS = "ledger-differs";
-    public static final String UNDELIVERED = "correction-undelivered";
+    public static final String BOOKING_FAILED = DiscrepancyKind.BOOKING_FAILED.code();
+    public static final String DIFFERS = DiscrepancyKind.LEDGER_DIFFERS.code();
+    public static final String UNDELIVERED = DiscrepancyKind.CORRECTION_UNDELIVERED.code();
 
-    public static final String BOOKED_BY_HAND = "booked-by-hand";
+    public static final String BOOKED_BY_HAND = DiscrepancyKind.BOOKED_BY_HAND.code();
 
     private static final String FOUND_BY = "ledger";
     /** Marks the discrepancies that the ledger resolves once their gaps have closed. */
@@ -50,7 +51,7 @@ public final class LedgerFindings {
                 : "Events %s and %s report different amounts for one movement. The amount of the first is booked. Void the event that is wrong."
                         .formatted(chosen.eventId(), rival.eventId());
         return new DiscrepancyFinding(
-                isOrder ? "order-conflict" : "amount-conflict",
+                isOrder ? DiscrepancyKind.ORDER_CONFLICT.code() : DiscrepancyKind.AMOUNT_CONFLICT.code(),
                 chosen.account(),
                 conflict.reference(),
                 FOUND_BY,
@@ -270,7 +271,7 @@ public final class LedgerFindings {
     static DiscrepancyFinding lateOrder(PaymentTask task, String order) {
         return about(
                 task,
-                "order-late",
+                DiscrepancyKind.ORDER_LATE.code(),
                 task.id().toString(),
                 order,
                 "The saga of this payment started before any event named order " + order

@@ -12,6 +12,7 @@ import tallygate.callback.PaymentEvent;
 import tallygate.callback.PaymentFacts;
 import tallygate.callback.provider.BoundProvider;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
@@ -43,9 +44,9 @@ public record StuckEntries(
         IntakeStore intake,
         Supplier<TaskId> newIds,
         Function<String, Optional<Endpoint>> endpoints) {
-    private static final String NOT_ROUTED = "not-routed";
-    private static final String NO_ORDER = "no-order";
-    private static final String COPY_HELD = "copy-held";
+    private static final String NOT_ROUTED = DiscrepancyKind.NOT_ROUTED.code();
+    private static final String NO_ORDER = DiscrepancyKind.NO_ORDER.code();
+    private static final String COPY_HELD = DiscrepancyKind.COPY_HELD.code();
 
     /**
      * What decides about an endpoint's entries. Each value of a setting is a cause of its own, so accepting one does not hide a later mistake.

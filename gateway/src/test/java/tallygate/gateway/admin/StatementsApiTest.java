@@ -213,6 +213,8 @@ class StatementsApiTest {
         assertThat(job.at("/run/verdicts/callback-missing").asLong()).isEqualTo(1);
 
         Browser finance = opened.orElseThrow().signIn("books", Role.FINANCE);
+        assertThat(AdminRig.body(finance.get("/books/stripe-eu?month=2026-06")))
+                .contains("2026-06-01 to 2026-06-08: No statement of this day has been imported.");
         assertThat(AdminRig.body(finance.get("/statements?day=2026-06-09")))
                 .contains("0 matched, 1 discrepancies", "Reconcile this day again");
         assertThat(finance.post("/statements/run", Map.of("account", "stripe-eu", "day", "2026-06-09"))

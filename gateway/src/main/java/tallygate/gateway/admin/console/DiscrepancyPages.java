@@ -21,6 +21,7 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
@@ -103,10 +104,16 @@ public final class DiscrepancyPages {
 
     /** Offers the known kinds and the requested one, which avoids a query. */
     private static List<Listing.Choice> kinds(PageContext context, String requested) {
-        return Stream.concat(DiscrepancyKinds.KINDS.stream(), Stream.of(requested))
+        return Stream.concat(
+                        Stream.of(DiscrepancyKind.values()).map(kind -> DiscrepancyKind.shownAs(kind.code())),
+                        Stream.of(requested))
                 .filter(kind -> !kind.isEmpty())
                 .distinct()
-                .map(kind -> new Listing.Choice(kind, DiscrepancyKinds.named(context, kind)))
+                .map(kind -> new Listing.Choice(
+                        kind,
+                        kind.equals(DiscrepancyKind.shownAs(kind))
+                                ? DiscrepancyKinds.of(context, kind)
+                                : DiscrepancyKinds.named(context, kind)))
                 .toList();
     }
 
@@ -144,45 +151,33 @@ public final class DiscrepancyPages {
     private AdminResponse show(AdminRequest call) {
         PageContext context = views.context(call);
         DiscrepancyRow discrepancy = find(call);
+        DiscrepancyFinding finding = discrepancy.finding();
         Listing list = new Listing(
                         context,
                         context.text("discrepancy.discrepancy-named", discrepancy.id()),
-                        DiscrepancyKinds.named(context, discrepancy.finding().kind()) + " · "
-                                + discrepancy.finding().source(),
+                        DiscrepancyKinds.named(context, finding.kind()) + " · " + finding.source(),
                         List.of(
-                                Row.field(
-                                        context.text("discrepancy.reference"),
-                                        discrepancy.finding().reference(),
-                                        ""),
-                                Row.field(
-                                        context.text("common.order"),
-                                        discrepancy.finding().bizId(),
-                                        ""),
+                                Row.field(context.text("discrepancy.reference"), finding.reference(), ""),
+                                Row.field(context.text("common.order"), finding.bizId(), ""),
                                 Row.field(
                                         context.text("discrepancy.gateway-amount"),
-                                        context.money(
-                                                discrepancy.finding().oursMinor(),
-                                                discrepancy.finding().currency()),
+                                        context.money(finding.oursMinor(), finding.currency()),
                                         ""),
                                 Row.field(
                                         context.text("discrepancy.provider-amount"),
-                                        context.money(
-                                                discrepancy.finding().theirsMinor(),
-                                                discrepancy.finding().currency()),
+                                        context.money(finding.theirsMinor(), finding.currency()),
                                         ""),
                                 Row.field(
                                         context.text("discrepancy.detail"),
-                                        discrepancy.finding().sentence().in(StatementPages.language(context)),
+                                        finding.sentence().in(StatementPages.language(context)),
                                         ""),
                                 new Row("", "", Cell.of(context.text("common.status")), state(context, discrepancy)),
                                 Row.field(context.text("common.note"), discrepancy.note(), ""),
                                 Row.field(context.text("discrepancy.resolution"), discrepancy.resolution(), "")))
                 .columns("common.field", "common.value")
                 .parent(context.text("common.discrepancies"), "/discrepancies");
-        if (!discrepancy.finding().bizId().isEmpty()) {
-            list.link(
-                    context.text("discrepancy.order-tasks"),
-                    "/tasks?q=" + LocalUrls.encode(discrepancy.finding().bizId()));
+        if (!finding.bizId().isEmpty()) {
+            list.link(context.text("discrepancy.order-tasks"), "/tasks?q=" + LocalUrls.encode(finding.bizId()));
         }
         Listing shown = context.may("reconcile") ? withForms(context, list, discrepancy) : list;
         return views.table(call, shown);
@@ -243,11 +238,11 @@ public final class DiscrepancyPages {
     }
 
     private AdminResponse resolve(AdminRequest call) {
-        return transition(call, new DiscrepancyMove.Resolve(call.requiredField("reason")));
+        return transition(call, new DiscrepancyMove.Resolve(call.formReason()));
     }
 
     private AdminResponse reopen(AdminRequest call) {
-        return transition(call, new DiscrepancyMove.Reopen(call.requiredField("reason")));
+        return transition(call, new DiscrepancyMove.Reopen(call.formReason()));
     }
 
     private AdminResponse transition(AdminRequest call, DiscrepancyMove move) {

@@ -3,6 +3,7 @@ package tallygate.gateway.admin.console;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.reconcile.StatementStore;
@@ -123,22 +125,35 @@ public final class ReconciliationPage {
     }
 
     private static Listing open(PageContext context, List<DiscrepancyStore.Count> counts) {
+        Map<List<String>, DiscrepancyStore.Count> shown = new LinkedHashMap<>();
+        for (DiscrepancyStore.Count count : counts) {
+            shown.merge(
+                    List.of(count.source(), DiscrepancyKind.shownAs(count.kind())),
+                    count,
+                    (a, b) -> new DiscrepancyStore.Count(
+                            a.source(),
+                            a.kind(),
+                            a.unsettled() + b.unsettled(),
+                            Math.max(a.oldestSeconds(), b.oldestSeconds())));
+        }
         return new Listing(
                         context,
                         context.text("reconciliation.open-discrepancies"),
                         "",
-                        counts.stream().map(count -> row(context, count)).toList())
+                        shown.values().stream()
+                                .map(count -> row(context, count))
+                                .toList())
                 .columns("common.account", "common.kind", "reconciliation.open", "reconciliation.oldest")
                 .whenEmpty("common.no-open-discrepancies", "reconciliation.mismatches-between-statements-tasks");
     }
 
     private static Row row(PageContext context, DiscrepancyStore.Count count) {
-        String words = DiscrepancyKinds.of(context, count.kind());
+        String kind = DiscrepancyKind.shownAs(count.kind());
         return new Row(
-                count.kind(),
-                "/discrepancies?kind=" + LocalUrls.encode(count.kind()) + "&source=" + LocalUrls.encode(count.source()),
+                kind,
+                "/discrepancies?kind=" + LocalUrls.encode(kind) + "&source=" + LocalUrls.encode(count.source()),
                 Cell.of(count.source()),
-                Cell.of(words, words.equals(count.kind()) ? "" : count.kind()),
+                Cell.of(DiscrepancyKinds.of(context, kind)),
                 Cell.withIcon("warn", context.number(count.unsettled())),
                 Cell.of(context.span(Duration.ofSeconds(count.oldestSeconds()))));
     }

@@ -2,12 +2,14 @@ package tallygate.gateway.mysql.reconcile;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import tallygate.gateway.audit.Actor;
 import tallygate.gateway.discrepancy.DiscrepancyFinding;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyQuery;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
@@ -191,7 +193,10 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
             values.add(present);
         });
         filter.accept("source = ?", query.source().map(IdColumns::column));
-        filter.accept("kind = ?", query.kind());
+        query.kind().map(DiscrepancyKind::selectedBy).ifPresent(kinds -> {
+            conditions.add("kind IN (" + String.join(", ", Collections.nCopies(kinds.size(), "?")) + ")");
+            values.addAll(kinds);
+        });
         filter.accept("biz_id = ?", query.order().map(IdColumns::column));
         filter.accept("COALESCE(bill_day, DATE(opened_at)) >= ?", query.from());
         filter.accept("COALESCE(bill_day, DATE(opened_at)) <= ?", query.through());

@@ -131,7 +131,7 @@ public record Payout(
         return switch (status()) {
             case EXPLAINED ->
                 Sentence.of(
-                        carried().signum() == 0 ? "payout.explained" : "payout.withdrawn",
+                        carried().signum() == 0 ? "payout.explained" : "payout.from-balance",
                         id(),
                         amount,
                         Amounts.text(carried(), currency()));

@@ -1,58 +1,9 @@
 package tallygate.gateway.admin.console.view;
 
-import java.util.List;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 
-/** The known kinds of discrepancy and their labels. */
+/** Labels for the kinds of discrepancy. */
 public final class DiscrepancyKinds {
-    /** The kinds that have a label, grouped by meaning. */
-    public static final List<String> KINDS = List.of(
-            "callback-missing",
-            "task-failed",
-            "amount-short",
-            "amount-over",
-            "currency-or-unit",
-            "paid-twice",
-            "paid-elsewhere",
-            "paid-after-close",
-            "effect-missing",
-            "order-failed",
-            "refund-unknown",
-            "refund-without-payment",
-            "refund-under-way",
-            "refund-failed",
-            "refunded-too-much",
-            "refund-miss",
-            "status-over",
-            "dispute-unknown",
-            "contradiction",
-            "not-understood",
-            "balance-gap",
-            "order-unpaid",
-            "payout-gap",
-            "bank-miss",
-            "outcome-unknown",
-            "amount-unknown",
-            "amount-conflict",
-            "order-conflict",
-            "order-late",
-            "unbooked-event",
-            "booking-failed",
-            "correction-undelivered",
-            "ledger-differs",
-            "not-routed",
-            "no-order",
-            "copy-held",
-            "booked-by-hand",
-            "not-selected",
-            "selection-conflict",
-            "signature-stale",
-            "webhook-missing",
-            "fund-missing",
-            "fund-unknown",
-            "fund-differs",
-            "fund-fee",
-            "fund-balance");
-
     private DiscrepancyKinds() {}
 
     /** The label followed by the code that filters and scripts use. */
@@ -63,6 +14,6 @@ public final class DiscrepancyKinds {
 
     /** The translated label, or the code of an unknown kind. */
     public static String of(PageContext context, String kind) {
-        return context.label("discrepancy-kind", kind);
+        return context.label("discrepancy-kind", DiscrepancyKind.shownAs(kind));
     }
 }

@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tallygate.gateway.discrepancy.DiscrepancyKind;
 import tallygate.project.Repository;
 
 /** Every discrepancy kind has a label and documentation in both languages. */
@@ -21,12 +24,13 @@ class DiscrepancyKindsTest {
 
     private static List<String> verdicts(String language) throws IOException {
         String text = Files.readString(Repository.root().resolve("docs/" + language + "/runbooks/discrepancies.md"));
-        return text.lines().filter(line -> line.startsWith("| `")).toList();
+        return text.lines().filter(line -> line.startsWith("| ")).toList();
     }
 
     private static List<String> words(List<String> rows) {
         return rows.stream()
-                .map(row -> row.split("\\|")[1])
+                .map(row -> row.split("\\|"))
+                .map(cells -> cells[cells.length == 4 ? 3 : 1])
                 .flatMap(cell -> WORD.matcher(cell).results().map(found -> found.group(1)))
                 .toList();
     }
@@ -35,8 +39,10 @@ class DiscrepancyKindsTest {
     void everyKindHasALabelInBothLanguages() throws Exception {
         List<String> documented = words(verdicts("en"));
         List<String> discrepancies = documented.subList(0, documented.indexOf("matched"));
-        assertThat(DiscrepancyKinds.KINDS).containsExactlyInAnyOrderElementsOf(discrepancies);
-        assertThat(DiscrepancyKinds.KINDS).allSatisfy(kind -> {
+        assertThat(List.of(DiscrepancyKind.values()))
+                .map(DiscrepancyKind::code)
+                .containsExactlyInAnyOrderElementsOf(discrepancies);
+        assertThat(List.of(DiscrepancyKind.values())).map(DiscrepancyKind::code).allSatisfy(kind -> {
             assertThat(DiscrepancyKinds.of(look(false), kind)).isNotEqualTo(kind);
             assertThat(DiscrepancyKinds.of(look(true), kind)).matches(".*\\p{IsHan}.*");
         });
@@ -45,5 +51,27 @@ class DiscrepancyKindsTest {
     @Test
     void bothManualsDocumentTheSameKinds() throws Exception {
         assertThat(new TreeSet<>(words(verdicts("zh")))).isEqualTo(new TreeSet<>(words(verdicts("en"))));
+    }
+
+    @Test
+    void statementKindsAreShownAsSixAndAnUnknownOneByItsCode() {
+        assertThat(Stream.of(DiscrepancyKind.values())
+                        .filter(kind -> kind.group().isOfStatements())
+                        .map(kind -> DiscrepancyKinds.of(look(false), kind.code()))
+                        .distinct())
+                .hasSize(6);
+        assertThat(DiscrepancyKinds.of(look(true), "later-kind")).isEqualTo("later-kind");
+    }
+
+    @Test
+    void everyRunbookSectionNamesItsKinds() throws IOException {
+        for (DiscrepancyKind kind : DiscrepancyKind.values()) {
+            String[] link = kind.runbook().split("#", 2);
+            String page = Files.readString(Repository.root().resolve("docs/en/runbooks/" + link[0]))
+                    .toLowerCase(Locale.ROOT);
+            assertThat(page.split("\n## ", -1))
+                    .anyMatch(
+                            section -> section.startsWith(link[1] + "\n") && section.contains("`" + kind.code() + "`"));
+        }
     }
 }
