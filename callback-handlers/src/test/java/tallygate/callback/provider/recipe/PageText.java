@@ -109,12 +109,13 @@ record PageText(Language language, ProviderNotes notes) {
         heading(out, "Order number", "订单号");
         String fields = rule.filter(_ -> !notes.page().containsKey("order"))
                 .map(events -> Stream.of(
-                                events.fields().order(), events.overrides().order())
+                                events.overrides().order(), events.fields().order())
                         .flatMap(choice -> choice.alternatives().stream())
                         .map(alternative -> alternative.value().written())
                         .filter(source -> !source.startsWith("event:")))
                 .orElseGet(() -> Stream.of(
                         Objects.requireNonNull(notes.page().get("order")).split(", ")))
+                .distinct()
                 .map(PageText::field)
                 .collect(Collectors.joining(", "));
         out.append(
@@ -162,7 +163,10 @@ record PageText(Language language, ProviderNotes notes) {
             out.append("| ")
                     .append(when.isEmpty() ? say("always", "所有事件") : when)
                     .append(" | ")
-                    .append(code(effect.kind()))
+                    .append(
+                            effect.reference().alternatives().isEmpty()
+                                    ? say("not booked", "不入账")
+                                    : code(effect.kind()))
                     .append(
                             effect.basis() == PaymentFacts.Basis.RUNNING_TOTAL
                                     ? say(", from a running total", "，按累计值的增量")
