@@ -64,8 +64,12 @@ public record CompletenessCertificate(
     }
 
     public static List<Sentence> reasons(String json) {
+        return reasons(parse(json));
+    }
+
+    public static JsonNode parse(String json) {
         try {
-            return reasons(PlainJson.MAPPER.readTree(json));
+            return PlainJson.MAPPER.readTree(json);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a certificate is not valid JSON", e);
         }

@@ -83,6 +83,9 @@ public interface ReportStore {
     /** The account's latest certificate of each endpoint and day. */
     List<StoredCertificate> certificates(String source, Period period);
 
+    /** The latest certificates of the last 100 days that are not complete. */
+    List<StoredCertificate> incompleteCertificates();
+
     /** The latest day whose certificates are complete, and that has no open discrepancy. */
     Optional<LocalDate> lastCompleteDay(String source);
 

@@ -220,6 +220,37 @@ class MonthCloseFlowTest {
     }
 
     @Test
+    void aDayCompletesByItselfOnceItsRecoveredPaymentIsDelivered() throws Exception {
+        gateway.reload(CONFIG.formatted("", "recover: statement"));
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(month().path("complete").asBoolean()).isTrue();
+        assertThat(gateway.receiver().orders("/orders")).isEqualTo(Map.of("A", 4500L));
+    }
+
+    @Test
+    void aDayCompletesByItselfAfterALateWebhook() throws Exception {
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0));
+        gateway.advance(Duration.ofMinutes(1));
+        assertThat(openKinds()).containsExactly("callback-missing");
+
+        pay("A", 4500, "eur", 0);
+        gateway.advance(Duration.ofMinutes(1));
+
+        assertThat(month().path("complete").asBoolean()).isTrue();
+    }
+
+    @Test
+    void aWaitingDayRecoversNoMoreThanItsLimit() throws Exception {
+        gateway.reload(CONFIG.formatted("", "recover: statement, recover-max: 1"));
+        upload("activity", ACTIVITY + charge("A", 45, "45.00,eur", 0) + charge("B", 20, "20.00,eur", 0));
+        gateway.advance(Duration.ofMinutes(5));
+
+        assertThat(gateway.receiver().orders("/orders")).hasSize(1);
+    }
+
+    @Test
     void anAcceptedEntryThatNoStatementListsClosesItsDay() throws Exception {
         pay("A", 4500, "eur", 0);
         upload("activity", ACTIVITY);

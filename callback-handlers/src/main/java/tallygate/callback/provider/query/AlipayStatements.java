@@ -41,6 +41,11 @@ record AlipayStatements(AlipayApi alipay) implements StatementSource {
     }
 
     @Override
+    public List<String> supplements() {
+        return List.of(FUND);
+    }
+
+    @Override
     public Fetched fetch(Wanted wanted, Path into, QueryTools tools) throws IOException, InterruptedException {
         String type = wanted.kind().equals(FUND) ? "signcustomer" : "trade";
         String content = "{\"bill_type\":\"" + type + "\",\"bill_date\":\"" + wanted.day() + "\"}";

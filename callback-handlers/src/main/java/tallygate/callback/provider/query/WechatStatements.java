@@ -41,6 +41,11 @@ record WechatStatements(WechatApi wechat) implements StatementSource {
     }
 
     @Override
+    public List<String> supplements() {
+        return List.of(FUND);
+    }
+
+    @Override
     public Fetched fetch(Wanted wanted, Path into, QueryTools tools) throws IOException, InterruptedException {
         String resource = wanted.kind().equals(FUND)
                 ? "/v3/bill/fundflowbill?bill_date=" + wanted.day() + "&account_type=BASIC&tar_type=GZIP"

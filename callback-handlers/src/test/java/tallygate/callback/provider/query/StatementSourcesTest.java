@@ -99,6 +99,13 @@ class StatementSourcesTest {
     }
 
     @Test
+    void theFundBillSupplementsTheTradeBill() throws Exception {
+        for (BoundProvider provider : List.of(SignedQueriesTest.wechat(api), SignedQueriesTest.alipay(api))) {
+            assertThat(provider.statementSource().orElseThrow().supplements()).containsExactly("fund");
+        }
+    }
+
+    @Test
     void rejectsFileWithWrongHash() throws Exception {
         wechatHas(sha1(BILL), gzip(BILL + "`"));
         assertThat(fetch(SignedQueriesTest.wechat(api), "trade", "", ""))

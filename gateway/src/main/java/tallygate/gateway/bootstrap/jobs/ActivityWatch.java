@@ -62,6 +62,8 @@ public final class ActivityWatch implements AutoCloseable {
             new Rest(InquiryJob.INTERVAL, Duration.ofSeconds(30)),
             "ledger-gaps",
             new Rest(LedgerMonitor.INTERVAL, Duration.ofSeconds(30)),
+            "waiting-days",
+            new Rest(WaitingDaysJob.INTERVAL, Duration.ofSeconds(30)),
             "retention",
             new Rest(RetentionJob.INTERVAL, Duration.ofMinutes(2)));
 

@@ -167,6 +167,10 @@ public final class MaintenanceJobs implements AutoCloseable {
                 stores.reconciliation().reports(), accounts::account, factory.reconciliation("approved-deliveries"));
         jobs.definePaced("approved-deliveries", ApprovedDeliveriesJob.INTERVAL, LONG_RUN, deliveries::run)
                 .start();
+        var days = new WaitingDaysJob(
+                stores.reconciliation(), accounts::account, factory.reconciliation("waiting-days"), runtime.clock());
+        jobs.definePaced("waiting-days", WaitingDaysJob.INTERVAL, LONG_RUN, days::run)
+                .start();
         var discrepancies = new OpenDiscrepanciesJob(stores.discrepancies(), runtime.alerts(), runtime.meters());
         jobs.schedule("open-discrepancies", OpenDiscrepanciesJob.INTERVAL, discrepancies::run);
     }

@@ -91,6 +91,9 @@ public final class MySqlReportStore implements ReportStore {
     private static final String CERTIFICATES =
             CertificateSql.LATEST + " AND c.source = ? AND c.bill_day BETWEEN ? AND ? ORDER BY c.bill_day, c.endpoint";
 
+    private static final String INCOMPLETE =
+            CertificateSql.LATEST + " AND NOT c.is_complete AND c.bill_day > UTC_DATE() - INTERVAL 100 DAY";
+
     private static final String IS_OPEN = "d.status <> {discrepancy.resolved}";
     private static final String LAST_COMPLETE_DAY =
             "SELECT l.bill_day FROM (" + CertificateSql.LATEST.replace("c.body, ", "")
@@ -366,6 +369,11 @@ public final class MySqlReportStore implements ReportStore {
     @Override
     public List<StoredCertificate> certificates(String source, Period period) {
         return list("certificates", CERTIFICATES, source, period, MySqlStatementStore::certificate);
+    }
+
+    @Override
+    public List<StoredCertificate> incompleteCertificates() {
+        return transactor.list("incomplete certificates", MySqlStatementStore::certificate, INCOMPLETE);
     }
 
     @Override

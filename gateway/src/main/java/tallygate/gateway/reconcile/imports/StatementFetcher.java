@@ -9,7 +9,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tallygate.callback.provider.QueryTools;
@@ -24,10 +23,8 @@ import tallygate.gateway.reconcile.imports.FetchStore.Item;
 import tallygate.gateway.reconcile.imports.FetchStore.Leased;
 import tallygate.gateway.reconcile.imports.FetchStore.Outcome;
 import tallygate.gateway.reconcile.run.Reconciliation;
-import tallygate.gateway.reconcile.run.RunReport;
 import tallygate.gateway.reconcile.statement.BadStatementException;
-import tallygate.gateway.reconcile.statement.Contents;
-import tallygate.signature.HashAlgorithm;
+import tallygate.gateway.reconcile.statement.Period;
 
 /**
  * Downloads, imports and reconciles statements. The queue is stored, so any node can continue it. The original files
@@ -87,11 +84,7 @@ public final class StatementFetcher {
         if (due.isEmpty()) {
             return false;
         }
-        Feed feed = feeds.stream()
-                .filter(one -> one.account().source().equals(due.get().item().source()))
-                .findFirst()
-                .orElseThrow();
-        fetch(feed, due.get());
+        fetch(feeds.get(names.indexOf(due.get().item().source())), due.get());
         return true;
     }
 
@@ -165,25 +158,7 @@ public final class StatementFetcher {
                     .importFile(account, new StatementImport.Request(file, item.day(), sha1, "fetch"), false);
             parts.alerts().resolve(REFUSED, account.source());
             parts.alerts().resolve(NOT_FETCHED, account.source());
-            RunReport report = parts.reconciliation()
-                    .run(account, imported.days(), false, Progress.NONE)
-                    .getLast();
-            // One after the other, so that no balance is checked before the day's payouts are there.
-            List<String> supplements = feed.source().supplements();
-            supplements.stream()
-                    .skip(supplements.indexOf(item.report()) + 1L)
-                    .findFirst()
-                    .ifPresent(next -> parts.wanted().enqueueNow(new Item(item.source(), item.day(), next)));
-            parts.wanted().end(leased, Outcome.TAKEN, imported.rows() + " rows");
-            log.info(
-                    "account={} day={} report={} rows={} complete={} recovered={} discrepancies={} statement fetched",
-                    account.source(),
-                    item.day(),
-                    item.report(),
-                    imported.rows(),
-                    report.isComplete(),
-                    report.recovered(),
-                    report.opened());
+            finish(feed, leased, imported.days(), Outcome.TAKEN, imported.rows() + " rows");
         } catch (BadStatementException e) {
             String why = String.valueOf(e.getMessage());
             log.error(
@@ -202,30 +177,31 @@ public final class StatementFetcher {
         }
     }
 
-    /** Records an empty statement for a day without transactions, so that the day can be reconciled. */
     private void recordEmptyDay(Feed feed, Leased leased, String detail) throws InterruptedException {
         if (!feed.source().isByDay()) {
             parts.wanted().end(leased, Outcome.NONE, detail);
             return;
         }
-        Account account = feed.account();
-        LocalDate day = leased.item().day();
-        byte[] digest = HashAlgorithm.SHA256.of("no statement of " + account.source() + " " + day);
-        var empty = new StatementStore.NewFile(
-                account.source(),
-                account.format().code(),
-                day,
-                "no statement",
-                digest,
-                "fetch",
-                Set.of(Contents.ACTIVITY));
-        long file = parts.statements().beginImport(empty).id();
-        Instant now = parts.tools().clock().instant();
-        parts.statements()
-                .finishImport(Map.of(file, !now.isBefore(account.day(day).to())));
-        parts.reconciliation().run(account, day, false);
-        parts.wanted().end(leased, Outcome.NONE, detail);
-        log.info("account={} day={} {}", account.source(), day, detail);
+        Item item = leased.item();
+        Optional<Account> kind = item.report().isEmpty()
+                ? Optional.of(feed.account())
+                : feed.account().fund();
+        kind.ifPresent(account -> parts.importer().importEmptyDay(account, item.day(), "fetch"));
+        finish(feed, leased, Period.of(item.day()), Outcome.NONE, detail);
+    }
+
+    private void finish(Feed feed, Leased leased, Period days, Outcome outcome, String detail)
+            throws InterruptedException {
+        Item item = leased.item();
+        parts.reconciliation().run(feed.account(), days, false, Progress.NONE);
+        // One after the other, so that no balance is checked before the day's payouts are there.
+        List<String> supplements = feed.source().supplements();
+        supplements.stream()
+                .skip(supplements.indexOf(item.report()) + 1L)
+                .findFirst()
+                .ifPresent(next -> parts.wanted().enqueueNow(new Item(item.source(), item.day(), next)));
+        parts.wanted().end(leased, outcome, detail);
+        log.info("account={} day={} report={} statement fetched: {}", item.source(), item.day(), item.report(), detail);
     }
 
     private void failed(Feed feed, Leased leased, String why, boolean isOurs, Duration notBefore) {

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -178,6 +179,16 @@ public final class StatementImport {
         store.finishImport(
                 stored.values().stream().collect(Collectors.toMap(StoredFile::id, part -> coverage.covers(part, now))));
         return file.imported(request, stored.values(), wasKnown, false);
+    }
+
+    /** Records that a day had no movements, for which some providers issue no statement. */
+    public void importEmptyDay(Account account, LocalDate day, String importedBy) {
+        String name = account.format().isFund() ? "no fund statement" : "no statement";
+        byte[] digest = HashAlgorithm.SHA256.of(name + " of " + account.source() + " " + day);
+        var empty = new NewFile(
+                account.source(), account.format().code(), day, name, digest, importedBy, Set.of(Contents.ACTIVITY));
+        boolean hasEnded = !clock.instant().isBefore(account.day(day).to());
+        store.finishImport(Map.of(store.beginImport(empty).id(), hasEnded));
     }
 
     /** The upload is stored as one file per day. */

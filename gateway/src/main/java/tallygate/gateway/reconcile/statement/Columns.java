@@ -56,7 +56,12 @@ public final class Columns {
     }
 
     private int find(String name) {
-        return cache.computeIfAbsent(name, _ -> indexes.getOrDefault(normalize(name), ABSENT));
+        return cache.computeIfAbsent(name, _ -> {
+            int index = indexes.getOrDefault(normalize(name), ABSENT);
+            // Metadata keys are the shop's own, so order_id and orderId may both be there.
+            boolean isOwnKey = name.contains("metadata") && names.indexOf(name) == names.lastIndexOf(name);
+            return index == DUPLICATE && isOwnKey ? names.indexOf(name) : index;
+        });
     }
 
     public boolean has(String... all) {

@@ -3,12 +3,14 @@ package tallygate.gateway.reconcile.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -21,6 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tallygate.callback.provider.QueryTools;
+import tallygate.callback.provider.StatementSource;
+import tallygate.callback.provider.StatementSource.Fetched;
 import tallygate.callback.provider.catalog.Providers;
 import tallygate.config.GatewayConfig;
 import tallygate.config.Loading;
@@ -33,6 +38,7 @@ import tallygate.gateway.bootstrap.jobs.StatementFolderJob;
 import tallygate.gateway.mysql.MySqlStores;
 import tallygate.gateway.mysql.TestDatabases;
 import tallygate.gateway.reconcile.recovery.ProviderApi;
+import tallygate.gateway.reconcile.statement.StatementFixtures;
 import tallygate.gateway.runtime.RuntimeContext;
 import tallygate.gateway.task.TaskIds;
 
@@ -54,6 +60,7 @@ class StatementFetcherTest {
     private final TestDatabases.TestDatabase database = TestDatabases.embedded();
     private final MySqlStores stores = database.open();
     private final List<String> alerts = new ArrayList<>();
+    private String format = "stripe";
     private Instant now = Instant.parse("2026-05-03T13:00:00Z");
 
     @BeforeEach
@@ -123,8 +130,8 @@ class StatementFetcherTest {
                         api-url: "%s"
                         route: orders
                     routes: { orders: { handler: { kind: http, url: "http://127.0.0.1:9/x" } } }
-                    statements: { shop: { format: stripe, fetch: "on", fetch-days: 1 } }
-                    """.formatted(folder, stripe.url()), folder, Map.of());
+                    statements: { shop: { format: %s, fetch: "on", fetch-days: 1 } }
+                    """.formatted(folder, stripe.url(), format), folder, Map.of());
         return loaded.config();
     }
 
@@ -189,6 +196,88 @@ class StatementFetcherTest {
         assertThat(folder.resolve("statements/shop/2026-05-02")).content().isEqualTo(CSV);
         assertThat(stores.fetches().find(new FetchStore.Item("shop", DAY, "payouts")))
                 .isPresent();
+    }
+
+    @Test
+    void readsEveryReportWithTheColumnsThatItRequestsByDefault() throws Exception {
+        String activity = """
+            balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,payment_metadata[order_id],payment_metadata[orderId]
+            txn_1,2026-05-02 09:00:12,eur,20.00,0.85,19.15,charge,ch_1,A-1,
+            txn_2,2026-05-02 09:00:13,eur,20.00,0.85,19.15,charge,ch_2,,A-2
+            """;
+        String summary = """
+            category,description,net_amount,currency
+            starting_balance,Starting balance (2026-05-02),0.00,eur
+            ending_balance,Ending balance (2026-05-02),38.30,eur
+            """;
+        new StripeReportRuns(
+                        stripe,
+                        Map.of(
+                                "balance_change_from_activity.itemized.3",
+                                activity,
+                                "payouts.itemized.3",
+                                "payout_id",
+                                "balance.summary.1",
+                                summary,
+                                "payout_reconciliation.itemized.5",
+                                "automatic_payout_id"))
+                .serve();
+
+        for (int attempt = 0; attempt < 8; attempt++) {
+            round();
+            due();
+        }
+
+        assertThat(stores.fetches().ofDay(DAY))
+                .hasSize(4)
+                .allMatch(fetch -> fetch.state().equals("taken"));
+        assertThat(stores.statements().rows("shop", DAY, 0, 0, 10))
+                .extracting(stored -> stored.row().ids().order())
+                .containsExactly("A-1", "A-2");
+    }
+
+    @Test
+    void fetchesTheFundBillOfADayWithoutSales() throws Exception {
+        String withdrawal = StatementFixtures.wechatFund(
+                List.of(StatementFixtures.wechatMoved("2026-05-02 20:00:00", "", "F4", "提现", "支出", "10.00 5.00")),
+                "1",
+                "0",
+                "0.00",
+                "1",
+                "10.00");
+        var bills = new StatementSource() {
+            @Override
+            public Duration readyAfter() {
+                return Duration.ZERO;
+            }
+
+            @Override
+            public List<String> supplements() {
+                return List.of("fund");
+            }
+
+            @Override
+            public Fetched fetch(Wanted wanted, Path into, QueryTools tools) throws IOException {
+                if (wanted.kind().equals(TRADE) || !wanted.day().equals(DAY)) {
+                    return new Fetched.NothingThatDay("no bill");
+                }
+                Files.writeString(into, withdrawal);
+                return new Fetched.Whole("");
+            }
+        };
+        format = "wechat";
+        var feed = new StatementFetcher.Feed(accounts().account("shop").orElseThrow(), bills, Duration.ZERO, 2);
+
+        for (int download = 0; download < 4; download++) {
+            factory().fetcher("reconcile").round(List.of(feed));
+        }
+
+        for (LocalDate day : List.of(DAY.minusDays(1), DAY)) {
+            assertThat(stores.statements().files("shop", day))
+                    .filteredOn(file -> file.coversDay())
+                    .extracting(file -> file.format() + " " + file.rowsNew())
+                    .containsExactly("wechat 0", day.equals(DAY) ? "wechat-fund 1" : "wechat-fund 0");
+        }
     }
 
     @Test

@@ -9,13 +9,16 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 /** A local provider API with fixed responses by path, and 404 otherwise. */
 public final class ProviderApi implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Reply> known = new ConcurrentHashMap<>();
+    private final Map<String, UnaryOperator<String>> computed = new ConcurrentHashMap<>();
     private final List<String> inquiries = new CopyOnWriteArrayList<>();
 
     record Reply(int status, byte[] body) {}
@@ -39,6 +42,12 @@ public final class ProviderApi implements AutoCloseable {
         return this;
     }
 
+    /** Computes the response from the request's body. */
+    public ProviderApi answers(String path, UnaryOperator<String> response) {
+        computed.put(path, response);
+        return this;
+    }
+
     /** The requested paths and queries, in order. */
     public List<String> inquiries() {
         return List.copyOf(inquiries);
@@ -50,7 +59,9 @@ public final class ProviderApi implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            exchange.getRequestBody().readAllBytes();
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            String path = exchange.getRequestURI().getPath();
+            Optional.ofNullable(computed.get(path)).ifPresent(response -> knows(path, 200, response.apply(body)));
             inquiries.add(exchange.getRequestURI().toString());
             Reply reply = known.getOrDefault(
                     exchange.getRequestURI().getPath(),

@@ -1,0 +1,99 @@
+package tallygate.gateway.bootstrap.jobs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import tallygate.gateway.reconcile.Account;
+import tallygate.gateway.reconcile.CompletenessCertificate;
+import tallygate.gateway.reconcile.DayTotals;
+import tallygate.gateway.reconcile.StatementStore;
+import tallygate.gateway.reconcile.StoredCertificate;
+import tallygate.gateway.reconcile.run.Reconciliation;
+import tallygate.gateway.reconcile.statement.Period;
+import tallygate.gateway.runtime.NextRun;
+
+/** Reconciles an incomplete day again once the deliveries or late webhooks that it waited for are done. */
+final class WaitingDaysJob {
+    static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+
+    private final Reconciliation.Stores stores;
+    private final Function<String, Optional<Account>> accounts;
+    private final Reconciliation reconciliation;
+    private final InstantSource clock;
+    /** By the certificate's digest. A check counts the day's tasks, so checks get rarer the longer a day waits. */
+    private final Map<String, Instant> nextChecks = new HashMap<>();
+
+    WaitingDaysJob(
+            Reconciliation.Stores stores,
+            Function<String, Optional<Account>> accounts,
+            Reconciliation reconciliation,
+            InstantSource clock) {
+        this.stores = stores;
+        this.accounts = accounts;
+        this.reconciliation = reconciliation;
+        this.clock = clock;
+    }
+
+    NextRun run() throws InterruptedException {
+        Instant now = clock.instant();
+        nextChecks.values().removeIf(now::isAfter);
+        for (StoredCertificate last : stores.reports().incompleteCertificates()) {
+            long waited = Duration.between(last.confirmedAt(), now).toSeconds();
+            Instant next = now.plusSeconds(Math.clamp(waited / 4, 1, LONGEST_PAUSE.toSeconds()));
+            Optional<Account> account = accounts.apply(last.source());
+            if (nextChecks.putIfAbsent(last.digest(), next) == null
+                    && account.isPresent()
+                    && mayBeComplete(account.get(), last)) {
+                reconciliation.run(account.get(), last.day(), false);
+                return NextRun.NOW;
+            }
+        }
+        return NextRun.after(INTERVAL);
+    }
+
+    private boolean mayBeComplete(Account account, StoredCertificate last) {
+        LocalDate day = last.day();
+        if (account.endpoints().stream().noneMatch(target -> target.endpoint().equals(last.endpoint()))
+                || stores.statements().files(last.source(), day).stream()
+                        .noneMatch(StatementStore.StoredFile::isStatementOfDay)) {
+            return false;
+        }
+        JsonNode then = CompletenessCertificate.parse(last.body());
+        List<String> results = then.at("/statement/rows").findValuesAsText("verdict");
+        long open = stores.reports()
+                .openDiscrepancies(last.source(), Period.of(day))
+                .getOrDefault(day, 0L);
+        if (open > 0 && results.contains("recovered")) {
+            // The run may have stopped at recover-max, and another would recover as many again.
+            return false;
+        }
+        Map<String, Long> tasks = stores.statements().dayTotals(last.source(), day, account.day(day)).tasks().stream()
+                .filter(total -> total.endpoint().equals(last.endpoint()) && !total.isLinked())
+                .collect(Collectors.toMap(DayTotals.TaskTotal::state, DayTotals.TaskTotal::count, Long::sum));
+        List<String> unfinished = List.of("open", "parked", "failed");
+        if (unfinished.stream().anyMatch(tasks::containsKey)) {
+            return false;
+        }
+        JsonNode events = then.path("events");
+        long finished = Math.max(
+                tasks.getOrDefault("done", 0L) - events.path("done").asLong(),
+                unfinished.stream()
+                        .mapToLong(state -> events.path(state).asLong())
+                        .sum());
+        // A delivery can finish during a run, after its row was matched. A second run with the same result rules that
+        // out.
+        boolean mayHaveRaced = last.madeAt().equals(last.confirmedAt())
+                && (results.contains("recovered") || results.contains("task-open"));
+        return finished >= open && (finished > 0 || mayHaveRaced);
+    }
+}
