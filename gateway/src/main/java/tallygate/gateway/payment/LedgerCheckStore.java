@@ -32,11 +32,14 @@ public interface LedgerCheckStore {
      */
     record Difference(String payment, String order, List<Sentence> details) {}
 
-    /**
-     * @param checked payments; rows for {@link Scan#ROWS}, and none for {@link Scan#TASKS}
-     * @param cursor where the next page starts
-     */
-    record Page(int checked, List<Difference> differences, String cursor, boolean isLast) {}
+    /** @param cursor where the next page starts */
+    record Page(List<Difference> differences, String cursor, boolean isLast) {}
+
+    /** @param next empty at the end */
+    record Verified(int payments, int entries, List<Difference> differences, Optional<VerifyCursor> next) {}
+
+    /** Checks the next part of the whole ledger. The parts find what {@link Scan#COMPLETE} does, with fewer reads. */
+    Verified verify(VerifyCursor cursor, Period period);
 
     /**
      * Checks one page and stores nothing.
@@ -69,7 +72,7 @@ public interface LedgerCheckStore {
     default List<Difference> checkAll() {
         Map<String, Difference> found = new LinkedHashMap<>();
         for (Scan scan : Scan.COMPLETE) {
-            Page page = new Page(0, List.of(), "", false);
+            Page page = new Page(List.of(), "", false);
             while (!page.isLast()) {
                 page = check(scan, page.cursor(), Period.ALWAYS);
                 page.differences().forEach(difference -> found.putIfAbsent(difference.payment(), difference));

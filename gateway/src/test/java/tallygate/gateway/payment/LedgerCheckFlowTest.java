@@ -6,15 +6,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tallygate.gateway.json.PlainJson;
+import tallygate.gateway.mysql.Numbers;
 import tallygate.gateway.mysql.payment.LedgerDifferences;
 import tallygate.gateway.stepped.SteppedGateway;
 import tallygate.gateway.task.PaymentInfo.Flag;
@@ -132,11 +137,14 @@ class LedgerCheckFlowTest {
 
     /** Verify names the payment, the background check reports it, and its recheck leaves the discrepancy open. */
     private void assertFound(String payment, String detail) throws Exception {
-        var verified = gateway.command("ledger", "verify");
-        assertThat(verified.out()).contains(payment, detail, "Payments that differ: 1.");
+        String verified = gateway.command("ledger", "verify").out();
+        assertThat(verified).contains(payment, detail, "Payments that differ: 1.");
         assertThat(gateway.stores().ledgerCheck().check(payment, "")).isPresent();
         gateway.advance(Duration.ofSeconds(80));
         assertThat(shop.open("ledger-differs")).singleElement().asString().contains(payment, detail);
+        assertThat(gateway.command("ledger", "verify").out())
+                .as("once the checksums cover it")
+                .isEqualTo(verified);
     }
 
     @ParameterizedTest
@@ -247,6 +255,60 @@ class LedgerCheckFlowTest {
                         .exit())
                 .isZero();
         assertThat(gateway.get("/api/v1/ledger/verify?after=ROWS:x").status()).isEqualTo(400);
+    }
+
+    /** Verifies with checksums that cover everything, and returns the last cursor. */
+    private VerifyCursor verifyAll(Set<String> differing) {
+        VerifyCursor cursor = VerifyCursor.start(gateway.now().plusSeconds(60));
+        while (true) {
+            var part = gateway.stores().ledgerCheck().verify(VerifyCursor.parse(cursor.text()), Period.ALWAYS);
+            part.differences().forEach(found -> differing.add(found.payment()));
+            if (part.next().isEmpty()) {
+                return cursor;
+            }
+            cursor = part.next().get();
+        }
+    }
+
+    static Stream<String> damage() {
+        return Stream.concat(
+                DAMAGE.stream(),
+                Stream.of("UPDATE payment SET payment_key = 'shop:other' WHERE payment_key = 'shop:pi_A'"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("damage")
+    void checksumsCancelOutInASoundLedgerAndHideNoDamage(String damage) throws Exception {
+        Set<String> differing = new HashSet<>();
+        VerifyCursor end = verifyAll(differing);
+        assertThat(List.of(end.rowSum(), end.taskSum())).containsOnly(0L);
+        assertThat(differing).isEmpty();
+
+        gateway.execute(damage);
+        verifyAll(differing);
+        assertThat(differing).containsExactly("shop:pi_A");
+    }
+
+    @Test
+    void pagesThatAreVerifiedAtOnceCoverEachPaymentOnce() throws Exception {
+        gateway.execute(LedgerDifferences.ALLOW_EXPIRY);
+        gateway.execute("DELETE FROM async_task");
+        String copies = Numbers.of(1, 3_100);
+        gateway.execute("""
+            INSERT INTO payment (payment_key, state)
+            SELECT CONCAT(payment_key, seq), REPLACE(state, 'pi_B', CONCAT('pi_B', seq))
+              FROM payment, %s s WHERE payment_key = 'shop:pi_B' ORDER BY seq
+            """.formatted(copies));
+        gateway.execute("""
+            INSERT INTO ledger_entry
+            SELECT occurred_at, CONCAT(effect_key, seq), account, provider, kind, delta_minor, currency, order_id,
+                   CONCAT(payment_id, seq), corrects, task_id, is_test, is_unverified, entered_at, overlong
+              FROM ledger_entry, %s s WHERE order_id = 'B' AND seq NOT IN (1022, 1023, 3100)
+            """.formatted(copies));
+        gateway.advance(Duration.ofSeconds(15));
+
+        assertThat(gateway.command("ledger", "verify").out())
+                .contains("Payments checked: 3102. Entries checked: 3100. Payments that differ: 3.");
     }
 
     @Test

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +19,12 @@ import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.LedgerCheckStore;
 import tallygate.gateway.payment.LedgerCheckStore.Difference;
-import tallygate.gateway.payment.LedgerCheckStore.Scan;
 import tallygate.gateway.payment.LedgerState;
 import tallygate.gateway.payment.LedgerStore;
 import tallygate.gateway.payment.PaymentCheck;
 import tallygate.gateway.payment.Period;
 import tallygate.gateway.payment.RebuildPreview;
+import tallygate.gateway.payment.VerifyCursor;
 
 /** Verifies the ledger on request, and rebuilds a payment that does not add up. */
 public final class LedgerCheckApi {
@@ -110,35 +109,34 @@ public final class LedgerCheckApi {
 
     private AdminResponse verify(AdminRequest call) {
         Period period = period(call);
-        String after = call.query("after").orElse(Scan.PAYMENTS + ":");
-        if (!after.matches("(?s)(PAYMENTS|TASKS):\\d{0,18}|ROWS:(\\d{1,14}_.*)?")) {
-            throw ProblemException.badRequest("after", "ledger.invalid-cursor");
-        }
         Instant end = clock.instant().plus(CALL_TIME);
-        Map<Scan, Long> checked = new EnumMap<>(Scan.class);
+        long payments = 0;
+        long entries = 0;
         Map<String, DifferingPayment> differences = new LinkedHashMap<>();
-        Optional<String> next = Optional.of(after);
+        Optional<VerifyCursor> next = Optional.of(cursor(call));
         while (next.isPresent()
                 && differences.size() < DIFFERENCES_MAX
                 && !clock.instant().isAfter(end)) {
-            String[] position = next.get().split(":", 2);
-            Scan scan = Scan.valueOf(position[0]);
-            LedgerCheckStore.Page page = check.check(scan, position[1], period);
-            checked.merge(scan, (long) page.checked(), Long::sum);
-            page.differences().forEach(found -> differences.put(found.payment(), DifferingPayment.of(found)));
-            next = page.isLast()
-                    ? Scan.COMPLETE.stream()
-                            .skip(Scan.COMPLETE.indexOf(scan) + 1L)
-                            .findFirst()
-                            .map(following -> following + ":")
-                    : Optional.of(scan + ":" + page.cursor());
+            LedgerCheckStore.Verified part = check.verify(next.get(), period);
+            payments += part.payments();
+            entries += part.entries();
+            part.differences().forEach(found -> differences.put(found.payment(), DifferingPayment.of(found)));
+            next = part.next();
         }
         return AdminResponse.ok(new LedgerVerification(
-                checked.getOrDefault(Scan.PAYMENTS, 0L),
-                checked.getOrDefault(Scan.ROWS, 0L),
+                payments,
+                entries,
                 ledger.state() == LedgerState.COMPLETE,
                 List.copyOf(differences.values()),
-                next));
+                next.map(VerifyCursor::text)));
+    }
+
+    private VerifyCursor cursor(AdminRequest call) {
+        try {
+            return call.query("after").map(VerifyCursor::parse).orElseGet(() -> VerifyCursor.start(clock.instant()));
+        } catch (IllegalArgumentException _) {
+            throw ProblemException.badRequest("after", "ledger.invalid-cursor");
+        }
     }
 
     private static Period period(AdminRequest call) {

@@ -23,19 +23,26 @@ import tallygate.gateway.task.StoreException;
 
 /** Reads rows of {@code ledger_entry} as they are stored, to compare them with their payments. */
 final class EntryRows {
-    private static final String SELECT = """
+    private static final String COLUMNS = """
         SELECT occurred_at, effect_key, account, kind, delta_minor, currency, order_id, payment_id, corrects, task_id, is_test,
                is_unverified, overlong
-          FROM ledger_entry FORCE INDEX (%s)
         """;
-    private static final MultiRowSql BY_KEY =
-            MultiRowSql.of(SELECT.formatted("PRIMARY") + " WHERE (…)", "occurred_at = ? AND effect_key = ?", " OR ");
+    private static final String SELECT = COLUMNS + " FROM ledger_entry FORCE INDEX (%s) ";
+    /** A join, because the server would test each row against a whole list of alternatives. */
+    private static final MultiRowSql BY_KEY = MultiRowSql.of(
+            COLUMNS + """
+                  FROM ((…)) wanted
+                  STRAIGHT_JOIN ledger_entry FORCE INDEX (PRIMARY) ON occurred_at = wanted_time AND effect_key = wanted_key
+                """,
+            "SELECT CAST(? AS DATETIME(3)) AS wanted_time, LEFT(CAST(? AS BINARY), 255) AS wanted_key",
+            " UNION ALL ");
+
     private static final MultiRowSql OF_PAYMENT =
             MultiRowSql.of(SELECT.formatted("k_order") + " WHERE order_id = ? AND payment_id IN ((…))", "?");
     private static final MultiRowSql SEARCH =
             MultiRowSql.of(SELECT.formatted("PRIMARY") + " WHERE payment_id IN ((…))", "?");
     private static final String PAGE = SELECT.formatted("PRIMARY") + """
-         WHERE occurred_at >= ? AND occurred_at < ? AND (occurred_at > ? OR effect_key > ?)
+         WHERE (occurred_at > ? OR occurred_at = ? AND effect_key > ?) AND occurred_at < ?
          ORDER BY occurred_at, effect_key
          LIMIT ?
         """;
@@ -68,7 +75,7 @@ final class EntryRows {
 
     static List<StoredEntry> page(JdbcSession session, LedgerStore.Cursor after, Instant until, int limit)
             throws SQLException {
-        return session.prepare(PAGE, after.time(), until, after.time(), IdColumns.column(after.effectKey()), limit)
+        return session.prepare(PAGE, after.time(), after.time(), IdColumns.column(after.effectKey()), until, limit)
                 .list(EntryRows::read);
     }
 

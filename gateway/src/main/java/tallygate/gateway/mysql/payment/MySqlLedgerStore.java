@@ -41,7 +41,7 @@ public final class MySqlLedgerStore implements LedgerStore {
 
     /** An empty list of accounts, or an empty currency, matches all. Account names contain no comma. */
     private static final String PAGE = SELECT.formatted("PRIMARY") + """
-         WHERE e.occurred_at >= ? AND e.occurred_at < ? AND (e.occurred_at > ? OR e.effect_key > ?) AND e.is_test = ?
+         WHERE e.occurred_at < ? AND (e.occurred_at > ? OR e.occurred_at = ? AND e.effect_key > ?) AND e.is_test = ?
            AND (? = '' OR FIND_IN_SET(e.account, CAST(? AS BINARY))) AND (? = '' OR e.currency = ?)
            AND e.entered_at >= ? AND e.entered_at < ?
          ORDER BY e.occurred_at, e.effect_key
@@ -94,8 +94,8 @@ public final class MySqlLedgerStore implements LedgerStore {
                 "read ledger",
                 MySqlLedgerStore::entry,
                 PAGE,
-                from,
                 filter.until(),
+                from,
                 from,
                 afterKey,
                 filter.isTest(),

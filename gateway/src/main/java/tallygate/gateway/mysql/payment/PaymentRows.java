@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import tallygate.gateway.mysql.jdbc.IdColumns;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.Params;
+import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.payment.Payment;
 import tallygate.gateway.payment.PaymentTask;
 import tallygate.gateway.task.StoreException;
@@ -29,6 +31,8 @@ import tallygate.gateway.task.TaskId;
 final class PaymentRows {
     private static final String SELECT =
             "SELECT id, payment_key, part_of, state FROM payment FORCE INDEX (uk_key) WHERE payment_key IN ((…))";
+    private static final String PAGE =
+            "SELECT id, payment_key, part_of, state FROM payment WHERE id > ? AND part_of IS NULL ORDER BY id LIMIT ?";
     private static final MultiRowSql READ = MultiRowSql.of(SELECT, "?");
     private static final MultiRowSql LOCK = MultiRowSql.of(SELECT + " ORDER BY payment_key FOR UPDATE", "?");
     private static final MultiRowSql INSERT = MultiRowSql.fineGrained(
@@ -42,15 +46,15 @@ final class PaymentRows {
         """, "(?, ?, ?, ?)");
 
     /** @param id 0 for a row that is not stored yet */
-    private record Row(long id, String key, @Nullable String partOf, byte @Nullable [] state) {}
+    private record Stored(long id, String key, @Nullable String partOf, byte @Nullable [] state) {}
 
     private final JdbcSession session;
     private final MultiRowSql select;
-    private final Map<String, Row> stored = new HashMap<>();
+    private final Map<String, Stored> stored = new LinkedHashMap<>();
     private final Map<String, Optional<Payment>> decoded = new HashMap<>();
     private final Set<String> asked = new HashSet<>();
-    private final List<Row> inserts = new ArrayList<>();
-    private final List<Row> updates = new ArrayList<>();
+    private final List<Stored> inserts = new ArrayList<>();
+    private final List<Stored> updates = new ArrayList<>();
 
     PaymentRows(JdbcSession session, boolean locks) {
         this.session = session;
@@ -72,20 +76,15 @@ final class PaymentRows {
 
     /** Reads these keys and the rows that they point to. */
     void load(Collection<String> keys) throws SQLException {
-        Set<String> wanted = new TreeSet<>(keys);
-        wanted.removeAll(asked);
+        Set<String> wanted = new TreeSet<>();
+        keys.stream().filter(key -> !asked.contains(key)).forEach(wanted::add);
         while (!wanted.isEmpty()) {
             List<String> round = List.copyOf(wanted);
             asked.addAll(round);
             wanted.clear();
             Batches.forEach(
                     session, select, round.stream().map(PaymentRows::bytes).toList(), found -> {
-                        var row = new Row(
-                                found.getLong("id"),
-                                found.text("payment_key"),
-                                found.has("part_of") ? found.text("part_of") : null,
-                                found.getBytes("state"));
-                        stored.put(row.key(), row);
+                        Stored row = keep(found);
                         if (row.partOf() != null && !asked.contains(row.partOf())) {
                             wanted.add(row.partOf());
                         }
@@ -93,12 +92,36 @@ final class PaymentRows {
         }
     }
 
+    void loadKeysOf(List<PaymentTask> tasks) throws SQLException {
+        load(tasks.stream().flatMap(task -> keys(task).stream()).toList());
+    }
+
+    /** Reads the next rows that point to no other, and returns their ids. */
+    List<Long> loadPage(long afterId, int limit) throws SQLException {
+        return session.prepare(PAGE, afterId, limit).list(found -> keep(found).id());
+    }
+
+    private Stored keep(Row found) throws SQLException {
+        var row = new Stored(
+                found.getLong("id"),
+                found.text("payment_key"),
+                found.has("part_of") ? found.text("part_of") : null,
+                found.getBytes("state"));
+        stored.put(row.key(), row);
+        asked.add(row.key());
+        return row;
+    }
+
+    Set<String> loadedKeys() {
+        return stored.keySet();
+    }
+
     boolean exists(String key) {
         return stored.containsKey(key);
     }
 
     boolean holdsPayment(String key) {
-        Row row = stored.get(key);
+        Stored row = stored.get(key);
         return row != null && row.state() != null;
     }
 
@@ -107,7 +130,7 @@ final class PaymentRows {
         String root = key;
         // Bounded, in case damaged rows point to each other.
         for (int i = 0; i <= stored.size(); i++) {
-            Row row = stored.get(root);
+            Stored row = stored.get(root);
             if (row == null || row.partOf() == null || !exists(row.partOf())) {
                 break;
             }
@@ -118,7 +141,7 @@ final class PaymentRows {
 
     /** @throws IllegalArgumentException if the row is damaged */
     Payment payment(String root) {
-        Row row = stored.get(root);
+        Stored row = stored.get(root);
         if (row == null) {
             return Payment.EMPTY;
         }
@@ -139,6 +162,11 @@ final class PaymentRows {
         });
     }
 
+    /** Whether a loaded key of the task leads to a record that lists it. */
+    boolean lists(PaymentTask task) {
+        return keys(task).stream().anyMatch(key -> exists(key) && lists(key, task.id()));
+    }
+
     boolean lists(String key, TaskId task) {
         return intact(key).filter(payment -> payment.taskIds().contains(task)).isPresent();
     }
@@ -152,8 +180,8 @@ final class PaymentRows {
     }
 
     private void add(String key, @Nullable String partOf, byte @Nullable [] state) {
-        Row old = stored.get(key);
-        (old == null ? inserts : updates).add(new Row(old == null ? 0 : old.id(), key, partOf, state));
+        Stored old = stored.get(key);
+        (old == null ? inserts : updates).add(new Stored(old == null ? 0 : old.id(), key, partOf, state));
     }
 
     void write() throws SQLException {
@@ -164,7 +192,7 @@ final class PaymentRows {
         Batches.update(session, REPLACE, updates, PaymentRows::bind);
     }
 
-    private static void bind(Params to, Row row) throws SQLException {
+    private static void bind(Params to, Stored row) throws SQLException {
         to.addBlob(bytes(row.key()))
                 .addBlob(row.partOf() == null ? null : bytes(row.partOf()))
                 .addBlob(row.state());

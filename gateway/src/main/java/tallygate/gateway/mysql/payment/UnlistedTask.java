@@ -30,15 +30,14 @@ record UnlistedTask(PaymentTask task, List<String> payments) {
                 .filter(task -> wasBooked(task, historyEnd))
                 .toList();
         var stored = new PaymentRows(session, false);
-        stored.load(
-                booked.stream().flatMap(task -> PaymentRows.keys(task).stream()).toList());
+        stored.loadKeysOf(booked);
         List<UnlistedTask> unlisted = new ArrayList<>();
         for (PaymentTask task : booked) {
             List<String> roots = PaymentRows.keys(task).stream()
                     .map(stored::root)
                     .sorted(Comparator.comparing(root -> !stored.holdsPayment(root)))
                     .toList();
-            if (roots.stream().noneMatch(root -> stored.lists(root, task.id()))) {
+            if (!stored.lists(task)) {
                 unlisted.add(new UnlistedTask(task, roots));
             }
         }

@@ -60,7 +60,8 @@ public final class LongIds {
 
     /** The full text of an id column, from a row that also has {@code overlong}. */
     public static String text(Row row, String column) throws SQLException {
-        return text(column, row.text(column), row.getBytes("overlong"));
+        String held = row.text(column);
+        return IdColumns.isDigest(held) ? text(column, held, row.getBytes("overlong")) : held;
     }
 
     /** The full text of a column, or what the column holds when there is none. */

@@ -1,0 +1,279 @@
+package tallygate.gateway.mysql.payment;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tallygate.gateway.ledger.EffectKey;
+import tallygate.gateway.mysql.encryption.PaymentColumns;
+import tallygate.gateway.mysql.jdbc.IdColumns;
+import tallygate.gateway.mysql.jdbc.JdbcSession;
+import tallygate.gateway.mysql.jdbc.Row;
+import tallygate.gateway.payment.LedgerStore.Cursor;
+import tallygate.gateway.payment.Payment;
+import tallygate.gateway.payment.PaymentCheck;
+import tallygate.gateway.payment.PaymentTask;
+import tallygate.gateway.payment.Period;
+import tallygate.gateway.payment.StoredEntry;
+import tallygate.gateway.payment.VerifyCursor;
+import tallygate.gateway.task.PaymentInfo;
+import tallygate.gateway.task.TaskId;
+import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.TaskStatus;
+
+/** Screens one page of payments, rows or tasks with a few plain reads. It takes no lock, so a suspect may add up after all. */
+final class LedgerScreen {
+    private static final String TASKS = """
+        SELECT id, (payment_flags & {flag.ledger} <> 0 AND (payment_flags & {flag.awaits_booking} = 0 OR status <> {task.compensated})
+                    OR effect_key IS NOT NULL)
+                   AND COALESCE(occurred_at, created_at) >= ? AND COALESCE(occurred_at, created_at) < ? AS is_wanted,
+               source, payment_flags, payment_facts
+          FROM async_task FORCE INDEX (PRIMARY)
+         WHERE id > ? AND id < ?
+         ORDER BY id
+         LIMIT ?
+        """;
+
+    /** Leaves a payment ten seconds for its other events, so that it is checked once. */
+    private static final String SETTLED = "SELECT UTC_TIMESTAMP(3) - INTERVAL 10 SECOND AS settled";
+
+    private final JdbcSession session;
+    private final PaymentRows stored;
+    private final Period period;
+    private final int size;
+    private final Instant cutoff;
+    private final Map<String, List<StoredEntry>> expected = new HashMap<>();
+
+    /** By payment key, an order under which to look for its rows and tasks. */
+    final Map<String, String> suspects = new LinkedHashMap<>();
+
+    int payments;
+    int entries;
+    long rowSum;
+    long taskSum;
+    String position;
+    boolean isLast;
+
+    /** @param cutoff of the checksums; see {@link VerifyCursor} */
+    LedgerScreen(JdbcSession session, String position, Period period, int size, Instant cutoff) {
+        this.session = session;
+        this.stored = new PaymentRows(session, false);
+        this.position = position;
+        this.period = period;
+        this.size = size;
+        this.cutoff = cutoff;
+    }
+
+    LedgerScreen payments() throws SQLException {
+        advance(stored.loadPage(idAt(position), size));
+        return check(stored.loadedKeys());
+    }
+
+    LedgerScreen changed() throws SQLException {
+        return check(traceTasks(TaskIds.firstOf(session.prepare(SETTLED).one(row -> row.instant("settled")))));
+    }
+
+    private LedgerScreen check(Collection<String> keys) throws SQLException {
+        Map<String, Payment> records = new LinkedHashMap<>();
+        List<StoredEntry> wanted = new ArrayList<>();
+        List<TaskId> listed = new ArrayList<>();
+        for (String root : keys.stream()
+                .map(stored::root)
+                .filter(stored::exists)
+                .distinct()
+                .toList()) {
+            Optional<Payment> payment = stored.intact(root);
+            if (payment.isEmpty()) {
+                suspect(root, "");
+                payments++;
+            } else if (payment.get().facts().stream().anyMatch(fact -> period.contains(fact.time()))) {
+                records.put(root, payment.get());
+                wanted.addAll(rowsOf(root));
+                listed.addAll(payment.get().taskIds());
+                payments++;
+            }
+        }
+        Set<StoredEntry> rows = EntryRows.byKey(session, wanted);
+        PaymentCheck.Tasks tasks = PaymentTaskRows.forCheck(session, listed);
+        records.forEach((key, payment) -> {
+            if (!addsUp(payment, rowsOf(key).stream().filter(rows::contains).toList(), tasks)) {
+                suspect(key, "");
+            }
+        });
+        addToChecksums(wanted, tasks.found().values());
+        return this;
+    }
+
+    private static boolean addsUp(Payment payment, List<StoredEntry> rows, PaymentCheck.Tasks tasks) {
+        try {
+            return PaymentCheck.differences(payment, rows, tasks, List.of()).isEmpty();
+        } catch (RuntimeException _) {
+            return false;
+        }
+    }
+
+    /** The rows that the record under this key calls for. */
+    private List<StoredEntry> rowsOf(String key) {
+        return expected.computeIfAbsent(
+                stored.root(key), root -> StoredEntry.of(stored.intact(root).orElse(Payment.EMPTY)));
+    }
+
+    /** Adds what {@link #subtractRows} and {@link #subtractTasks} will come upon, if its own key leads back to its payment. */
+    private void addToChecksums(List<StoredEntry> rows, Collection<PaymentTask> tasks) throws SQLException {
+        List<StoredEntry> covered = rows.stream()
+                .filter(row -> row.time().isBefore(cutoff) && period.contains(row.time()))
+                .toList();
+        stored.load(covered.stream().map(LedgerScreen::paymentKey).toList());
+        for (StoredEntry row : covered) {
+            rowSum += rowsOf(paymentKey(row)).contains(row) ? mix(row.hashCode()) : 0;
+        }
+        long end = TaskIds.firstOf(cutoff);
+        Map<Boolean, List<PaymentTask>> byListed = tasks.stream()
+                .filter(task -> task.id().value() < end && isWanted(task))
+                .collect(Collectors.partitioningBy(stored::lists));
+        List<PaymentTask> underOtherKeys = byListed.getOrDefault(false, List.of());
+        stored.loadKeysOf(underOtherKeys);
+        Stream.concat(
+                        byListed.getOrDefault(true, List.of()).stream(),
+                        underOtherKeys.stream().filter(stored::lists))
+                .forEach(task -> taskSum += mix(task.id().value()));
+    }
+
+    /** As {@code is_wanted} in {@link #TASKS}. A held event that no route selects can end without ever being booked. */
+    private boolean isWanted(PaymentTask task) {
+        boolean hasEndedHeld = task.info().awaitsBooking() && task.progress().status() == TaskStatus.COMPENSATED;
+        boolean isCarrier = !task.booking().effectKey().isEmpty();
+        return (isCarrier || !(task.info().isFromEarlierVersion() || hasEndedHeld))
+                && period.contains(task.event().time());
+    }
+
+    /** Keeps the differences between similar values from cancelling out. */
+    private static long mix(long value) {
+        return new SplittableRandom(value).nextLong();
+    }
+
+    LedgerScreen subtractRows() throws SQLException {
+        for (StoredEntry row : readRows(cutoff.isBefore(period.until()) ? cutoff : period.until())) {
+            rowSum -= mix(row.hashCode());
+            entries++;
+        }
+        return this;
+    }
+
+    LedgerScreen rows() throws SQLException {
+        List<StoredEntry> rows = readRows(period.until());
+        stored.load(rows.stream().map(LedgerScreen::paymentKey).toList());
+        for (StoredEntry row : rows) {
+            String root = stored.root(paymentKey(row));
+            if (!rowsOf(root).contains(row)) {
+                suspect(root, row.order());
+            }
+            // The older ones were counted when they were subtracted.
+            entries += row.time().isBefore(cutoff) ? 0 : 1;
+        }
+        return this;
+    }
+
+    private List<StoredEntry> readRows(Instant until) throws SQLException {
+        Cursor after = position.isEmpty() ? new Cursor(period.from(), "") : Cursor.parse(position);
+        List<StoredEntry> rows = EntryRows.page(session, after, until, size);
+        if (!rows.isEmpty()) {
+            position = new Cursor(
+                            rows.getLast().time(), IdColumns.text(rows.getLast().effectKey()))
+                    .text();
+        }
+        isLast = rows.size() < size;
+        return rows;
+    }
+
+    LedgerScreen subtractTasks() throws SQLException {
+        readTasks(TaskIds.firstOf(cutoff), row -> taskSum -= mix(row.getLong("id")));
+        return this;
+    }
+
+    LedgerScreen tasks() throws SQLException {
+        traceTasks(Long.MAX_VALUE);
+        return this;
+    }
+
+    /** Returns keys of the tasks' payments. */
+    private Collection<String> traceTasks(long beforeId) throws SQLException {
+        Set<TaskId> doubtful = new HashSet<>();
+        Map<TaskId, String> keys = new HashMap<>();
+        readTasks(beforeId, row -> {
+            TaskId task = row.taskId("id");
+            doubtful.add(task);
+            paymentKey(row).ifPresent(key -> keys.put(task, key));
+        });
+        stored.load(keys.values());
+        doubtful.removeIf(task -> keys.containsKey(task) && stored.lists(keys.get(task), task));
+        for (UnlistedTask found : UnlistedTask.among(session, doubtful)) {
+            suspect(found.payments().getFirst(), found.task().booking().order());
+        }
+        return keys.values();
+    }
+
+    private void readTasks(long beforeId, Row.Handler wanted) throws SQLException {
+        advance(session.prepare(TASKS, period.from(), period.until(), idAt(position), beforeId, size)
+                .list(row -> {
+                    if (row.getBoolean("is_wanted")) {
+                        wanted.accept(row);
+                    }
+                    return row.getLong("id");
+                }));
+    }
+
+    /** Empty also for a damaged task, which booking reports. */
+    private static Optional<String> paymentKey(Row task) throws SQLException {
+        try {
+            PaymentInfo info = PaymentColumns.read(task);
+            String effect = info.ledger().effect();
+            String id = effect.isEmpty()
+                    ? info.paymentId()
+                    : EffectKey.parse(effect).lookupKey();
+            return id.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(PaymentRows.key(info.account(task.text("source")), id));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static String paymentKey(StoredEntry row) {
+        return PaymentRows.key(row.account(), LockedLedger.idOf(row));
+    }
+
+    /** Takes in the result of the page that follows. */
+    void append(LedgerScreen next) {
+        next.suspects.forEach(this::suspect);
+        payments += next.payments;
+        entries += next.entries;
+        rowSum += next.rowSum;
+        taskSum += next.taskSum;
+        position = next.position;
+        isLast = next.isLast;
+    }
+
+    private void suspect(String payment, String order) {
+        suspects.merge(payment, order, (known, _) -> order.isEmpty() ? known : order);
+    }
+
+    static long idAt(String position) {
+        return position.isEmpty() ? 0 : Long.parseLong(position);
+    }
+
+    private void advance(List<Long> ids) {
+        position = Long.toString(ids.isEmpty() ? idAt(position) : ids.getLast());
+        isLast = ids.size() < size;
+    }
+}
