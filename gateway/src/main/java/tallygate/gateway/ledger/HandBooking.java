@@ -2,6 +2,8 @@ package tallygate.gateway.ledger;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -118,7 +120,32 @@ public record HandBooking(
                 && source.time().isBefore(bookedAt.plus(AMOUNT_WINDOW));
     }
 
-    public boolean hasAmountOf(Position movement) {
+    /** One adjustment and one acceptance, since a movement can have both. A running total can cover several of each. */
+    public static List<HandBooking> likeliest(Position movement, List<HandBooking> candidates) {
+        long covered = movement.report().basis() == Report.Basis.RUNNING_TOTAL
+                ? movement.amount().map(total -> total.absolute().minor()).orElse(0L)
+                : 0;
+        List<HandBooking> chosen = new ArrayList<>();
+        for (HandBooking next : candidates.stream()
+                .sorted(Comparator.comparing(booking -> !booking.hasAmountOf(movement)))
+                .toList()) {
+            long taken = next.sumOfItsKind(chosen).minor();
+            if (taken == 0 || taken + next.amount.minor() <= covered) {
+                chosen.add(next);
+            }
+        }
+        return chosen;
+    }
+
+    /** The sum of the adjustments if this is one, and otherwise of the acceptances. */
+    public Money sumOfItsKind(List<HandBooking> bookings) {
+        return amount.withMinor(bookings.stream()
+                .filter(other -> other.isAdjustment() == isAdjustment())
+                .mapToLong(other -> other.amount.minor())
+                .sum());
+    }
+
+    private boolean hasAmountOf(Position movement) {
         return movement.amount().map(Money::absolute).equals(Optional.of(amount));
     }
 }

@@ -19,6 +19,7 @@ import tallygate.gateway.ledger.Position;
 import tallygate.gateway.payment.PaymentRebuilder.Refusal;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskIds;
+import tallygate.gateway.task.TaskStatus;
 
 /** Chooses a damaged payment's entries. Its record and its rows each offer a version of an entry, and its tasks decide between them. */
 record EntryEvidence(Payment record, List<StoredEntry> rows, List<PaymentTask> tasks, long expiredThrough) {
@@ -79,9 +80,9 @@ record EntryEvidence(Payment record, List<StoredEntry> rows, List<PaymentTask> t
         List<Entry> offered = new ArrayList<>(stored);
         boolean isSound = PaymentCheck.isSound(record);
         offered.addAll(isSound ? 0 : offered.size(), recorded);
-        // A task overrules the record or the row, but not both: then it may be the task that was changed.
+        // A task that neither table agrees with may be what was changed, so it supplies only an entry that both lack.
         boolean isUndisputed = !Collections.disjoint(recorded, stored);
-        if (!isUndisputed && !carriers.isEmpty() && offered.stream().noneMatch(entry -> isConfirmed(entry, carriers))) {
+        if (offered.isEmpty()) {
             offered.add(told(key, carriers.getFirst(), balance));
         }
         List<Entry> best = offered.stream()
@@ -102,8 +103,12 @@ record EntryEvidence(Payment record, List<StoredEntry> rows, List<PaymentTask> t
         return best.getFirst();
     }
 
+    /** A carrier that ended undelivered is not told of an order that its entry gets later. */
     private static boolean isConfirmed(Entry entry, List<PaymentTask> carriers) {
-        return carriers.stream().allMatch(task -> PaymentCheck.delivers(task, entry));
+        return carriers.stream()
+                .allMatch(task -> task.progress().status() == TaskStatus.COMPENSATED
+                        ? PaymentCheck.delta(task) == entry.amount().minor()
+                        : PaymentCheck.delivers(task, entry));
     }
 
     /** How many of the entry's values no task of its effect has. */

@@ -174,24 +174,30 @@ public final class LedgerFindings {
 
     /** @param isWaiting false if it was too late to hold the provider's event */
     public static DiscrepancyFinding mayBeBooked(
-            HandBooking booking, Position movement, TaskId task, boolean isWaiting) {
+            List<HandBooking> bookings, Position movement, TaskId task, boolean isWaiting) {
+        HandBooking booking = bookings.getFirst();
+        Money booked = booking.sumOfItsKind(bookings);
         String account = movement.source().account();
         Sentence reported = Sentence.of(
                 "ledger.entry",
                 movement.amount().map(Money::text).orElse("?"),
-                movement.order(),
+                movement.order().isEmpty() ? "?" : movement.order(),
                 account + ":" + movement.effect());
-        Sentence advice = Sentence.of(isWaiting ? "by-hand.event-waits" : "by-hand.too-late", task);
-        if (isWaiting && !booking.hasAmountOf(movement)) {
+        String waits = bookings.stream().anyMatch(HandBooking::isAdjustment)
+                ? "by-hand.waits-for-adjustment"
+                : "by-hand.event-waits";
+        Sentence advice = Sentence.of(isWaiting ? waits : "by-hand.too-late", task);
+        if (isWaiting && !movement.amount().map(Money::absolute).equals(Optional.of(booked))) {
             advice = advice.then(Sentence.of("by-hand.amounts-differ"));
         }
-        return byHand(booking, account, movement.effect(), task.value(), reported, advice);
+        return byHand(booking, booked, account, movement.effect(), task.value(), reported, advice);
     }
 
     /** The ledger had the entry when the movement was booked by hand. An adjustment then waits. */
     public static DiscrepancyFinding enteredBefore(HandBooking booking, StoredEntry entry) {
         return byHand(
                 booking,
+                booking.amount(),
                 booking.account(),
                 booking.effect(),
                 booking.isAdjustment() ? booking.task() : entry.task(),
@@ -203,11 +209,21 @@ public final class LedgerFindings {
     }
 
     private static DiscrepancyFinding byHand(
-            HandBooking booking, String account, EffectKey waiting, long task, Sentence reported, Sentence advice) {
+            HandBooking booking,
+            Money booked,
+            String account,
+            EffectKey waiting,
+            long task,
+            Sentence reported,
+            Sentence advice) {
         Sentence how = Sentence.of(
                 booking.isAdjustment() ? "by-hand.adjusted" : "by-hand.accepted", Long.toString(booking.task()));
         Sentence detail = Sentence.of(
-                        "by-hand.question", reported, booking.amount().text(), booking.order(), how)
+                        "by-hand.question",
+                        reported,
+                        booked.withMinor(waiting.sign() * booked.minor()).text(),
+                        booking.order(),
+                        how)
                 .then(advice);
         return new DiscrepancyFinding(
                 BOOKED_BY_HAND,
@@ -216,7 +232,7 @@ public final class LedgerFindings {
                 FOUND_BY,
                 OptionalLong.of(task),
                 booking.order(),
-                OptionalLong.of(booking.amount().minor()),
+                OptionalLong.of(booked.minor()),
                 OptionalLong.empty(),
                 booking.amount().currency(),
                 detail.english(),

@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import tallygate.callback.Announcement;
+import tallygate.callback.PaymentFacts;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.EntryRules;
 import tallygate.gateway.ledger.Fact;
+import tallygate.gateway.ledger.OrderReference;
 import tallygate.gateway.task.TaskId;
 
 /** All that the ledger knows about one payment. It holds no personal data and outlives the payment's tasks. */
@@ -67,6 +70,22 @@ public record Payment(List<Fact> facts, List<Entry> entries, List<Member> member
                 reversed,
                 members,
                 all);
+    }
+
+    /** Gives an event the order that it was booked on by hand. Any reference of the provider outranks that, and moves it. */
+    public Payment withFallbackOrder(Fact event, String order) {
+        var claim = new Fact(
+                "#by-hand:" + event.eventId(),
+                event.account(),
+                event.keys(),
+                Optional.empty(),
+                new OrderReference(order, OrderReference.Tier.MODIFICATION, PaymentFacts.PROVISIONAL_RANK - 1),
+                event.time(),
+                PaymentFacts.Mode.UNKNOWN,
+                Fact.Source.RECOVERED,
+                Fact.Admission.ADMITTED,
+                Announcement.NOTHING);
+        return new Payment(concat(facts, List.of(claim)), entries, members, carriers);
     }
 
     private static <T> List<T> concat(List<T> one, List<T> other) {

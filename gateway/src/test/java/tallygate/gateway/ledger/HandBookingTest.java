@@ -72,6 +72,19 @@ class HandBookingTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"RUNNING_TOTAL, 200, 200", "RUNNING_TOTAL, 199, 100", "INCREMENT, 200, 100"})
+    void onlyARunningTotalCoversSeveralAdjustments(Basis basis, long minor, long adjusted) {
+        Position movement = Balance.of(
+                        List.of(effect("refunded:x", minor).basis(basis).build()))
+                .positions()
+                .getFirst();
+        List<HandBooking> chosen =
+                HandBooking.likeliest(movement, List.of(booking(true), booking(true), booking(true), booking(false)));
+        assertThat(booking(true).sumOfItsKind(chosen).minor()).isEqualTo(adjusted);
+        assertThat(chosen).contains(booking(false));
+    }
+
     @Test
     void anAcceptanceIsCertainOnlyOnceItIsConfirmed() {
         EffectKey own = EffectKey.parse("refunded:r");

@@ -120,6 +120,19 @@ class BookedByHandFlowTest {
     }
 
     @Test
+    void anEventWithoutAnOrderStaysOnTheAdjustedOneUntilTheProviderNamesAnother() throws Exception {
+        adjust("paid --amount 100");
+        shop.charge("B", 10_000);
+        gateway.runUntilIdle();
+        answerSame();
+        assertState(10_000, 10_000, 0);
+        shop.intent("B", 10_000);
+        gateway.runUntilIdle();
+        assertState(0, 0, 0);
+        assertThat(gateway.receiver().orders("/orders")).containsEntry("B", 10_000L);
+    }
+
+    @Test
     void anAdjustmentIsReplacedAfterItsTaskHasExpired() throws Exception {
         adjust("paid --amount 100");
         gateway.execute(LedgerDifferences.ALLOW_EXPIRY);

@@ -170,6 +170,13 @@ class RebuildFlowTest {
     }
 
     @Test
+    void aChangedTaskDoesNotSupplyALostRowAgainstTheRecord() throws Exception {
+        gateway.execute("UPDATE async_task SET amount_minor = 150 WHERE event_id = 'refund_re_1'");
+        gateway.execute("DELETE FROM ledger_entry");
+        assertRefused(shop.task("refund_re_1"));
+    }
+
+    @Test
     void tablesThatDisagreeWithoutATaskAreRefused() throws Exception {
         expire();
         gateway.execute(CHANGED_RECORD);

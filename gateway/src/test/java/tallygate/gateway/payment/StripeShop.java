@@ -23,14 +23,19 @@ import tallygate.gateway.task.TaskIds;
 record StripeShop(SteppedGateway gateway) {
     /** A Checkout payment of order {@code order}, as events {@code charge_ORDER}, {@code intent_ORDER} and {@code session_ORDER}. */
     void checkout(String order, long minor) throws GeneralSecurityException {
-        send("charge_" + order, "charge.succeeded", """
-            "id":"ch_%1$s","object":"charge","payment_intent":"pi_%1$s","amount":%2$d,"amount_captured":%2$d,"captured":true,"paid":true,"status":"succeeded"\
-            """.formatted(order, minor));
+        charge(order, minor);
         intent(order, minor);
         send("session_" + order, "checkout.session.completed", """
             "id":"cs_%1$s","object":"checkout.session","payment_intent":"pi_%1$s","amount_total":%2$d,"mode":"payment","payment_status":"paid","metadata":{"order_id":"%1$s"}\
             """.formatted(order, minor));
         gateway.runUntilIdle();
+    }
+
+    /** It names no order. */
+    void charge(String order, long minor) throws GeneralSecurityException {
+        send("charge_" + order, "charge.succeeded", """
+            "id":"ch_%1$s","object":"charge","payment_intent":"pi_%1$s","amount":%2$d,"amount_captured":%2$d,"captured":true,"paid":true,"status":"succeeded"\
+            """.formatted(order, minor));
     }
 
     void intent(String order, long minor) throws GeneralSecurityException {

@@ -44,7 +44,7 @@ public record HandBookings(JdbcSession session) {
         """;
 
     private static final String ASKED = """
-        SELECT task_id FROM discrepancy WHERE source = ? AND status IN ({discrepancy.open}, {discrepancy.in_work}) AND kind = ?
+        SELECT task_id FROM discrepancy WHERE biz_id = ? AND status IN ({discrepancy.open}, {discrepancy.in_work}) AND kind = ?
         """;
 
     /** Those that the payments name by an id or an order, and the adjustments that only their amounts may reveal. Empty if nothing was ever booked by hand. */
@@ -101,17 +101,21 @@ public record HandBookings(JdbcSession session) {
         if (booking.state() != State.OPEN) {
             TaskUpdates.bookAgain(
                     session,
-                    session.prepare(ASKED, IdColumns.column(booking.account()), LedgerFindings.BOOKED_BY_HAND)
+                    session.prepare(ASKED, IdColumns.column(booking.order()), LedgerFindings.BOOKED_BY_HAND)
                             .list(row -> row.taskId("task_id")));
+        }
+    }
+
+    /** Has booking read the answer to its question. Call it before the discrepancy is locked, because booking locks the task first. */
+    public void answering(DiscrepancyFinding finding) throws SQLException {
+        if (finding.kind().equals(LedgerFindings.BOOKED_BY_HAND)) {
+            TaskUpdates.bookAgain(session, List.of(new TaskId(finding.task().orElseThrow())));
         }
     }
 
     /** Tells booking that a person has accepted a discrepancy, or that it is no longer accepted. */
     public void decided(DiscrepancyRow row, DiscrepancyWriter.Opener discrepancies) throws SQLException {
         DiscrepancyFinding finding = row.finding();
-        if (finding.kind().equals(LedgerFindings.BOOKED_BY_HAND)) {
-            TaskUpdates.bookAgain(session, List.of(new TaskId(finding.task().orElseThrow())));
-        }
         EffectKey listed = EffectKey.parse(finding.reference());
         EffectKind kind = switch (finding.kind()) {
             case "callback-missing" -> EffectKind.PAID;

@@ -3,13 +3,13 @@ package tallygate.gateway.mysql.payment;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
 import tallygate.gateway.ledger.Balance;
 import tallygate.gateway.ledger.EffectKey;
@@ -115,14 +115,15 @@ final class HandReview {
             boolean isKnown = bookings.stream().anyMatch(booking -> booking.is(movement.effect()));
             boolean isInShop =
                     bookings.stream().anyMatch(booking -> booking.is(movement.effect()) && booking.isInShop());
-            List<HandBooking> rivals = bookings.stream()
-                    .filter(booking -> isOfProvider
-                            && !isKnown
-                            && !balance.isTest()
-                            && movesMoney(movement)
-                            && booking.mayBe(movement, released.facts()))
-                    .sorted(Comparator.comparing(booking -> !booking.hasAmountOf(movement)))
-                    .toList();
+            List<HandBooking> rivals = HandBooking.likeliest(
+                    movement,
+                    bookings.stream()
+                            .filter(booking -> isOfProvider
+                                    && !isKnown
+                                    && !balance.isTest()
+                                    && movesMoney(movement)
+                                    && booking.mayBe(movement, released.facts()))
+                            .toList());
             boolean isWaitingAdjustment =
                     !held.isEmpty() && own.stream().allMatch(task -> task.fact().isAdjustment());
             if (!isWaitingAdjustment && rivals.isEmpty()) {
@@ -224,9 +225,7 @@ final class HandReview {
         PaymentTask named = canWait
                 ? unsent.getFirst()
                 : own.isEmpty() ? tasks.values().iterator().next() : own.getFirst();
-        discrepancies
-                .opener()
-                .open(session, LedgerFindings.mayBeBooked(rivals.getFirst(), movement, named.id(), canWait));
+        discrepancies.opener().open(session, LedgerFindings.mayBeBooked(rivals, movement, named.id(), canWait));
     }
 
     private boolean isAccepted(Position movement) throws SQLException {
@@ -257,18 +256,24 @@ final class HandReview {
         close(movement.source(), isSame ? COUNTS_ONCE : "It was released.");
     }
 
-    /** Uses up one acceptance and one adjustment, since a movement can have both. Returns whether the receivers have it by them. */
+    /** Uses up what was booked by hand, and returns whether the receivers have the movement by it. */
     private boolean replace(List<HandBooking> rivals, Position movement, String provider) throws SQLException {
         boolean isInShop = false;
-        Set<Boolean> used = new HashSet<>();
+
         for (HandBooking rival : rivals) {
-            if (used.add(rival.isAdjustment())) {
-                table.save(rival.with(State.WITHDRAWN));
-                isInShop |= (rival.isAdjustment() && takeOut(rival, provider)) || rival.isInShop();
-            }
+
+            table.save(rival.with(State.WITHDRAWN));
+            isInShop |= (rival.isAdjustment() && takeOut(rival, provider)) || rival.isInShop();
         }
         if (isInShop) {
             HandBooking first = rivals.getFirst();
+            if (movement.order().isEmpty()) {
+                rewrite(
+                        movement.source().account(),
+                        movement.effect(),
+                        provider,
+                        payment -> payment.withFallbackOrder(movement.source(), first.order()));
+            }
             table.save(new HandBooking(
                     first.account(),
                     movement.effect(),
@@ -302,16 +307,8 @@ final class HandReview {
      * @return false if the adjustment had no entry, because it was waiting too
      */
     private boolean takeOut(HandBooking booking, String provider) throws SQLException {
-        var payments = new PaymentRows(session, true);
-        String key = PaymentRows.key(booking.account(), booking.effect().lookupKey());
-        payments.load(List.of(key));
-        Payment stored = payments.payment(payments.root(key));
-        Payment rest = stored.withoutAdjustment(booking.effect());
-        payments.put(payments.root(key), rest);
-        payments.write();
-        var entries = new EntryWriter();
-        entries.add(stored, rest, provider);
-        entries.write(session, Instant.MAX);
+        Payment stored = rewrite(
+                booking.account(), booking.effect(), provider, payment -> payment.withoutAdjustment(booking.effect()));
         for (PaymentTask task : PaymentTaskRows.withoutPayloads(session).lock(stored.taskIds())) {
             if (task.fact().isAdjustment() && task.fact().reports(booking.effect())) {
                 TaskUpdates.writeFacts(
@@ -323,6 +320,22 @@ final class HandReview {
                 }
             }
         }
-        return rest.entries().size() > stored.entries().size();
+        return EntryRules.standing(stored.entries()).containsKey(booking.effect());
+    }
+
+    /** Changes the stored payment that has the effect, and returns it as it was. */
+    private Payment rewrite(String account, EffectKey effect, String provider, UnaryOperator<Payment> change)
+            throws SQLException {
+        var payments = new PaymentRows(session, true);
+        String key = PaymentRows.key(account, effect.lookupKey());
+        payments.load(List.of(key));
+        Payment stored = payments.payment(payments.root(key));
+        Payment rewritten = change.apply(stored);
+        payments.put(payments.root(key), rewritten);
+        payments.write();
+        var entries = new EntryWriter();
+        entries.add(stored, rewritten, provider);
+        entries.write(session, Instant.MAX);
+        return stored;
     }
 }

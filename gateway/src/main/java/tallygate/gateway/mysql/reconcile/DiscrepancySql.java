@@ -26,14 +26,14 @@ final class DiscrepancySql {
     /** Updates the details of a known discrepancy and keeps its assignee. */
     static final String SEEN = """
         UPDATE discrepancy
-           SET statement = ?, task_id = ?, ours_minor = ?, theirs_minor = ?, currency = ?, detail = ?,
+           SET statement = ?, task_id = ?, biz_id = ?, ours_minor = ?, theirs_minor = ?, currency = ?, detail = ?,
                bill_day = COALESCE(?, bill_day), sentence = ?, delivery = GREATEST(?, IF(delivery = {delivery.approved}, {delivery.approved}, {delivery.unavailable})), seen_at = UTC_TIMESTAMP(3)
          WHERE id = ? AND version = ? AND status <> {discrepancy.resolved}
         """;
 
     static final String REOPEN_SEEN = """
         UPDATE discrepancy
-           SET statement = ?, task_id = ?, ours_minor = ?, theirs_minor = ?, currency = ?, detail = ?,
+           SET statement = ?, task_id = ?, biz_id = ?, ours_minor = ?, theirs_minor = ?, currency = ?, detail = ?,
                bill_day = COALESCE(?, bill_day), sentence = ?, delivery = ?, seen_at = UTC_TIMESTAMP(3),
                status = {discrepancy.open}, resolution = '', resolved_by = '', resolved_at = NULL,
                version = version + 1, updated_at = UTC_TIMESTAMP(3)

@@ -81,7 +81,8 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
 
     private static void seen(JdbcSession session, String sql, DiscrepancyRow row, DiscrepancyFinding finding)
             throws SQLException {
-        Params params = session.prepare(sql, TextColumns.truncate(finding.statement(), 255), finding.task());
+        Params params = session.prepare(
+                sql, TextColumns.truncate(finding.statement(), 255), finding.task(), IdColumns.column(finding.bizId()));
         // The row is locked, so a count of 0 only means that the same values were written within one millisecond.
         amounts(params, finding).addAll(row.id(), row.version()).update();
     }
@@ -89,12 +90,17 @@ public final class MySqlDiscrepancyStore implements DiscrepancyStore {
     @Override
     public Moved move(long id, int seenVersion, DiscrepancyMove move, Actor actor) {
         return transactor.transaction("change discrepancy", session -> {
-            Optional<DiscrepancyRow> before =
-                    session.prepare(DiscrepancySql.FIND_LOCKED, id).first(DiscrepancyRows::row);
-            if (before.isEmpty()) {
+            Optional<DiscrepancyRow> seen = find(session, id);
+            if (seen.isEmpty()) {
                 return new Moved.Missing();
             }
-            return moved(session, before.get(), seenVersion, move, actor);
+            new HandBookings(session).answering(seen.get().finding());
+            return moved(
+                    session,
+                    session.prepare(DiscrepancySql.FIND_LOCKED, id).one(DiscrepancyRows::row),
+                    seenVersion,
+                    move,
+                    actor);
         });
     }
 

@@ -487,7 +487,7 @@ final class MoneyWorld {
 
     /** The operator books what each resolved task carries, unless the receiver has it already. */
     private void bookResolved() {
-        tasks(task -> resolved.contains(task.id()))
+        tasks(task -> resolved.contains(task.id()) && !task.payment().isSibling())
                 .forEach(task -> receiver(task.route()).receive(delivery(task)));
     }
 
