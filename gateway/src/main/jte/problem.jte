@@ -1,9 +1,9 @@
 @import tallygate.gateway.admin.console.view.PageContext
 @import tallygate.gateway.admin.web.Problem
-@import tallygate.gateway.operations.LocalizedText
+@import tallygate.gateway.discrepancy.Sentence
 @param PageContext context
 @param Problem problem
-@param LocalizedText detail
+@param Sentence detail
 @template.authlayout(context = context, title = context.label("problem", problem.code()), content = @`
 <p><bdi>${context.truncate(context.text(detail), 600)}</bdi></p>
 <p class="small soft"><code>${problem.status()} ${problem.code()}</code></p>

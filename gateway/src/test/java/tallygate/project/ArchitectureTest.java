@@ -103,7 +103,7 @@ class ArchitectureTest {
                             "selection",
                             "task")),
             Map.entry("node", Set.of("alert", "ingest", "runtime", "task")),
-            Map.entry("operations", Set.of("audit", "identity", "task")),
+            Map.entry("operations", Set.of("audit", "discrepancy", "identity", "task")),
             Map.entry("order", Set.of("ledger", "payment", "task")),
             Map.entry("ledger", Set.of()),
             Map.entry("payment", Set.of("alert", "audit", "discrepancy", "ledger", "provider", "runtime", "task")),

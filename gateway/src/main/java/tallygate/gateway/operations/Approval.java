@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 
 /**
@@ -18,7 +19,7 @@ public record Approval(
         long id,
         Action action,
         List<Permission> approvers,
-        LocalizedText effect,
+        Sentence effect,
         List<String> tasks,
         Request request,
         State state,

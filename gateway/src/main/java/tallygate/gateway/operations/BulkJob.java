@@ -1,6 +1,7 @@
 package tallygate.gateway.operations;
 
 import java.time.Instant;
+import tallygate.gateway.discrepancy.Sentence;
 
 /**
  * A retry or replay of a fixed set of tasks, run in stages.
@@ -9,7 +10,7 @@ import java.time.Instant;
  */
 public record BulkJob(
         long id,
-        LocalizedText cause,
+        Sentence cause,
         boolean resendsDelivered,
         Plan plan,
         State state,

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -53,7 +54,7 @@ public final class BulkPlans {
         return FailureGroups.of(operations.failures(filter, span, TASKS_MAX).tasks()).stream()
                 .filter(cause -> cause.key().equals(key))
                 .mapToLong(cause ->
-                        bulk.plan(LocalizedText.verbatim(cause.route() + ": " + cause.message()), cause.tasks(), actor))
+                        bulk.plan(Sentence.verbatim(cause.route() + ": " + cause.message()), cause.tasks(), actor))
                 .findFirst();
     }
 
@@ -69,33 +70,31 @@ public final class BulkPlans {
                 ? OptionalLong.empty()
                 : OptionalLong.of(bulk.plan(
                         describe(filter, span)
-                                .map(LocalizedText.of("selection.failed")::append)
-                                .orElse(LocalizedText.of("selection.all-failed")),
+                                .map(Sentence.of("selection.failed")::append)
+                                .orElse(Sentence.of("selection.all-failed")),
                         tasks,
                         actor));
     }
 
     /** The conditions of a selection; empty if there are none. */
-    static Optional<LocalizedText> describe(TaskSearch.Filter filter, TaskSearch.Span span) {
+    static Optional<Sentence> describe(TaskSearch.Filter filter, TaskSearch.Span span) {
         return Stream.of(
-                        filter.route().map(route -> LocalizedText.of("filter.route", route)),
-                        filter.endpoint().map(endpoint -> LocalizedText.of("filter.endpoint", endpoint)),
-                        filter.provider().map(provider -> LocalizedText.of("filter.provider", provider)),
-                        filter.eventType().map(type -> LocalizedText.of("filter.eventType", type)),
-                        filter.orderPrefix().map(prefix -> LocalizedText.of("filter.orderPrefix", prefix)),
-                        filter.error().map(error -> LocalizedText.of("filter.error", error)),
-                        span.from().map(from -> LocalizedText.of("filter.from", from)),
-                        span.to().map(to -> LocalizedText.of("filter.to", to)))
+                        filter.route().map(route -> Sentence.of("filter.route", route)),
+                        filter.endpoint().map(endpoint -> Sentence.of("filter.endpoint", endpoint)),
+                        filter.provider().map(provider -> Sentence.of("filter.provider", provider)),
+                        filter.eventType().map(type -> Sentence.of("filter.eventType", type)),
+                        filter.orderPrefix().map(prefix -> Sentence.of("filter.orderPrefix", prefix)),
+                        filter.error().map(error -> Sentence.of("filter.error", error)),
+                        span.from().map(from -> Sentence.of("filter.from", from)),
+                        span.to().map(to -> Sentence.of("filter.to", to)))
                 .flatMap(Optional::stream)
                 .reduce((first, next) ->
-                        first.append(LocalizedText.of("common.comma")).append(next));
+                        first.append(Sentence.of("common.comma")).append(next));
     }
 
     /** Plans a retry of these tasks. Any that is no longer failed at its turn is skipped. */
     public long ofTasks(Set<TaskId> tasks, Actor actor) {
         return bulk.plan(
-                LocalizedText.of("selection.manual"),
-                tasks.stream().sorted(BY_AGE).toList(),
-                actor);
+                Sentence.of("selection.manual"), tasks.stream().sorted(BY_AGE).toList(), actor);
     }
 }

@@ -3,6 +3,7 @@ package tallygate.gateway.operations;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
@@ -16,10 +17,10 @@ public interface BulkStore {
      *
      * @return the job id
      */
-    long plan(LocalizedText cause, List<TaskId> tasks, Actor actor);
+    long plan(Sentence cause, List<TaskId> tasks, Actor actor);
 
     /** Plans a job that also resends delivered tasks. A task that is attempted again before its turn is skipped. */
-    long planReplay(LocalizedText cause, List<TaskRow> tasks, Actor actor);
+    long planReplay(Sentence cause, List<TaskRow> tasks, Actor actor);
 
     Optional<BulkJob> find(long job);
 

@@ -1,13 +1,15 @@
 package tallygate.gateway.operations;
 
+import tallygate.gateway.discrepancy.Sentence;
+
 /** An operator's input that an action cannot take, whether it came from the console or the API. Nothing was done. */
 public final class InvalidArgumentException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String field;
-    private final transient LocalizedText why;
+    private final transient Sentence why;
 
-    public InvalidArgumentException(String field, LocalizedText why) {
+    public InvalidArgumentException(String field, Sentence why) {
         super(field + ": " + why.english());
         this.field = field;
         this.why = why;
@@ -17,7 +19,7 @@ public final class InvalidArgumentException extends RuntimeException {
         return field;
     }
 
-    public LocalizedText why() {
+    public Sentence why() {
         return why;
     }
 }

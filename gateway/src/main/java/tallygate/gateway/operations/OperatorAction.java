@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 
@@ -17,10 +18,10 @@ public sealed interface OperatorAction {
     record ResendTask(TaskId task, String version) implements OperatorAction {}
 
     /** Delivers the missing payment of a discrepancy from its statement row. */
-    record DeliverMissing(long discrepancy, long amountMinor, LocalizedText summary) implements OperatorAction {}
+    record DeliverMissing(long discrepancy, long amountMinor, Sentence summary) implements OperatorAction {}
 
     /** Starts a planned bulk job. */
-    record StartJob(long job, LocalizedText summary) implements OperatorAction {}
+    record StartJob(long job, Sentence summary) implements OperatorAction {}
 
     /** Replaces the payload of a failed or held task. The original request and the previous payload are kept. */
     @SuppressWarnings("ArrayRecordComponent")
@@ -89,7 +90,7 @@ public sealed interface OperatorAction {
     static String checkedReason(@Nullable String given) {
         String reason = given == null ? "" : given.strip();
         if (reason.isEmpty() || reason.length() > 1000) {
-            throw new InvalidArgumentException("reason", LocalizedText.of("error.reason-length", reason.length()));
+            throw new InvalidArgumentException("reason", Sentence.of("error.reason-length", reason.length()));
         }
         return reason;
     }

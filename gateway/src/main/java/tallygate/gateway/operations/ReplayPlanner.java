@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -30,7 +31,7 @@ public final class ReplayPlanner {
      * @param expired matching tasks whose payload is gone
      * @param excluded matching tasks that are unfinished, compensated, ignored, or were never delivered themselves
      */
-    public record Selection(LocalizedText description, List<TaskRow> tasks, int expired, int excluded) {
+    public record Selection(Sentence description, List<TaskRow> tasks, int expired, int excluded) {
         public long count(TaskStatus status) {
             return tasks.stream().filter(task -> task.status() == status).count();
         }
@@ -55,7 +56,7 @@ public final class ReplayPlanner {
         Set<TaskId> expired =
                 operations.withoutPayload(tasks.stream().map(TaskRow::id).toList());
         return Optional.of(new Selection(
-                LocalizedText.of("selection.replay")
+                Sentence.of("selection.replay")
                         .append(BulkPlans.describe(filter, span).orElseThrow()),
                 tasks.stream()
                         .filter(task -> !expired.contains(task.id()))

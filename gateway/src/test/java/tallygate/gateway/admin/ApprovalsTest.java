@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.ApprovalStore.Outcome;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.EditPayload;
 import tallygate.gateway.task.TaskId;
@@ -155,7 +155,7 @@ class ApprovalsTest {
 
     @Test
     void financeDecidesItsOwnKindOfRequestAndNoOther() {
-        var delivery = new OperatorAction.DeliverMissing(404, 100, LocalizedText.verbatim("Deliver."));
+        var delivery = new OperatorAction.DeliverMissing(404, 100, Sentence.verbatim("Deliver."));
         long withdrawn = approvals.request(delivery, new Actor("fay", "test"), "missing");
         long approved = approvals.request(delivery, LIN, "missing");
         long edit = approvals.request(new EditPayload(rig.failed("evt-1", "422"), MENDED), LIN, "a");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import tallygate.gateway.admin.AdminRig;
 import tallygate.gateway.admin.Browser;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.task.TaskId;
 
@@ -75,12 +76,12 @@ class BulkRetryTest {
         var actor = new Actor("operator", "test");
         BulkStore store = rig.stores().bulk();
         store.start(
-                store.plan(LocalizedText.verbatim("first"), tasks.subList(0, 2), actor),
+                store.plan(Sentence.verbatim("first"), tasks.subList(0, 2), actor),
                 new BulkJob.Plan("operator", "fixed", 100, true),
                 false,
                 actor);
         store.start(
-                store.plan(LocalizedText.verbatim("second"), tasks.subList(2, 4), actor),
+                store.plan(Sentence.verbatim("second"), tasks.subList(2, 4), actor),
                 new BulkJob.Plan("operator", "fixed", 100, false),
                 false,
                 actor);

@@ -26,9 +26,9 @@ import tallygate.gateway.discrepancy.DiscrepancyFinding;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.DeliverMissing;
 import tallygate.gateway.reconcile.Account;
 import tallygate.gateway.reconcile.Category;
@@ -487,7 +487,7 @@ public final class BooksApi {
                 new DeliverMissing(
                         row.id(),
                         minor,
-                        LocalizedText.of(
+                        Sentence.of(
                                 "effect.deliver",
                                 finding.reference(),
                                 Amounts.text(minor, finding.currency()),

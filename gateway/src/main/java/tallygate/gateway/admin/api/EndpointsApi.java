@@ -13,10 +13,10 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.EndpointService;
 import tallygate.gateway.ingest.endpoint.KeyUse;
-import tallygate.gateway.operations.LocalizedText;
 
 /** Endpoint activity and test webhooks. */
 public final class EndpointsApi {
@@ -160,15 +160,15 @@ public final class EndpointsApi {
                 case EndpointService.Tried.Answered answered -> answered;
                 case EndpointService.Tried.NoEndpoint() -> throw missing(endpoint);
                 case EndpointService.Tried.CannotSign() ->
-                    throw new ProblemException(422, "cannot-sign", LocalizedText.of("error.cannot-sign", endpoint));
+                    throw new ProblemException(422, "cannot-sign", Sentence.of("error.cannot-sign", endpoint));
                 case EndpointService.Tried.CannotSpoil() ->
                     throw ProblemException.badRequest("spoil", "error.undetectable-tampering");
                 case EndpointService.Tried.NoAnswer() ->
-                    throw new ProblemException(504, "no-answer", LocalizedText.of("error.no-answer"));
+                    throw new ProblemException(504, "no-answer", Sentence.of("error.no-answer"));
             };
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProblemException(503, "stopping", LocalizedText.of("error.stopping"));
+            throw new ProblemException(503, "stopping", Sentence.of("error.stopping"));
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest("type", "error.unknown-event-type", String.valueOf(e.getMessage()));
         }

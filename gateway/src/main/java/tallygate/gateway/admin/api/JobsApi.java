@@ -15,13 +15,13 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
 import tallygate.gateway.operations.BulkJob;
 import tallygate.gateway.operations.BulkPlans;
 import tallygate.gateway.operations.BulkStore;
 import tallygate.gateway.operations.FailureGroups;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.StartJob;
 import tallygate.gateway.operations.TaskSearch;
 import tallygate.gateway.task.TaskId;
@@ -251,7 +251,7 @@ public final class JobsApi {
         if (!needsApproval) {
             return OptionalLong.empty();
         }
-        LocalizedText effect = LocalizedText.of(
+        Sentence effect = Sentence.of(
                         plan.hasCanary() ? "effect.bulk-canary" : "effect.bulk",
                         job.progress().total(),
                         plan.pace())

@@ -15,9 +15,9 @@ import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.Page;
 import tallygate.gateway.admin.web.ProblemException;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
@@ -265,9 +265,9 @@ public final class TasksApi {
                         now.id(),
                         TaskRow.stateLine(now.status(), now.retryCount(), now.waitReason()));
             case ChangeResult.ProbePending(TaskRow now) ->
-                throw new ProblemException(409, "outcome-asked", LocalizedText.of("error.outcome-asked", now.id()));
+                throw new ProblemException(409, "outcome-asked", Sentence.of("error.outcome-asked", now.id()));
             case ChangeResult.Emptied(TaskRow now) ->
-                throw new ProblemException(409, "content-emptied", LocalizedText.of("error.content-emptied", now.id()));
+                throw new ProblemException(409, "content-emptied", Sentence.of("error.content-emptied", now.id()));
             case ChangeResult.NeedsApproval(TaskRow now) ->
                 throw new IllegalStateException("task " + now.id() + " needs approval to be released");
             case ChangeResult.Missing() -> throw ProblemException.notFound("error.task-gone");

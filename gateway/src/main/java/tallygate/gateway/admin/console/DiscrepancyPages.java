@@ -26,8 +26,8 @@ import tallygate.gateway.discrepancy.DiscrepancyMove;
 import tallygate.gateway.discrepancy.DiscrepancyRow;
 import tallygate.gateway.discrepancy.DiscrepancyStatus;
 import tallygate.gateway.discrepancy.DiscrepancyStore;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.payment.LedgerFindings;
 
 /** Lists, assigns and resolves reconciliation discrepancies. */
@@ -253,8 +253,7 @@ public final class DiscrepancyPages {
             case DiscrepancyStore.Moved.Made made ->
                 AdminResponse.seeOther("/discrepancies/" + made.after().id());
             case DiscrepancyStore.Moved.Stale stale ->
-                throw ProblemException.conflict(
-                        LocalizedText.verbatim(stale.now().stateLine() + "."));
+                throw ProblemException.conflict(Sentence.verbatim(stale.now().stateLine() + "."));
             case DiscrepancyStore.Moved.Missing() -> throw ProblemException.notFound("error.no-discrepancy");
         };
     }

@@ -10,12 +10,12 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.http.codec.HttpReply;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Session;
 import tallygate.gateway.identity.oidc.OidcSignIn;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.signature.Header;
 
 /** The OIDC redirect and callback. Failures are shown on the error page. */
@@ -47,7 +47,7 @@ public final class OidcPages {
         }
         OidcSignIn.Redirect redirect = loginService
                 .startLogin(to, confirms)
-                .orElseThrow(() -> refused(502, LocalizedText.of("error.sso-unreachable")));
+                .orElseThrow(() -> refused(502, Sentence.of("error.sso-unreachable")));
         return redirectTo(redirect.provider(), Cookies.setAttempt(call.request(), redirect.cookie()));
     }
 
@@ -67,7 +67,7 @@ public final class OidcPages {
                         in.returnTo(),
                         List.of(Cookies.set(call.request(), in.cookie()), Cookies.clearAttempt(call.request())));
             case OidcLoginService.Result.Rejected refused ->
-                throw refused(403, LocalizedText.of("error.sso-rejected", refused.check()));
+                throw refused(403, Sentence.of("error.sso-rejected", refused.check()));
         };
     }
 
@@ -77,7 +77,7 @@ public final class OidcPages {
         return given.size() == 1 ? given.getFirst() : "";
     }
 
-    private static ProblemException refused(int status, LocalizedText detail) {
+    private static ProblemException refused(int status, Sentence detail) {
         return new ProblemException(status, "sign-in-refused", detail);
     }
 

@@ -19,11 +19,11 @@ import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.AdminRoute;
 import tallygate.gateway.admin.web.LocalUrls;
 import tallygate.gateway.admin.web.ProblemException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ingest.ReverificationResult;
 import tallygate.gateway.ingest.keys.KeyService;
 import tallygate.gateway.json.PlainJson;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.RejectedRequest;
 
 /** Lists, diagnoses and re-verifies rejected webhooks. */
@@ -224,7 +224,7 @@ public final class RejectedPages {
                 case ReverificationResult.Taken _, ReverificationResult.TakenBefore _, ReverificationResult.Refused _ ->
                     AdminResponse.seeOther("/rejected/" + id);
                 case ReverificationResult.NotStored(var why) ->
-                    throw new ProblemException(503, "not-stored", LocalizedText.of("error.not-stored", why));
+                    throw new ProblemException(503, "not-stored", Sentence.of("error.not-stored", why));
                 case ReverificationResult.Impossible(var why) ->
                     throw ProblemException.conflict("error.not-verified", why);
             };

@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.IdempotencyStore;
 import tallygate.gateway.identity.Secrets;
 import tallygate.gateway.operations.InvalidArgumentException;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.StoreException;
 import tallygate.signature.Header;
 import tallygate.signature.RawRequest;
@@ -37,7 +37,7 @@ public final class AdminDispatcher implements WebServer.Handler {
 
     /** Renders a problem as an HTML page. */
     public interface ErrorPages {
-        AdminResponse page(Problem problem, LocalizedText detail, RawRequest request, Caller caller);
+        AdminResponse page(Problem problem, Sentence detail, RawRequest request, Caller caller);
     }
 
     /** @param nanos a monotonic clock */
@@ -96,16 +96,15 @@ public final class AdminDispatcher implements WebServer.Handler {
         } catch (StoreException e) {
             if (e.kind() == StoreException.Kind.REFUSED) {
                 var problem = new ProblemException(
-                        409, "refused", LocalizedText.of("error.refused", String.valueOf(e.getMessage())));
+                        409, "refused", Sentence.of("error.refused", String.valueOf(e.getMessage())));
                 return problem(problem, request, authentication.caller(), List.of());
             }
             log.warn("kind={} path={} management request failed: {}", e.kind(), request.path(), e.getMessage());
-            var problem =
-                    new ProblemException(503, "database-unavailable", LocalizedText.of("error.database-unavailable"));
+            var problem = new ProblemException(503, "database-unavailable", Sentence.of("error.database-unavailable"));
             return problem(problem, request, authentication.caller(), List.of(new Header("Retry-After", "2")));
         } catch (RuntimeException e) {
             log.error("path={} management request failed unexpectedly", request.path(), e);
-            var problem = new ProblemException(500, "fault", LocalizedText.of("error.fault"));
+            var problem = new ProblemException(500, "fault", Sentence.of("error.fault"));
             return problem(problem, request, authentication.caller(), List.of());
         }
     }
@@ -132,7 +131,7 @@ public final class AdminDispatcher implements WebServer.Handler {
                         ? call.request().remoteAddress()
                         : call.caller().name());
         if (!wait.isZero()) {
-            var problem = new ProblemException(429, "too-often", LocalizedText.of("error.too-often"));
+            var problem = new ProblemException(429, "too-often", Sentence.of("error.too-often"));
             Header after = new Header("Retry-After", Long.toString(wait.toSeconds()));
             return problem(problem, call.request(), call.caller(), List.of(after));
         }
@@ -154,8 +153,7 @@ public final class AdminDispatcher implements WebServer.Handler {
             return Optional.of(
                     route.isApi()
                             ? problem(
-                                    new ProblemException(
-                                            403, "password-change", LocalizedText.of("error.password-change")),
+                                    new ProblemException(403, "password-change", Sentence.of("error.password-change")),
                                     call.request(),
                                     caller,
                                     List.of())
@@ -166,10 +164,10 @@ public final class AdminDispatcher implements WebServer.Handler {
                     caller instanceof Caller.Anonymous ? unauthenticated(call, route) : forbidden(call, route));
         }
         if (route.isWrite() && !call.cookie().isEmpty() && !passesCsrfCheck(call)) {
-            throw new ProblemException(403, "foreign-form", LocalizedText.of("error.foreign-form"));
+            throw new ProblemException(403, "foreign-form", Sentence.of("error.foreign-form"));
         }
         if (route.access().requiresConfirmation() && !authenticator.isConfirmed(caller)) {
-            var problem = new ProblemException(403, "confirm-password", LocalizedText.of("error.confirm-password"));
+            var problem = new ProblemException(403, "confirm-password", Sentence.of("error.confirm-password"));
             return Optional.of(
                     route.isApi()
                             ? problem(problem, call.request(), caller, List.of())
@@ -215,16 +213,14 @@ public final class AdminDispatcher implements WebServer.Handler {
         if (!route.isApi()) {
             return AdminResponse.seeOther("/login?to=" + LocalUrls.encode(returnPath(call)));
         }
-        var problem = new ProblemException(401, "unknown-caller", LocalizedText.of("error.unknown-caller"));
+        var problem = new ProblemException(401, "unknown-caller", Sentence.of("error.unknown-caller"));
         return problem(problem, call.request(), call.caller(), List.of(new Header("WWW-Authenticate", "Bearer")));
     }
 
     private AdminResponse forbidden(AdminRequest call, AdminRoute route) {
         String needs = route.access().needs().map(p -> p.word()).orElse("");
         var problem = new ProblemException(
-                403,
-                "forbidden",
-                LocalizedText.of("error.forbidden", call.caller().name(), needs));
+                403, "forbidden", Sentence.of("error.forbidden", call.caller().name(), needs));
         return problem(problem, call.request(), call.caller(), List.of());
     }
 

@@ -1,24 +1,24 @@
 package tallygate.gateway.admin.web;
 
-import tallygate.gateway.operations.LocalizedText;
+import tallygate.gateway.discrepancy.Sentence;
 
 /** Ends a request with an error: English problem+json for the API, a translated page in the console. A {@code key} names a message of the console bundle. */
 public final class ProblemException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final transient Problem problem;
-    private final transient LocalizedText detail;
+    private final transient Sentence detail;
 
     public ProblemException(Problem problem) {
-        this(problem, LocalizedText.verbatim(problem.detail()));
+        this(problem, Sentence.verbatim(problem.detail()));
     }
 
     /** The title is the message {@code problem.CODE}. */
-    public ProblemException(int status, String code, LocalizedText detail) {
-        this(Problem.of(status, code, LocalizedText.of("problem." + code).english(), detail.english()), detail);
+    public ProblemException(int status, String code, Sentence detail) {
+        this(Problem.of(status, code, Sentence.of("problem." + code).english(), detail.english()), detail);
     }
 
-    private ProblemException(Problem problem, LocalizedText detail) {
+    private ProblemException(Problem problem, Sentence detail) {
         super(problem.detail());
         this.problem = problem;
         this.detail = detail;
@@ -28,38 +28,38 @@ public final class ProblemException extends RuntimeException {
         return problem;
     }
 
-    public LocalizedText detail() {
+    public Sentence detail() {
         return detail;
     }
 
     /** An invalid parameter, header or field. */
-    public static ProblemException badRequest(String name, LocalizedText why) {
+    public static ProblemException badRequest(String name, Sentence why) {
         return new ProblemException(
-                400, "bad-request", LocalizedText.verbatim(name + ": ").append(why));
+                400, "bad-request", Sentence.verbatim(name + ": ").append(why));
     }
 
     public static ProblemException badRequest(String name, String key, Object... arguments) {
-        return badRequest(name, LocalizedText.of(key, arguments));
+        return badRequest(name, Sentence.of(key, arguments));
     }
 
-    public static ProblemException notFound(LocalizedText what) {
+    public static ProblemException notFound(Sentence what) {
         return new ProblemException(404, "not-found", what);
     }
 
     public static ProblemException notFound(String key, Object... arguments) {
-        return notFound(LocalizedText.of(key, arguments));
+        return notFound(Sentence.of(key, arguments));
     }
 
     /** The object's current state does not allow the request. */
-    public static ProblemException conflict(LocalizedText state) {
-        return new ProblemException(409, "changed-meanwhile", state.append(LocalizedText.of("error.nothing-changed")));
+    public static ProblemException conflict(Sentence state) {
+        return new ProblemException(409, "changed-meanwhile", state.append(Sentence.of("error.nothing-changed")));
     }
 
     public static ProblemException conflict(String key, Object... arguments) {
-        return conflict(LocalizedText.of(key, arguments));
+        return conflict(Sentence.of(key, arguments));
     }
 
     public static ProblemException forbidden(String key, Object... arguments) {
-        return new ProblemException(403, "forbidden", LocalizedText.of(key, arguments));
+        return new ProblemException(403, "forbidden", Sentence.of(key, arguments));
     }
 }

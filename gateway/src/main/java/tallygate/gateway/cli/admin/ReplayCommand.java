@@ -15,7 +15,6 @@ import tallygate.gateway.cli.support.AdminApiMixin;
 import tallygate.gateway.cli.support.ApiAccess;
 import tallygate.gateway.cli.support.Table;
 import tallygate.gateway.cli.support.Terminal;
-import tallygate.gateway.operations.LocalizedText;
 
 /** Previews a replay and, once the count is confirmed, starts it. */
 @Command(name = "replay", mixinStandardHelpOptions = true)
@@ -110,6 +109,6 @@ public final class ReplayCommand implements Callable<Integer> {
     }
 
     private static String message(String key, Object... arguments) {
-        return Messages.of(LocalizedText.BUNDLE, Terminal.language()).get(key, arguments);
+        return Messages.of("console", Terminal.language()).get(key, arguments);
     }
 }

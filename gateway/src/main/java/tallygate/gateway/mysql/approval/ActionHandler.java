@@ -4,11 +4,11 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
@@ -24,7 +24,7 @@ abstract class ActionHandler<A extends OperatorAction> {
      * @param detail the arguments, as {@link #execute} reads them
      * @param summary names the amount and the order where there are any
      */
-    record Proposal(Approval.Action target, String detail, LocalizedText summary) {}
+    record Proposal(Approval.Action target, String detail, Sentence summary) {}
 
     /** An approved request. */
     record Approved(long id, Approval.Action target, String detail, String requestedBy, String reason, Actor by) {

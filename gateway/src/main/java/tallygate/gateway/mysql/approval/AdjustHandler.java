@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tallygate.callback.EffectKind;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.json.PlainJson;
 import tallygate.gateway.ledger.EffectKey;
@@ -33,7 +34,6 @@ import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.Adjust;
 import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.Payment;
@@ -82,7 +82,7 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                 .map(NewTask::route)
                 .toList();
         var amount = new Money(action.kind().sign() * action.amountMinor(), action.currency());
-        LocalizedText summary = LocalizedText.of(
+        Sentence summary = Sentence.of(
                         "effect.adjust",
                         amount.text(),
                         action.kind().code(),
@@ -90,14 +90,14 @@ final class AdjustHandler extends ActionHandler<Adjust> {
                         action.time().toString())
                 .append(
                         routes.isEmpty()
-                                ? LocalizedText.of("effect.adjust-undelivered")
-                                : LocalizedText.of("effect.adjust-delivered", String.join(", ", routes)));
+                                ? Sentence.of("effect.adjust-undelivered")
+                                : Sentence.of("effect.adjust-delivered", String.join(", ", routes)));
         if (plan.twin().isPresent()) {
             summary = summary.append(
-                    LocalizedText.of("effect.adjust-waits", plan.twin().get().effectKey()));
+                    Sentence.of("effect.adjust-waits", plan.twin().get().effectKey()));
         } else if (plan.tasks().getFirst().payment().isRestored()) {
             summary = summary.append(
-                    LocalizedText.of("effect.adjust-restores", plan.booking().effect()));
+                    Sentence.of("effect.adjust-restores", plan.booking().effect()));
         }
         return new Proposal(new Approval.Action(NAME, "endpoint", action.endpoint()), encode(action), summary);
     }

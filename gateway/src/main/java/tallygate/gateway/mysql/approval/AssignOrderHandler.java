@@ -1,8 +1,8 @@
 package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.AssignOrder;
 import tallygate.gateway.payment.Correction;
 
@@ -15,10 +15,7 @@ final class AssignOrderHandler extends CorrectionHandler<AssignOrder> {
     @Override
     public Proposal propose(JdbcSession session, AssignOrder action) throws SQLException {
         return propose(
-                session,
-                action.task(),
-                action.order(),
-                LocalizedText.of("effect.assign", action.task(), action.order()));
+                session, action.task(), action.order(), Sentence.of("effect.assign", action.task(), action.order()));
     }
 
     @Override

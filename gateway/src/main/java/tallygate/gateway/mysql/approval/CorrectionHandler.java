@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.ledger.Entry;
 import tallygate.gateway.ledger.Money;
@@ -13,7 +14,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.Corrections;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.payment.Correction;
 import tallygate.gateway.task.TaskId;
@@ -33,12 +33,12 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
     /** The state afterwards, for the audit log. */
     abstract String result(String detail);
 
-    final Proposal propose(JdbcSession session, TaskId task, String detail, LocalizedText action) throws SQLException {
+    final Proposal propose(JdbcSession session, TaskId task, String detail, Sentence action) throws SQLException {
         Correction.Preview preview = Corrections.preview(session, task, correction(detail));
         List<Entry> booked = preview.standing();
-        LocalizedText present = booked.isEmpty()
+        Sentence present = booked.isEmpty()
                 ? TaskAmounts.summary(session, List.of(task))
-                : LocalizedText.of(
+                : Sentence.of(
                         "effect.booked",
                         Money.sums(booked.stream().map(Entry::amount).toList()),
                         TaskAmounts.orders(booked.stream().map(Entry::order).toList()));
@@ -48,15 +48,15 @@ abstract class CorrectionHandler<A extends OperatorAction> extends ActionHandler
                 action.append(present).append(describe(preview.entries())));
     }
 
-    static LocalizedText describe(List<Entry> entries) {
+    static Sentence describe(List<Entry> entries) {
         if (entries.isEmpty()) {
-            return LocalizedText.of("effect.no-entries");
+            return Sentence.of("effect.no-entries");
         }
         String named = entries.stream()
                 .limit(ENTRIES_MAX)
                 .map(entry -> entry.amount().text() + " → " + TextColumns.truncate(entry.order(), ORDER_LENGTH_MAX))
                 .collect(Collectors.joining("; "));
-        return LocalizedText.of("effect.entries", named + (entries.size() > ENTRIES_MAX ? "; …" : ""));
+        return Sentence.of("effect.entries", named + (entries.size() > ENTRIES_MAX ? "; …" : ""));
     }
 
     @Override

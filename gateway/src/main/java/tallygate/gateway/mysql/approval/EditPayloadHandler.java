@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Row;
 import tallygate.gateway.operations.InvalidArgumentException;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.EditPayload;
 import tallygate.gateway.privacy.CvvRedactor;
 import tallygate.gateway.task.TaskId;
@@ -50,7 +50,7 @@ final class EditPayloadHandler extends ActionHandler<EditPayload> {
     public Proposal propose(JdbcSession session, EditPayload action) throws SQLException {
         int length = new String(action.content(), StandardCharsets.UTF_8).length();
         if (length == 0 || length > CONTENT_MAX) {
-            throw new InvalidArgumentException("content", LocalizedText.of("error.length", CONTENT_MAX, length));
+            throw new InvalidArgumentException("content", Sentence.of("error.length", CONTENT_MAX, length));
         }
         TaskId task = action.task();
         LockedTask locked = LockedTask.require(session, cipher, task);
@@ -59,8 +59,7 @@ final class EditPayloadHandler extends ActionHandler<EditPayload> {
         }
         byte[] content = CvvRedactor.redacted(action.content());
         String digest = HexFormat.of().formatHex(HashAlgorithm.SHA256.of(content));
-        LocalizedText summary = LocalizedText.of(
-                        "effect.edit", task, locked.content().content().length, content.length, digest)
+        Sentence summary = Sentence.of("effect.edit", task, locked.content().content().length, content.length, digest)
                 .append(TaskAmounts.summary(session, List.of(task)));
         return new Proposal(ActionHandler.onTask(NAME, task), locked.state() + SEPARATOR + digest, summary);
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.encryption.BatchRequests;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
@@ -17,7 +18,6 @@ import tallygate.gateway.mysql.encryption.RequestBytes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.TextColumns;
 import tallygate.gateway.mysql.payment.CustomerIndex;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.ErasePayload;
 import tallygate.gateway.task.PaymentInfo;
 import tallygate.gateway.task.TaskId;
@@ -100,14 +100,13 @@ final class ErasePayloadHandler extends ActionHandler<ErasePayload> {
         if (unfinished.isPresent()) {
             throw ActionHandler.refused(task, "cannot be erased yet: " + unfinished.get() + " still needs its payload");
         }
-        LocalizedText summary = scope.neighbours().isEmpty()
-                ? LocalizedText.of("effect.erase", task)
-                : LocalizedText.of(
-                        "effect.erase-batch", task, scope.neighbours().size());
+        Sentence summary = scope.neighbours().isEmpty()
+                ? Sentence.of("effect.erase", task)
+                : Sentence.of("effect.erase-batch", task, scope.neighbours().size());
         return new Proposal(
                 ActionHandler.onTask(NAME, task),
                 scope.state(),
-                summary.append(LocalizedText.of(
+                summary.append(Sentence.of(
                                 "effect.erase-payment", scope.payloads().size()))
                         .append(TaskAmounts.summary(session, List.of(task))));
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import tallygate.callback.Outcome;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
@@ -21,7 +22,6 @@ import tallygate.gateway.mysql.task.LaneIds;
 import tallygate.gateway.operations.AdjustmentTasks;
 import tallygate.gateway.operations.Approval;
 import tallygate.gateway.operations.ApprovalStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction;
 import tallygate.gateway.task.StoreException;
 import tallygate.gateway.task.TaskId;
@@ -315,7 +315,7 @@ public final class MySqlApprovalStore implements ApprovalStore {
                 row.getLong("id"),
                 target,
                 handlerOf(target).map(ActionHandler::approvers).orElse(List.of(Permission.CONFIGURE)),
-                LocalizedText.decode(row.getString("arguments"), row.getString("effect")),
+                Sentence.decode(row.getString("arguments"), row.getString("effect")),
                 ReleaseTasksHandler.tasks(row.getString("task_lines")),
                 new Approval.Request(
                         row.getString("requested_by"), row.getString("reason"), row.instant("requested_at")),

@@ -1,8 +1,8 @@
 package tallygate.gateway.mysql.approval;
 
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.encryption.PayloadCipher;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.StoreException;
 
 /** Binds a request about the payload keys to the newest configured key. */
@@ -16,7 +16,7 @@ final class NewestKey {
         }
         String newest = cipher.keys().newest();
         return new ActionHandler.Proposal(
-                new Approval.Action(name, "payload-key", "all"), newest, LocalizedText.of(summaryKey, newest));
+                new Approval.Action(name, "payload-key", "all"), newest, Sentence.of(summaryKey, newest));
     }
 
     /** Whether this node's newest key is still the one that the request named. */

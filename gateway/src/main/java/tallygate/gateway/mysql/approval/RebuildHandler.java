@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.approval.ActionHandler.Change;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
@@ -11,7 +12,6 @@ import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.payment.LedgerRebuild;
 import tallygate.gateway.mysql.reconcile.MySqlDiscrepancyStore;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.RebuildPayment;
 import tallygate.gateway.payment.LedgerFindings;
 import tallygate.gateway.payment.RebuildPreview;
@@ -31,8 +31,7 @@ final class RebuildHandler extends ActionHandler<RebuildPayment> {
         if (preview.refusal().isPresent()) {
             throw refused(preview.refusal().get());
         }
-        LocalizedText summary =
-                LocalizedText.of("effect.rebuild", preview.payment(), preview.netBefore(), preview.netAfter());
+        Sentence summary = Sentence.of("effect.rebuild", preview.payment(), preview.netBefore(), preview.netAfter());
         return new Proposal(
                 new Approval.Action(NAME, "payment", preview.payment()),
                 digest(preview) + " " + action.order(),

@@ -4,12 +4,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.ReleaseTasks;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
@@ -36,22 +36,21 @@ final class ReleaseTasksHandler extends ActionHandler<ReleaseTasks> {
     public Proposal propose(JdbcSession session, ReleaseTasks action) throws SQLException {
         List<TaskRow> seen = action.seen();
         List<TaskId> ids = seen.stream().map(TaskRow::id).toList();
-        LocalizedText amounts = TaskAmounts.summary(session, ids);
+        Sentence amounts = TaskAmounts.summary(session, ids);
         String endpoints =
                 seen.stream().map(TaskRow::endpoint).distinct().sorted().collect(Collectors.joining(", "));
         if (seen.size() == 1) {
             return new Proposal(
                     ActionHandler.onTask(ONE, ids.getFirst()),
                     version(seen.getFirst()),
-                    LocalizedText.of("effect.release-one", ids.getFirst(), endpoints)
-                            .append(amounts));
+                    Sentence.of("effect.release-one", ids.getFirst(), endpoints).append(amounts));
         }
         String named = ids.stream().limit(NAMED_MAX).map(TaskId::toString).collect(Collectors.joining(", "))
                 + (ids.size() > NAMED_MAX ? ", …" : "");
         return new Proposal(
                 new Approval.Action(SOME, "tasks", Integer.toString(seen.size())),
                 seen.stream().map(task -> task.id() + " " + version(task)).collect(Collectors.joining("\n")),
-                LocalizedText.of("effect.release-many", seen.size(), endpoints, named)
+                Sentence.of("effect.release-many", seen.size(), endpoints, named)
                         .append(amounts));
     }
 

@@ -3,9 +3,9 @@ package tallygate.gateway.mysql.approval;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.ResendTask;
 
 /** Makes a delivered task pending again. */
@@ -24,7 +24,7 @@ final class ResendTaskHandler extends ActionHandler<ResendTask> {
 
     @Override
     public Proposal propose(JdbcSession session, ResendTask action) throws SQLException {
-        LocalizedText summary = LocalizedText.of("effect.resend", action.task())
+        Sentence summary = Sentence.of("effect.resend", action.task())
                 .append(TaskAmounts.summary(session, List.of(action.task())));
         return new Proposal(ActionHandler.onTask(NAME, action.task()), action.version(), summary);
     }

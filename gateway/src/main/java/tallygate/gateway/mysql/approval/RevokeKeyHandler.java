@@ -4,11 +4,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.Params;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.RevokeKey;
 
 /** Starts a key revocation, which a background job carries out. */
@@ -30,7 +30,7 @@ final class RevokeKeyHandler extends ActionHandler<RevokeKey> {
         return new Proposal(
                 new Approval.Action(NAME, "endpoint", action.endpoint()),
                 action.key() + SEPARATOR + action.from(),
-                LocalizedText.of("effect.revoke", action.endpoint(), action.from(), action.key()));
+                Sentence.of("effect.revoke", action.endpoint(), action.from(), action.key()));
     }
 
     @Override

@@ -3,11 +3,11 @@ package tallygate.gateway.mysql.approval;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.saga.MySqlSagaAdminStore;
 import tallygate.gateway.operations.Approval;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.SettleSaga;
 import tallygate.gateway.task.StoreException;
 
@@ -30,8 +30,8 @@ final class SettleSagaHandler extends ActionHandler<SettleSaga> {
 
     @Override
     public Proposal propose(JdbcSession session, SettleSaga action) throws SQLException {
-        LocalizedText summary = session.prepare(LOCK, action.saga())
-                .first(row -> LocalizedText.of(
+        Sentence summary = session.prepare(LOCK, action.saga())
+                .first(row -> Sentence.of(
                         "effect.settle-saga",
                         action.saga(),
                         row.getString("saga_type"),

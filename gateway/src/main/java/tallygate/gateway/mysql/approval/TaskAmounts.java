@@ -6,13 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.ledger.Money;
 import tallygate.gateway.mysql.encryption.PaymentColumns;
 import tallygate.gateway.mysql.jdbc.Batches;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
 import tallygate.gateway.mysql.jdbc.MultiRowSql;
 import tallygate.gateway.mysql.jdbc.TextColumns;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.TaskId;
 
 /** Tells an approver the amounts and orders that a request is about. */
@@ -27,7 +27,7 @@ final class TaskAmounts {
     private TaskAmounts() {}
 
     /** The amounts that the tasks' events state, once per movement. Empty for tasks without one. */
-    static LocalizedText summary(JdbcSession session, List<TaskId> tasks) throws SQLException {
+    static Sentence summary(JdbcSession session, List<TaskId> tasks) throws SQLException {
         List<Money> amounts = new ArrayList<>();
         List<String> orders = new ArrayList<>();
         Set<String> movements = new HashSet<>();
@@ -39,8 +39,8 @@ final class TaskAmounts {
             orders.add(row.text("biz_id"));
         });
         return amounts.isEmpty()
-                ? new LocalizedText(List.of())
-                : LocalizedText.of("effect.stated", Money.sums(amounts), orders(orders));
+                ? Sentence.verbatim("")
+                : Sentence.of("effect.stated", Money.sums(amounts), orders(orders));
     }
 
     static String orders(List<String> orders) {

@@ -1,9 +1,9 @@
 package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.approval.ActionHandler.Proposal;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.UndoVoid;
 import tallygate.gateway.payment.Correction;
 
@@ -15,7 +15,7 @@ final class UndoVoidHandler extends CorrectionHandler<UndoVoid> {
 
     @Override
     public Proposal propose(JdbcSession session, UndoVoid action) throws SQLException {
-        return propose(session, action.task(), "", LocalizedText.of("effect.undo-void", action.task()));
+        return propose(session, action.task(), "", Sentence.of("effect.undo-void", action.task()));
     }
 
     @Override

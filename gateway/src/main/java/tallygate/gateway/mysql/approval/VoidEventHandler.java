@@ -1,8 +1,8 @@
 package tallygate.gateway.mysql.approval;
 
 import java.sql.SQLException;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperatorAction.VoidEvent;
 import tallygate.gateway.payment.Correction;
 
@@ -14,7 +14,7 @@ final class VoidEventHandler extends CorrectionHandler<VoidEvent> {
 
     @Override
     public Proposal propose(JdbcSession session, VoidEvent action) throws SQLException {
-        return propose(session, action.task(), "", LocalizedText.of("effect.void", action.task()));
+        return propose(session, action.task(), "", Sentence.of("effect.void", action.task()));
     }
 
     @Override

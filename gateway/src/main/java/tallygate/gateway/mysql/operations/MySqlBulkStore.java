@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import tallygate.gateway.audit.Actor;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.mysql.audit.AuditSql;
 import tallygate.gateway.mysql.jdbc.Codes;
 import tallygate.gateway.mysql.jdbc.JdbcSession;
@@ -15,7 +16,6 @@ import tallygate.gateway.mysql.jdbc.Transactor;
 import tallygate.gateway.mysql.task.AdminSql;
 import tallygate.gateway.operations.BulkJob;
 import tallygate.gateway.operations.BulkStore;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.task.TaskId;
 import tallygate.gateway.task.TaskRow;
 import tallygate.gateway.task.TaskStatus;
@@ -90,7 +90,7 @@ public final class MySqlBulkStore implements BulkStore {
     }
 
     @Override
-    public long plan(LocalizedText cause, List<TaskId> tasks, Actor actor) {
+    public long plan(Sentence cause, List<TaskId> tasks, Actor actor) {
         return insert(
                 "retry",
                 cause,
@@ -99,7 +99,7 @@ public final class MySqlBulkStore implements BulkStore {
     }
 
     @Override
-    public long planReplay(LocalizedText cause, List<TaskRow> tasks, Actor actor) {
+    public long planReplay(Sentence cause, List<TaskRow> tasks, Actor actor) {
         boolean hasDelivered = tasks.stream().anyMatch(task -> task.status() == TaskStatus.SUCCESS);
         return insert(
                 hasDelivered ? "replay" : "retry",
@@ -112,7 +112,7 @@ public final class MySqlBulkStore implements BulkStore {
 
     private record Selected(TaskId id, OptionalLong epoch) {}
 
-    private long insert(String action, LocalizedText selection, List<Selected> tasks, Actor actor) {
+    private long insert(String action, Sentence selection, List<Selected> tasks, Actor actor) {
         String cause = TextColumns.truncate(selection.english(), 1000);
         return transactor.transaction("plan job", session -> {
             session.update(
@@ -253,7 +253,7 @@ public final class MySqlBulkStore implements BulkStore {
     private static List<BulkJob> read(JdbcSession session, Params query) throws SQLException {
         return query.list(row -> new BulkJob(
                 row.getLong("id"),
-                LocalizedText.decode(row.getString("selection"), row.getString("cause")),
+                Sentence.decode(row.getString("selection"), row.getString("cause")),
                 row.getString("action").equals("replay"),
                 new BulkJob.Plan(
                         row.getString("requested_by"),

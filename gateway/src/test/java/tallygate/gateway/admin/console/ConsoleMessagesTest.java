@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tallygate.callback.provider.Finding;
 import tallygate.config.text.Language;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.project.Repository;
 import tallygate.signature.Reason;
 
@@ -23,7 +23,7 @@ import tallygate.signature.Reason;
 class ConsoleMessagesTest {
     /** A call whose leading arguments, after a field name, are keys of the console bundle. */
     private static final Pattern LOOKUP = Pattern.compile(
-            "(?:\\b(?:text|columns|whenEmpty|notFound|conflict|forbidden)\\(|LocalizedText\\.of\\(|badRequest\\([^,]+,)"
+            "(?:\\b(?:text|columns|whenEmpty|notFound|conflict|forbidden)\\(|Sentence\\.of\\(|badRequest\\([^,]+,)"
                     + "((?:\\s*\"[a-z-]+\\.[\\w-]+\",?)+)");
 
     private static final Pattern KEY = Pattern.compile("[a-z-]+\\.[\\w-]+");
@@ -40,7 +40,9 @@ class ConsoleMessagesTest {
         Path main = Repository.root().resolve("gateway/src/main");
         try (Stream<Path> files = Files.walk(main)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (main.relativize(file).toString().matches("(.*/)?(jte|admin|operations|approval)/.*")) {
+                if (main.relativize(file)
+                        .toString()
+                        .matches("(.*/)?(jte|admin|operations|approval)/.*|.*/Sentence.java")) {
                     text.append(Files.readString(file));
                 }
             }
@@ -55,7 +57,7 @@ class ConsoleMessagesTest {
                         .flatMap(call -> KEY.matcher(call.group(1)).results())
                         .map(MatchResult::group))
                 .hasSizeGreaterThan(500)
-                .filteredOn(key -> !keys.contains(key))
+                .filteredOn(key -> !keys.contains(key) && !Sentence.isKnown(key))
                 .isEmpty();
     }
 
@@ -76,11 +78,21 @@ class ConsoleMessagesTest {
     }
 
     @Test
+    void bothStoredFormsAreThoseOfEarlierVersions() {
+        assertThat(Sentence.verbatim("a b")
+                        .append(Sentence.of("filter.route", "shop"))
+                        .encode())
+                .isEqualTo("common.verbatim a+b\nfilter.route shop");
+        assertThat(Sentence.of("text.line", 7).toJson())
+                .hasToString("{\"key\":\"text.line\",\"arguments\":[{\"text\":\"7\"}]}");
+    }
+
+    @Test
     void storedTextIsTranslatedOnlyIfItMatchesTheAuditedEnglish() {
-        var text = LocalizedText.of("selection.failed").append(LocalizedText.of("filter.error", "a b\n{0}%"));
-        assertThat(LocalizedText.decode(text.encode(), text.english())).isEqualTo(text);
+        var text = Sentence.of("selection.failed").append(Sentence.of("filter.error", "a b\n{0}%"));
+        assertThat(Sentence.decode(text.encode(), text.english())).isEqualTo(text);
         for (String stored : new String[] {null, "no.such-key", "filter.error", "%", text.encode()}) {
-            assertThat(LocalizedText.decode(stored, "audited")).isEqualTo(LocalizedText.verbatim("audited"));
+            assertThat(Sentence.decode(stored, "audited")).isEqualTo(Sentence.verbatim("audited"));
         }
     }
 }

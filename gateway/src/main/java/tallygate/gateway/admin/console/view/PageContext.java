@@ -17,10 +17,10 @@ import tallygate.config.text.Language;
 import tallygate.config.text.Messages;
 import tallygate.gateway.admin.api.TaskView;
 import tallygate.gateway.alert.AlertWording;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Permission;
 import tallygate.gateway.identity.Role;
 import tallygate.gateway.identity.User;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.privacy.DisplayText;
 
@@ -48,17 +48,17 @@ public record PageContext(
 
     /** A message of the console's bundle in the reader's language. */
     public String text(String key, Object... arguments) {
-        return messages(LocalizedText.BUNDLE).get(key, arguments);
+        return messages("console").get(key, arguments);
     }
 
-    public String text(LocalizedText text) {
-        return text.render(messages(LocalizedText.BUNDLE));
+    public String text(Sentence text) {
+        return text.in(isChinese ? Language.CHINESE : Language.ENGLISH);
     }
 
     /** The message {@code group.code}, or the code itself if it is unknown, as a newer node's may be. */
     public String label(String group, String code) {
         String key = group + "." + code;
-        return messages(LocalizedText.BUNDLE).has(key) ? text(key) : code;
+        return messages("console").has(key) ? text(key) : code;
     }
 
     public AlertWording alertWording() {

@@ -10,9 +10,9 @@ import tallygate.gateway.admin.account.Cookies;
 import tallygate.gateway.admin.web.AdminRequest;
 import tallygate.gateway.admin.web.AdminResponse;
 import tallygate.gateway.admin.web.Problem;
+import tallygate.gateway.discrepancy.Sentence;
 import tallygate.gateway.identity.Caller;
 import tallygate.gateway.identity.Secrets;
-import tallygate.gateway.operations.LocalizedText;
 import tallygate.gateway.operations.OperationsStore;
 import tallygate.gateway.task.StoreException;
 import tallygate.signature.RawRequest;
@@ -94,7 +94,7 @@ public final class Views {
     }
 
     /** Renders the error page. */
-    public AdminResponse problem(Problem problem, LocalizedText detail, RawRequest request, Caller caller) {
+    public AdminResponse problem(Problem problem, Sentence detail, RawRequest request, Caller caller) {
         return page(
                 problem.status(), context(request, caller), "problem", Map.of("problem", problem, "detail", detail));
     }
